@@ -7,7 +7,7 @@ import { cssNames } from './build/css-names.ts';
 import { chunkGroups, sharedChunks } from './build/shared-chunks.ts';
 import { sharedWorkers } from './build/shared-workers.ts';
 import { site } from './build/site-plugin.ts';
-import { pureFolders } from './tests/architecture/import-rules.ts';
+import { pureFolders } from './tools/import-rules/import-rules.ts';
 
 const root = import.meta.dirname;
 

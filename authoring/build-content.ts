@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto';
 import { families } from '#drills/catalog.ts';
-import { contentPath } from '#services/fetched-content.ts';
+import { contentPath } from '#services/content/fetched-content.ts';
 import { compile } from './compile/compile.ts';
 import type { Course } from './course.ts';
 import type { ContentIssue } from './issue.ts';

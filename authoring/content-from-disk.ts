@@ -1,4 +1,4 @@
-import { namedContent, type ContentService } from '#services/content-service.ts';
+import { namedContent, type ContentService } from '#services/content/content-service.ts';
 import { buildContent, type CompiledFile } from './build-content.ts';
 import { issueReport } from './issue.ts';
 

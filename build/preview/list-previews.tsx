@@ -5,11 +5,11 @@ import type { Block } from '#content/section.ts';
 import { families } from '#drills/catalog.ts';
 import { makeDrill } from '#drills/drill.ts';
 import { levels } from '#drills/family.ts';
-import { FigurePlayer } from '#figures/figure-player.tsx';
-import { ModelMap } from '#figures/model-map.tsx';
-import { CardFace } from '#screens/card-face.tsx';
+import { FigurePlayer } from '#figures/player/figure-player.tsx';
+import { ModelMap } from '#figures/model-map/model-map.tsx';
+import { CardFace } from '#features/cards/card-face.tsx';
 import type { Services } from '#services/services.ts';
-import { Sheet } from '#ui/sheet.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
 import { QuestionPreview } from './question-preview.tsx';
 import styles from './preview.module.css';
 

@@ -7,11 +7,11 @@ import { contentFiles } from 'virtual:content';
 import { render } from 'preact';
 import { useState } from 'preact/hooks';
 import { prerenderServices } from '#app/prerender-services.ts';
-import { fetchedContent } from '#services/fetched-content.ts';
+import { fetchedContent } from '#services/content/fetched-content.ts';
 import { ServicesContext } from '#services/services.ts';
-import { FindField } from '#screens/find-field.tsx';
-import { References } from '#screens/references.tsx';
-import { shortcutsEnabled } from '#ui/shortcuts-enabled.ts';
+import { FindField } from '#features/page/find-field.tsx';
+import { References } from '#features/reading/references.tsx';
+import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 import { kinds, listPreviews, type Preview } from './list-previews.tsx';
 import styles from './preview.module.css';
 

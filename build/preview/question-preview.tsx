@@ -4,7 +4,7 @@ import type { Item } from '#content/item.ts';
 import { ItemView } from '#screens/check/item-view.tsx';
 import { createCheckModel } from '#screens/check/check-model.ts';
 import styles from '#screens/check/check-screen.module.css';
-import { draftOf } from '#screens/item/draft.ts';
+import { draftOf } from '#features/item/draft.ts';
 import type { Services } from '#services/services.ts';
 import { responseTo } from '#tests/support/responses.ts';
 

@@ -1,6 +1,6 @@
 import { computed, signal, type ReadonlySignal } from '@preact/signals';
-import { href, type NavigationService } from '#services/navigation-service.ts';
-import type { UpdateService } from '#services/update-service.ts';
+import { href, type NavigationService } from '#services/device/navigation-service.ts';
+import type { UpdateService } from '#services/updates/update-service.ts';
 
 export interface Updates {
   /** Whether a new version is ready and the learner is not in the middle of something. */

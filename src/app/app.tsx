@@ -1,7 +1,7 @@
 import { LocationProvider, useLocation } from 'preact-iso/router';
 import { useEffect, useErrorBoundary, useRef, useState } from 'preact/hooks';
 import { ServicesContext, type Services } from '#services/services.ts';
-import { Deferred } from '#ui/deferred.tsx';
+import { Deferred } from '#ui/layout/deferred.tsx';
 import type { AppNavigation } from './app-navigation.ts';
 import { Layout } from './layout.tsx';
 import { canonical, openPage, type Page } from './page.ts';

@@ -1,15 +1,15 @@
 import { contentFiles } from 'virtual:content';
-import { createBrowserDevice, type BrowserDevice } from '#services/browser-device.ts';
-import { systemClock } from '#services/clock.ts';
-import { fetchedContent } from '#services/fetched-content.ts';
+import { createBrowserDevice, type BrowserDevice } from '#services/device/browser-device.ts';
+import { systemClock } from '#services/device/clock.ts';
+import { fetchedContent } from '#services/content/fetched-content.ts';
 import { createJournal, type Journal } from '#services/journal/journal.ts';
 import { moveJournalToLog } from '#services/journal/journal-to-log.ts';
-import type { LabSetUps } from '#services/lab-set-ups.ts';
+import type { LabSetUps } from '#services/simulation/lab-set-ups.ts';
 import { newToken } from '#storage/new-token.ts';
 import type { Services } from '#services/services.ts';
-import { storageName } from '#services/storage-names.ts';
-import { createUpdateService, type UpdateService } from '#services/update-service.ts';
-import { lazyProgress } from '#services/lazy-progress.ts';
+import { storageName } from '#services/device/storage-names.ts';
+import { createUpdateService, type UpdateService } from '#services/updates/update-service.ts';
+import { lazyProgress } from '#services/study/lazy-progress.ts';
 import { lazyService } from '#services/lazy-service.ts';
 import type { ProgressStore } from '#storage/progress-store.ts';
 import { createNavigation, type AppNavigation } from './app-navigation.ts';
@@ -41,7 +41,7 @@ export function createServices(): RunningServices {
     fetch: (url) => fetch(url),
   });
   const searches = lazyService(() =>
-    import('#services/worker-search.ts').then(({ runSearch, runProof, runWaySearch }) => ({
+    import('#services/simulation/worker-search.ts').then(({ runSearch, runProof, runWaySearch }) => ({
       run: runSearch,
       prove: runProof,
       findWay: runWaySearch,

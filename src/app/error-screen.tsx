@@ -1,12 +1,12 @@
 import { useEffect, useMemo } from 'preact/hooks';
-import { createBackupModel } from '#screens/backup/backup-model.ts';
-import { BackupOutcome } from '#screens/backup/backup-outcome.tsx';
-import { EarlierCopies } from '#screens/backup/earlier-copies.tsx';
-import { href } from '#services/navigation-service.ts';
+import { createBackupModel } from '#features/backup/backup-model.ts';
+import { BackupOutcome } from '#features/backup/backup-outcome.tsx';
+import { EarlierCopies } from '#features/backup/earlier-copies.tsx';
+import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
-import { Button } from '#ui/button.tsx';
-import { Disclosure } from '#ui/disclosure.tsx';
-import { ScreenHeader } from '#ui/screen-header.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { ScreenHeader } from '#ui/layout/screen-header.tsx';
 
 /**
  * Shown when a bug has broken a page. The progress is still in the log, so the learner can save it here before doing

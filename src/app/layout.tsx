@@ -1,13 +1,13 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { href } from '#services/navigation-service.ts';
-import { Icon } from '#ui/icon.tsx';
-import { LiveRegion } from '#ui/live-region.tsx';
-import { Logo } from '#ui/logo.tsx';
+import { href } from '#services/device/navigation-service.ts';
+import { Icon } from '#ui/styles/icon.tsx';
+import { LiveRegion } from '#ui/layout/live-region.tsx';
+import { Logo } from '#ui/styles/logo.tsx';
 import type { Updates } from './app-navigation.ts';
 import styles from './layout.module.css';
 import type { Tab } from './routes.ts';
-import { Deferred } from '#ui/deferred.tsx';
+import { Deferred } from '#ui/layout/deferred.tsx';
 import { useServices } from '#services/services.ts';
 import { rebuildFraction } from './rebuild-fraction.ts';
 
@@ -18,7 +18,7 @@ const tabs = [
   { tab: 'you', name: 'You', path: '/you/' },
 ] as const;
 
-const loadEmptiedNotice = () => import('#screens/backup/emptied-notice.tsx').then((file) => file.EmptiedNotice);
+const loadEmptiedNotice = () => import('#features/backup/emptied-notice.tsx').then((file) => file.EmptiedNotice);
 const loadRebuildNotice = () => import('./rebuild-notice.tsx').then((file) => file.RebuildNotice);
 const loadWayBack = () => import('./way-back.tsx').then((file) => file.WayBack);
 const loadUpdatePrompt = () => import('./update-prompt.tsx').then((file) => file.UpdatePrompt);

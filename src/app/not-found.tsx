@@ -1,6 +1,6 @@
-import { href } from '#services/navigation-service.ts';
-import { Button } from '#ui/button.tsx';
-import { ScreenHeader } from '#ui/screen-header.tsx';
+import { href } from '#services/device/navigation-service.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { ScreenHeader } from '#ui/layout/screen-header.tsx';
 
 export function NotFound() {
   return (

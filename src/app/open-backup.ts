@@ -1,10 +1,10 @@
-import type { BackupService } from '#services/backup-service.ts';
-import { systemClock } from '#services/clock.ts';
-import { createBackupService } from '#services/log-backup.ts';
+import type { BackupService } from '#services/backup/backup-service.ts';
+import { systemClock } from '#services/device/clock.ts';
+import { createBackupService } from '#services/backup/log-backup.ts';
 import { createSnapshotService } from '#services/snapshots/log-snapshots.ts';
 import { openSnapshotCache } from '#services/snapshots/snapshot-cache.ts';
 import type { SnapshotService } from '#services/snapshots/snapshot-service.ts';
-import { storageName } from '#services/storage-names.ts';
+import { storageName } from '#services/device/storage-names.ts';
 import type { ProgressStore } from '#storage/progress-store.ts';
 
 interface BackupServices {
@@ -21,7 +21,7 @@ export function openBackup(progress: ProgressStore, finishWriting: () => Promise
     progress,
     clock: systemClock,
     restoreInWorker: async (file, onProgress) => {
-      const { restoreInWorker } = await import('#services/worker-restore.ts');
+      const { restoreInWorker } = await import('#services/backup/worker-restore.ts');
       const names = { database: storageName('database'), channel: storageName('channel') };
       return restoreInWorker({ file, ...names }, onProgress);
     },

@@ -1,4 +1,4 @@
-import { storageName } from '#services/storage-names.ts';
+import { storageName } from '#services/device/storage-names.ts';
 import { browserDependencies } from '#storage/browser-dependencies.ts';
 import { createIndexedDbStore } from '#storage/indexeddb-store.ts';
 import type { ProgressStore, StoreSummary } from '#storage/progress-store.ts';
@@ -15,7 +15,7 @@ export const openProgress = (onOpened: (log: StoreSummary) => void): ProgressSto
       import('#services/snapshots/keep-old-log.ts').then(({ keepOldLog }) => keepOldLog()).catch(console.warn),
     ...(typeof BroadcastChannel !== 'undefined' && { channel: new BroadcastChannel(storageName('channel')) }),
     replayInWorker: async (events, onProgress) => {
-      const { replayInWorker } = await import('#services/worker-replay.ts');
+      const { replayInWorker } = await import('#services/study/worker-replay.ts');
       return replayInWorker(events, onProgress);
     },
     onRebuild: (fraction) => {

@@ -1,6 +1,6 @@
-import { href } from '#services/navigation-service.ts';
-import { Button } from '#ui/button.tsx';
-import { ScreenHeader } from '#ui/screen-header.tsx';
+import { href } from '#services/device/navigation-service.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { ScreenHeader } from '#ui/layout/screen-header.tsx';
 
 /** Shown instead of a page whose code or text is neither on the device nor available from the network. */
 export function PageUnavailable({ error }: { readonly error: unknown }) {

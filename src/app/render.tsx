@@ -2,9 +2,9 @@
 import './styles.ts';
 import { locationStub } from 'preact-iso/prerender';
 import { renderToStringAsync } from 'preact-render-to-string';
-import type { ContentService } from '#services/content-service.ts';
-import type { Screen } from '#screens/screen.ts';
-import { href } from '#services/navigation-service.ts';
+import type { ContentService } from '#services/content/content-service.ts';
+import type { Screen } from '#features/page/screen.ts';
+import { href } from '#services/device/navigation-service.ts';
 import { App } from './app.tsx';
 import { openPage } from './page.ts';
 import { prerenderServices } from './prerender-services.ts';

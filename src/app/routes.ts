@@ -1,6 +1,6 @@
 /** Every address of the app, and its screen. To add a screen, add its folder and an entry here. */
 import { exec } from 'preact-iso/router';
-import type { Params, Screen } from '#screens/screen.ts';
+import type { Params, Screen } from '#features/page/screen.ts';
 
 export type Tab = 'today' | 'learn' | 'practise' | 'you';
 
@@ -63,7 +63,7 @@ export const routes: readonly Route[] = [
   ),
   route('/review/', 'practise', () => import('#screens/review/review-screen.tsx').then((file) => file.reviewScreen)),
   route('/puzzles/:puzzle/', 'practise', () =>
-    import('#screens/puzzle/puzzle-screen.tsx').then((file) => file.puzzleScreen),
+    import('#screens/puzzles/puzzle-screen.tsx').then((file) => file.puzzleScreen),
   ),
   route('/lab/', 'practise', () => import('#screens/lab/lab-screen.tsx').then((file) => file.labScreen)),
 ];

@@ -4,8 +4,8 @@ import { App } from './app.tsx';
 import { openPage } from './page.ts';
 import { createServices } from './create-services.ts';
 import { moveJournalToLog } from '#services/journal/journal-to-log.ts';
-import { chooseStorageNames } from '#services/storage-names.ts';
-import { whenIdle } from '#services/when-idle.ts';
+import { chooseStorageNames } from '#services/device/storage-names.ts';
+import { whenIdle } from '#services/device/when-idle.ts';
 import { applySettings } from './apply-settings.ts';
 
 /** Starts the app at the current address: takes over a prerendered page, or fills the empty shell. */

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import type { Updates } from './app-navigation.ts';
 import styles from './update-prompt.module.css';
 

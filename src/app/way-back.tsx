@@ -1,4 +1,4 @@
-import { Icon } from '#ui/icon.tsx';
+import { Icon } from '#ui/styles/icon.tsx';
 import styles from './way-back.module.css';
 
 interface WayBackProps {

@@ -1,4 +1,4 @@
-/** A file that was shared with the installed app waits here until the page takes it (`src/services/received-file.ts`). */
+/** A file that was shared with the installed app waits here until the page takes it (`src/services/backup/received-file.ts`). */
 import { noteAddress, openNotes } from './notes.ts';
 
 declare const self: ServiceWorkerGlobalScope;

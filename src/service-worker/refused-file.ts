@@ -1,6 +1,6 @@
 /**
  * Remembers which file has made an install fail. Some hosts change files on the way, so that every install fails, and
- * the page can then say which file it was (`src/services/refused-file.ts`).
+ * the page can then say which file it was (`src/services/updates/refused-file.ts`).
  */
 import { noteAddress, openNotes } from './notes.ts';
 

@@ -2,14 +2,14 @@ import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { assert } from '#base/assert.ts';
 import type { ProgressStore } from '#storage/progress-store.ts';
-import type { BackupService } from './backup-service.ts';
-import type { Clock } from './clock.ts';
-import type { ContentService } from './content-service.ts';
-import type { DeviceService } from './device-service.ts';
+import type { BackupService } from './backup/backup-service.ts';
+import type { Clock } from './device/clock.ts';
+import type { ContentService } from './content/content-service.ts';
+import type { DeviceService } from './device/device-service.ts';
 import type { Journal } from './journal/journal.ts';
-import type { LabSetUps } from './lab-set-ups.ts';
-import type { NavigationService } from './navigation-service.ts';
-import type { SearchService } from './search-service.ts';
+import type { LabSetUps } from './simulation/lab-set-ups.ts';
+import type { NavigationService } from './device/navigation-service.ts';
+import type { SearchService } from './simulation/search-service.ts';
 import type { SnapshotService } from './snapshots/snapshot-service.ts';
 
 /** Everything that a screen may use from the world outside it. Tests pass in fakes. */

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { App } from '#app/app.tsx';
 import { createNavigation, type AppNavigation } from '#app/app-navigation.ts';
 import { openPage, type Page } from '#app/page.ts';
-import type { ContentService } from '#services/content-service.ts';
+import type { ContentService } from '#services/content/content-service.ts';
 import type { Services } from '#services/services.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 

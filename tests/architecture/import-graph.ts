@@ -39,7 +39,7 @@ function importsOf(root: string, from: string): readonly Import[] {
   ];
 }
 
-/** Turns `#ui/icon.tsx` into `src/ui/icon.tsx`, as `package.json` says. The names of packages stay as they are. */
+/** Turns `#ui/icon.tsx` into `src/ui/styles/icon.tsx`, as `package.json` says. The names of packages stay as they are. */
 function target(from: string, specifier: string): string {
   if (specifier.startsWith('.')) return join(from, '..', specifier).replaceAll('\\', '/');
   const [, folder = '', file = ''] = /^(#[^/]+)\/(.+)$/.exec(specifier) ?? [];

@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { filesWithRules, pathOf } from './files-with-rules.ts';
+import { filesWithRules, pathOf } from '#tools/import-rules/files-with-rules.ts';
 import { importsIn } from './import-graph.ts';
-import { folders, packages } from './import-rules.ts';
+import { folders, packages } from '#tools/import-rules/import-rules.ts';
 
 const imports = Object.keys(folders).flatMap((folder) => importsIn('.', pathOf(folder)));
 
-/** The folder of the rules that a file is in, for example `ui` for `src/ui/icon.tsx`. */
+/** The folder of the rules that a file is in, for example `ui` for `src/ui/styles/icon.tsx`. */
 const folderOf = (file: string): string | undefined =>
   Object.keys(folders).find((folder) => file.startsWith(`${pathOf(folder)}/`));
 
@@ -22,7 +22,7 @@ test('a folder imports only what its rules allow', () => {
   const wrong = imports.filter(({ from, to, isType }) => {
     const [folder, other] = [folderOf(from)!, folderOf(to)];
     const { imports: allowed, importsTypes = [] } = folders[folder]!;
-    if (other === undefined) return /^(src|authoring|build|tests)\//.test(to);
+    if (other === undefined) return /^(src|authoring|build|tests|tools)\//.test(to);
     return other !== folder && !allowed.includes(other) && !(isType && importsTypes.includes(other));
   });
   expect(wrong).toEqual([]);
@@ -30,12 +30,15 @@ test('a folder imports only what its rules allow', () => {
 
 test('a screen imports no other screen', () => {
   const screenOf = (file: string) => /^src\/screens\/([^/]+)\//.exec(file)?.[1];
-  // A folder without a screen of its own, such as `backup`, holds what several screens show.
   const screens = new Set(imports.map(({ from }) => /^src\/screens\/([^/]+)\/[^/]+-screen\.tsx$/.exec(from)?.[1]));
   expect(screens.size).toBeGreaterThan(10);
+  expect(
+    readdirSync('src/screens').filter((name) => !screens.has(name)),
+    'src/screens holds only routes. What several screens share belongs in src/features.',
+  ).toEqual([]);
   const wrong = imports.filter(({ from, to }) => {
     const [screen, other] = [screenOf(from), screenOf(to)];
-    return screen !== undefined && other !== undefined && other !== screen && screens.has(other);
+    return screen !== undefined && other !== undefined && other !== screen;
   });
   expect(wrong).toEqual([]);
 });

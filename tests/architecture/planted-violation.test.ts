@@ -3,8 +3,8 @@ import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { pathOf } from './files-with-rules.ts';
-import { folders, pureFolders } from './import-rules.ts';
+import { pathOf } from '#tools/import-rules/files-with-rules.ts';
+import { folders, pureFolders } from '#tools/import-rules/import-rules.ts';
 
 /** A copy of the house with one violation a file, so that nothing is ever planted in the tree itself. */
 const plot = mkdtempSync(join(tmpdir(), 'planted-'));
@@ -90,7 +90,7 @@ beforeAll(() => {
     mkdirSync(join(plot, file, '..'), { recursive: true });
     writeFileSync(join(plot, file), code);
   }
-  for (const file of ['.oxlintrc.json', 'tests/architecture/linter-rules.json']) {
+  for (const file of ['.oxlintrc.json', 'tools/import-rules/linter-rules.json']) {
     mkdirSync(join(plot, file, '..'), { recursive: true });
     copyFileSync(file, join(plot, file));
   }

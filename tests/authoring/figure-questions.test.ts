@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readContent } from '#authoring/parse/read-content.ts';
 import { simulation, type Simulation } from '#content/simulation.ts';
-import { proofQuestion } from '#figures/proof-questions.ts';
+import { proofQuestion } from '#figures/proof/proof-questions.ts';
 import { searching, type SearchQuestion } from '#workers/searcher.ts';
 
 /** Every simulation in a file, wherever it stands. */

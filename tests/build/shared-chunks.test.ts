@@ -6,8 +6,8 @@ const chunksOf = (id: string, chunks: typeof sharedChunks) =>
   chunkGroups(root, chunks).flatMap(({ name, test: takes }) => (takes(`${root}/${id}`) ? [name] : []));
 
 test.each([
-  ['src/ui/button.tsx', ['shell']],
-  ['src/ui/button.module.css', ['shell']],
+  ['src/ui/controls/button.tsx', ['shell']],
+  ['src/ui/controls/button.module.css', ['shell']],
   ['src/ui/styles/layers.css', ['shell']],
   ['src/ui/button-row.tsx', []],
   ['src/puzzles/boards/boards.ts', ['puzzles']],

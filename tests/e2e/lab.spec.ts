@@ -1,6 +1,6 @@
 /** The lab on a phone, by touch: a cluster that runs, faults on the table, and a link to a moment. */
 import type { Page } from '@playwright/test';
-import { cardOf } from '#tests/pictures/table-scenes.ts';
+import { cardOf } from '#tools/screenshots/table-scenes.ts';
 import { expect, installed, open, test } from './support/app-test.ts';
 
 const phone = { width: 360, height: 740 };

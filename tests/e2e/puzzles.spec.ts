@@ -1,6 +1,6 @@
 /** A puzzle on a phone by touch, and with the keyboard alone. The long tests play all of them. */
 import type { Page } from '@playwright/test';
-import { cardOf } from '#tests/pictures/table-scenes.ts';
+import { cardOf } from '#tools/screenshots/table-scenes.ts';
 import { expect, open, test } from './support/app-test.ts';
 import { press, tabTo } from './support/keyboard.ts';
 

@@ -1,7 +1,7 @@
 import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
-import { FigurePlayer } from '#figures/figure-player.tsx';
-import { RunBeforeAnswer } from '#figures/run-before-answer.tsx';
+import { FigurePlayer } from '#figures/player/figure-player.tsx';
+import { RunBeforeAnswer } from '#figures/player/run-before-answer.tsx';
 import { sampleFigure } from './sample-figure.ts';
 
 test('a figure can be rendered on the server, without a style attribute, which the security policy would refuse', () => {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { answerUntil, knewDrilledCards } from '#tests/pictures/practice-scenes.ts';
-import { readCourse, studiedFor } from '#tests/pictures/studied-weeks.ts';
+import { answerUntil, knewDrilledCards } from '#tools/screenshots/practice-scenes.ts';
+import { readCourse, studiedFor } from '#tools/screenshots/studied-weeks.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { root } from '#tests/support/built-site.ts';
 import { expect, open, test } from '../e2e/support/app-test.ts';

@@ -4,7 +4,7 @@ import { conceptScreen } from '#screens/concepts/concept-screen.tsx';
 import { conceptsScreen } from '#screens/concepts/concepts-screen.tsx';
 import { designReviewScreen } from '#screens/questions/design-review-screen.tsx';
 import { questionsScreen } from '#screens/questions/questions-screen.tsx';
-import type { Params, Screen } from '#screens/screen.ts';
+import type { Params, Screen } from '#features/page/screen.ts';
 import { searchScreen } from '#screens/search/search-screen.tsx';
 import { ServicesContext } from '#services/services.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';

@@ -4,18 +4,18 @@ import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/pr
 import type { ComponentChildren } from 'preact';
 import { afterEach, expect, test } from 'vitest';
 import { Prose } from '#figures/prose.tsx';
-import { CardFace } from '#screens/card-face.tsx';
-import { InstallOffer, WayToInstall } from '#screens/install-offer.tsx';
-import { PageHeader } from '#screens/page-header.tsx';
-import { pathOfParagraph } from '#screens/paragraph-path.ts';
-import { References } from '#screens/references.tsx';
-import { storageFaultWords } from '#screens/storage-fault-words.ts';
-import { StorageNotice } from '#screens/storage-notice.tsx';
-import type { DeviceService } from '#services/device-service.ts';
-import type { StorageFault } from '#services/progress-service.ts';
+import { CardFace } from '#features/cards/card-face.tsx';
+import { InstallOffer, WayToInstall } from '#features/saving/install-offer.tsx';
+import { PageHeader } from '#features/page/page-header.tsx';
+import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
+import { References } from '#features/reading/references.tsx';
+import { storageFaultWords } from '#features/saving/storage-fault-words.ts';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import type { DeviceService } from '#services/device/device-service.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
 import { ServicesContext } from '#services/services.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
-import { LiveRegion } from '#ui/live-region.tsx';
+import { LiveRegion } from '#ui/layout/live-region.tsx';
 
 afterEach(() => {
   cleanup();

@@ -8,7 +8,7 @@ import type { EventBody } from '#progress/event.ts';
 import type { Rows, SubjectKind } from '#progress/rows.ts';
 import { askedOn } from '#scheduling/next-day.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
-import { cardGraded, previewGrades } from '#services/grading.ts';
+import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import type { ProgressStore } from '#storage/progress-store.ts';
 import { countingTokens, freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';

@@ -1,5 +1,5 @@
 import { ok } from '#base/result.ts';
-import type { LabSetUps, SavedSetUp } from '#services/lab-set-ups.ts';
+import type { LabSetUps, SavedSetUp } from '#services/simulation/lab-set-ups.ts';
 
 /** Stores the lab's named set-ups in memory. */
 export function fakeLabSetUps(): LabSetUps {

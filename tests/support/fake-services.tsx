@@ -1,14 +1,14 @@
 import { signal } from '@preact/signals';
 import { render } from '@testing-library/preact';
 import { failed } from '#base/result.ts';
-import type { Params, Screen } from '#screens/screen.ts';
+import type { Params, Screen } from '#features/page/screen.ts';
 import type { Instant } from '#scheduling/study-day.ts';
-import type { ContentService } from '#services/content-service.ts';
+import type { ContentService } from '#services/content/content-service.ts';
 import { createJournal } from '#services/journal/journal.ts';
-import type { ProgressStore, StorageFault } from '#services/progress-service.ts';
+import type { ProgressStore, StorageFault } from '#services/study/progress-service.ts';
 import { ServicesContext, type Services } from '#services/services.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
-import { LiveRegion } from '#ui/live-region.tsx';
+import { LiveRegion } from '#ui/layout/live-region.tsx';
 import { fakeLabSetUps } from './fake-lab-set-ups.ts';
 import { fakeSearches } from './fake-searches.ts';
 import { fakeSnapshots } from './fake-snapshots.ts';

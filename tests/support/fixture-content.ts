@@ -1,5 +1,5 @@
 import { compile } from '#authoring/compile/compile.ts';
-import { namedContent, type ContentService } from '#services/content-service.ts';
+import { namedContent, type ContentService } from '#services/content/content-service.ts';
 import { courseOf, soundFixture, type Fixture } from '#tests/authoring/fixture.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { ProvenPuzzle, PuzzlePages } from '#content/compiled.ts';
 import type { PuzzleSystem } from '#content/puzzle.ts';
-import type { ContentService } from '#services/content-service.ts';
+import type { ContentService } from '#services/content/content-service.ts';
 import { fixtureContent } from './fixture-content.ts';
 
 const moves = ['request', 'deliver', 'fire: retry timer'];

@@ -15,9 +15,9 @@ import type { EventBody } from '#progress/event.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { writeBackup } from '#storage/backup-text.ts';
 import { studyDayOf, type Instant } from '#scheduling/study-day.ts';
-import type { ContentService } from '#services/content-service.ts';
-import { cardGraded, previewGrades } from '#services/grading.ts';
-import { todaysQueue } from '#services/todays-queue.ts';
+import type { ContentService } from '#services/content/content-service.ts';
+import { cardGraded, previewGrades } from '#services/study/grading.ts';
+import { todaysQueue } from '#services/study/todays-queue.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { responseTo } from './responses.ts';
 

@@ -2,8 +2,8 @@
 import type { EventBody } from '#progress/event.ts';
 import type { SettingName, Settings } from '#progress/settings.ts';
 import { currentCard, gradeCurrent, startSession } from '#scheduling/session.ts';
-import { cardGraded, previewGrades } from '#services/grading.ts';
-import { todaysQueue } from '#services/todays-queue.ts';
+import { cardGraded, previewGrades } from '#services/study/grading.ts';
+import { todaysQueue } from '#services/study/todays-queue.ts';
 import { fixtureContent } from './fixture-content.ts';
 import { withManyCards } from './many-cards.ts';
 import { createMemoryStore } from './memory-store.ts';

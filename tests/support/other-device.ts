@@ -1,6 +1,6 @@
 import type { EventBody } from '#progress/event.ts';
-import type { Clock } from '#services/clock.ts';
-import { createBackupService } from '#services/log-backup.ts';
+import type { Clock } from '#services/device/clock.ts';
+import { createBackupService } from '#services/backup/log-backup.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { valueOf } from './stores.ts';
 

@@ -2,13 +2,13 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/preact';
 import { useState } from 'preact/hooks';
 import { afterEach, expect, test } from 'vitest';
-import { CheckboxList } from '#ui/checkbox-list.tsx';
-import { ChoiceBlank, FilledBlank } from '#ui/choice-blank.tsx';
-import { LiveRegion } from '#ui/live-region.tsx';
-import { MatchList } from '#ui/match-list.tsx';
-import { NumberField } from '#ui/number-field.tsx';
-import { OptionList } from '#ui/option-list.tsx';
-import { OrderList } from '#ui/order-list.tsx';
+import { CheckboxList } from '#ui/answers/checkbox-list.tsx';
+import { ChoiceBlank, FilledBlank } from '#ui/answers/choice-blank.tsx';
+import { LiveRegion } from '#ui/layout/live-region.tsx';
+import { MatchList } from '#ui/answers/match-list.tsx';
+import { NumberField } from '#ui/controls/number-field.tsx';
+import { OptionList } from '#ui/answers/option-list.tsx';
+import { OrderList } from '#ui/answers/order-list.tsx';
 
 afterEach(cleanup);
 

@@ -1,18 +1,18 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
-import { BarChart } from '#ui/bar-chart.tsx';
-import { Button } from '#ui/button.tsx';
-import { niceTop } from '#ui/chart-scale.ts';
-import { DayDots } from '#ui/day-dots.tsx';
-import { Dialog } from '#ui/dialog.tsx';
-import { Grades } from '#ui/grades.tsx';
-import { LineChart } from '#ui/line-chart.tsx';
-import { announce, LiveRegion } from '#ui/live-region.tsx';
-import { Notice } from '#ui/notice.tsx';
-import { Rail } from '#ui/rail.tsx';
-import { ScreenHeader } from '#ui/screen-header.tsx';
-import { Segments } from '#ui/segments.tsx';
+import { BarChart } from '#ui/charts/bar-chart.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { niceTop } from '#ui/charts/chart-scale.ts';
+import { DayDots } from '#ui/charts/day-dots.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import { Grades } from '#ui/answers/grades.tsx';
+import { LineChart } from '#ui/charts/line-chart.tsx';
+import { announce, LiveRegion } from '#ui/layout/live-region.tsx';
+import { Notice } from '#ui/layout/notice.tsx';
+import { Rail } from '#ui/charts/rail.tsx';
+import { ScreenHeader } from '#ui/layout/screen-header.tsx';
+import { Segments } from '#ui/controls/segments.tsx';
 
 afterEach(cleanup);
 

@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Run } from '#content/figure.ts';
 import { plainText } from '#content/markup.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { SpaceTimeDiagram } from '#ui/space-time/space-time-diagram.tsx';
 import { StepList } from '#ui/space-time/step-list.tsx';
-import { runSummary } from '../run-summary.ts';
+import { runSummary } from '#figures/player/run-summary.ts';
 import css from './table.module.css';
 
 interface GrowingDiagramProps {

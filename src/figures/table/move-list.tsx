@@ -3,9 +3,9 @@
  * it gets the focus.
  */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { classNames } from '#ui/class-names.ts';
-import { shortcutsEnabled } from '#ui/shortcuts-enabled.ts';
-import { useShortcuts } from '#ui/shortcuts.ts';
+import { classNames } from '#ui/styles/class-names.ts';
+import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import css from './table.module.css';
 import type { TableMove } from './table-move.ts';
 

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import type { TableNode } from '#simulator/table.ts';
-import cellStyles from '#ui/cell.module.css';
-import { Icon } from '#ui/icon.tsx';
+import cellStyles from '#ui/answers/cell.module.css';
+import { Icon } from '#ui/styles/icon.tsx';
 import styles from './node-card.module.css';
 import { nodeSentences, nodeView, type Changeable, type Holdings, type RowView } from './node-view.ts';
 

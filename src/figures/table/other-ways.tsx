@@ -1,5 +1,5 @@
-import { Button } from '#ui/button.tsx';
-import { Disclosure } from '#ui/disclosure.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
 import css from './table.module.css';
 import { sharedMoves, waysBack, type Play, type Way } from './play.ts';
 

@@ -9,8 +9,8 @@ import type { Replay } from '#simulator/replay.ts';
 import type { Happening } from '#simulator/schedule.ts';
 import { scriptLine } from '#simulator/script-line.ts';
 import type { Setup, World } from '#simulator/world.ts';
-import { UNITS_A_MOVE } from '../diagram-time.ts';
-import { runOfTrace } from '../run-of-trace.ts';
+import { UNITS_A_MOVE } from '#figures/runs/diagram-time.ts';
+import { runOfTrace } from '#figures/runs/run-of-trace.ts';
 import type { TableMove } from './table-move.ts';
 
 /** On a board written by hand, messages have no travel time of their own, so each is drawn with this length. */

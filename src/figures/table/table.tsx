@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { Icon } from '#ui/icon.tsx';
+import { Icon } from '#ui/styles/icon.tsx';
 import type { TableMessage, TableNode, TableState } from '#simulator/table.ts';
 import { DistanceTable } from './distance-table.tsx';
 import { MoveList } from './move-list.tsx';

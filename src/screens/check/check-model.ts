@@ -10,9 +10,9 @@ import type { CheckAnswer, CheckRow } from '#progress/rows.ts';
 import { dueOn } from '#scheduling/next-day.ts';
 import { studyDayOf, describeDue } from '#scheduling/study-day.ts';
 import type { PendingEvent } from '#services/journal/pending-event.ts';
-import { loadDrills, type DrillOf } from '#services/load-drills.ts';
+import { loadDrills, type DrillOf } from '#services/content/load-drills.ts';
 import type { Services } from '#services/services.ts';
-import type { StorageFault } from '#services/progress-service.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
 import {
   attemptsAt,
   headOf,
@@ -23,11 +23,11 @@ import {
   variantAfter,
   withAnswer,
 } from './check-attempt.ts';
-import { type AnswerDraft, draftOf, emptyDraft } from '#screens/item/draft.ts';
-import { responseOf, withKey } from '#screens/item/kinds.ts';
-import type { OpenItem } from '#screens/item/open-item.ts';
-import { createWriteQueue } from '../write-queue.ts';
-import { stateOf } from '../screen-model.ts';
+import { type AnswerDraft, draftOf, emptyDraft } from '#features/item/draft.ts';
+import { responseOf, withKey } from '#features/item/kinds.ts';
+import type { OpenItem } from '#features/item/open-item.ts';
+import { createWriteQueue } from '#features/saving/write-queue.ts';
+import { stateOf } from '#features/page/screen-model.ts';
 
 export interface OpenCheckItem extends OpenItem {
   /**

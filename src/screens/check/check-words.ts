@@ -1,5 +1,5 @@
 import type { Calibration } from '#assessment/calibration.ts';
-import { confidenceWords } from '../confidence-words.ts';
+import { confidenceWords } from '#features/item/confidence-words.ts';
 
 /** Says how well the learner's confidence matched the results. */
 export function calibrationWords({ confidence, right, of, verdict }: Calibration): string {

@@ -1,7 +1,7 @@
 import type { FamilySummary } from '#content/compiled.ts';
-import { href } from '#services/navigation-service.ts';
-import { LinkRow } from '#ui/link-row.tsx';
-import { Sheet } from '#ui/sheet.tsx';
+import { href } from '#services/device/navigation-service.ts';
+import { LinkRow } from '#ui/controls/link-row.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
 
 export function ConceptDrills({ drills }: { readonly drills: readonly FamilySummary[] }) {
   if (drills.length === 0) return null;

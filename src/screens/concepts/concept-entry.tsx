@@ -1,9 +1,9 @@
 import type { Concept } from '#content/track.ts';
 import { Prose } from '#figures/prose.tsx';
 import type { ConceptMemory } from '#scheduling/concept-memory.ts';
-import { href } from '#services/navigation-service.ts';
-import type { Hue } from '#ui/hue.ts';
-import { MemoryBar } from '../memory-bar.tsx';
+import { href } from '#services/device/navigation-service.ts';
+import type { Hue } from '#ui/styles/hue.ts';
+import { MemoryBar } from '#features/memory/memory-bar.tsx';
 import styles from './concepts-screen.module.css';
 
 interface ConceptEntryProps {

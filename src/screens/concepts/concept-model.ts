@@ -2,13 +2,13 @@ import { signal } from '@preact/signals';
 import type { Concept } from '#content/track.ts';
 import { newConcept, type ConceptMemory } from '#scheduling/concept-memory.ts';
 import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
-import { memoriesOf } from '#services/concept-memories.ts';
-import type { StorageFault } from '#services/progress-service.ts';
+import { memoriesOf } from '#services/study/concept-memories.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
-import { readSettings } from '#services/settings.ts';
-import { createWriteQueue } from '../write-queue.ts';
+import { readSettings } from '#services/study/settings.ts';
+import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { withStatus, type CardWithStatus } from './card-status.ts';
-import { keepLoading } from '../screen-model.ts';
+import { keepLoading } from '#features/page/screen-model.ts';
 
 export interface ConceptState {
   readonly isKept: boolean;

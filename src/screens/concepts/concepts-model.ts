@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
-import { readMemories, type Memories } from '#services/concept-memories.ts';
+import { readMemories, type Memories } from '#services/study/concept-memories.ts';
 import type { Services } from '#services/services.ts';
-import { keepLoading } from '../screen-model.ts';
+import { keepLoading } from '#features/page/screen-model.ts';
 
 export interface ConceptsState {
   /** The concepts that are not new. */

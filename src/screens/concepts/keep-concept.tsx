@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { Button } from '#ui/button.tsx';
-import { Foot } from '#ui/foot.tsx';
-import { announce } from '#ui/live-region.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Foot } from '#ui/layout/foot.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
 import type { ConceptModel } from './concept-model.ts';
 import styles from './concept-screen.module.css';
 

@@ -1,7 +1,7 @@
 import { recallCurve, type RecallCurve, type RecallPoint } from '#scheduling/recall-curve.ts';
-import chart from '#ui/chart.module.css';
-import { counted } from '../counted.ts';
-import { dateWords } from '../date-words.ts';
+import chart from '#ui/charts/chart.module.css';
+import { counted } from '#features/words/counted.ts';
+import { dateWords } from '#features/words/date-words.ts';
 import { percent } from './card-status.ts';
 import type { ConceptState } from './concept-model.ts';
 

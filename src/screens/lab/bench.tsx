@@ -2,9 +2,9 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { WhatIf } from '#content/what-if.ts';
 import { Table } from '#figures/table/table.tsx';
 import { tableOf } from '#simulator/table.ts';
-import { classNames } from '#ui/class-names.ts';
-import { announce } from '#ui/live-region.tsx';
-import { useIsWide } from '#ui/use-media.ts';
+import { classNames } from '#ui/styles/class-names.ts';
+import { announce } from '#ui/layout/live-region.tsx';
+import { useIsWide } from '#ui/layout/use-media.ts';
 import { Controls } from './controls.tsx';
 import { FaultsPart } from './faults-part.tsx';
 import { HistoryDialog, HistoryPart } from './history-part.tsx';
@@ -15,7 +15,7 @@ import { SetUpDialog } from './set-up-dialog.tsx';
 import { useFrames } from './use-frames.ts';
 import { VerdictPart } from './verdict-part.tsx';
 import { WhatIfPart } from './what-if-part.tsx';
-import page from '../table-page.module.css';
+import page from '#features/page/table-page.module.css';
 
 interface BenchProps {
   readonly model: LabModel;

@@ -1,11 +1,11 @@
 import { moveSentence } from '#simulator/sentence.ts';
-import { Button } from '#ui/button.tsx';
-import { Icon } from '#ui/icon.tsx';
-import { useShortcuts } from '#ui/shortcuts.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Icon } from '#ui/styles/icon.tsx';
+import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import type { LabModel, RunProgress } from './lab-model.ts';
 import styles from './lab-screen.module.css';
-import { momentText } from './words.ts';
-import page from '../table-page.module.css';
+import { momentText } from '#lab/words.ts';
+import page from '#features/page/table-page.module.css';
 
 /** What has just happened, or what can be done if nothing has. */
 function lastWords(model: LabModel, { setUp, run }: RunProgress): string {

@@ -1,6 +1,6 @@
-import { Icon } from '#ui/icon.tsx';
-import { announce } from '#ui/live-region.tsx';
-import { activeFaults, type ActiveFault } from './active-faults.ts';
+import { Icon } from '#ui/styles/icon.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { activeFaults, type ActiveFault } from '#lab/active-faults.ts';
 import styles from './lab-screen.module.css';
 import type { LabModel, RunProgress } from './lab-model.ts';
 

@@ -1,21 +1,21 @@
 import { useMemo, useState } from 'preact/hooks';
 import { plainText } from '#content/markup.ts';
-import { runSummary } from '#figures/run-summary.ts';
+import { runSummary } from '#figures/player/run-summary.ts';
 import { moveSentence } from '#simulator/sentence.ts';
-import { Button } from '#ui/button.tsx';
-import { copyText } from '#ui/copy-text.ts';
-import { Dialog } from '#ui/dialog.tsx';
-import { announce } from '#ui/live-region.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { copyText } from '#ui/controls/copy-text.ts';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
 import { SpaceTimeDiagram } from '#ui/space-time/space-time-diagram.tsx';
 import { StepList } from '#ui/space-time/step-list.tsx';
 import type { LabModel, RunProgress } from './lab-model.ts';
-import { landmarksOf, type Landmark } from './landmarks.ts';
+import { landmarksOf, type Landmark } from '#lab/landmarks.ts';
 import styles from './lab-screen.module.css';
 import { labWindow } from './lab-window.ts';
 import { labHref, linkText } from './settings-link.ts';
 import { TapeCanvas } from './tape-canvas.tsx';
-import { operationLines } from './words.ts';
-import page from '../table-page.module.css';
+import { operationLines } from '#lab/words.ts';
+import page from '#features/page/table-page.module.css';
 
 interface HistoryPartProps {
   readonly model: LabModel;

@@ -1,10 +1,10 @@
 import { useEffect, useId, useState } from 'preact/hooks';
 import { useServices } from '#services/services.ts';
-import type { SavedSetUp } from '#services/lab-set-ups.ts';
-import { Button } from '#ui/button.tsx';
-import { Disclosure } from '#ui/disclosure.tsx';
-import { IconButton } from '#ui/icon-button.tsx';
-import { announce } from '#ui/live-region.tsx';
+import type { SavedSetUp } from '#services/simulation/lab-set-ups.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { IconButton } from '#ui/controls/icon-button.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
 import { figureJson } from './figure-json.ts';
 import type { LabModel, RunProgress } from './lab-model.ts';
 import styles from './lab-screen.module.css';

@@ -11,11 +11,11 @@ import { moves } from '#simulator/moves.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';
 import { scriptLine } from '#simulator/script-line.ts';
 import { systemOf } from '#simulator/system.ts';
-import type { ActiveFault } from './active-faults.ts';
-import { createLabRun, nothingYet, type LabRun } from './lab-run.ts';
-import { labSetUp, type LabSetUp } from './lab-set-up.ts';
-import { harmfulRun } from './unlucky-run.ts';
-import { firstSettings, type LabSettings, type Past } from './settings.ts';
+import type { ActiveFault } from '#lab/active-faults.ts';
+import { createLabRun, nothingYet, type LabRun } from '#lab/lab-run.ts';
+import { labSetUp, type LabSetUp } from '#lab/lab-set-up.ts';
+import { harmfulRun } from '#lab/unlucky-run.ts';
+import { firstSettings, type LabSettings, type Past } from '#lab/settings.ts';
 
 /** How far a run has come, for what is not drawn in every frame. */
 export interface RunProgress {

@@ -6,8 +6,8 @@ import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
 import { moveSentence } from '#simulator/sentence.ts';
 import { handlesOf } from '#simulator/table.ts';
 import { isCut, type World } from '#simulator/world.ts';
-import { healing, linksOf, reconnecting, type NodePair } from './cut-links.ts';
-import type { LabSetUp } from './lab-set-up.ts';
+import { healing, linksOf, reconnecting, type NodePair } from '#lab/cut-links.ts';
+import type { LabSetUp } from '#lab/lab-set-up.ts';
 
 type AnyMove = Move<AnyProtocol>;
 type AnyWorld = World<AnyProtocol>;

@@ -1,6 +1,6 @@
 import { useId, useState } from 'preact/hooks';
 import styles from './lab-screen.module.css';
-import type { Span } from './settings.ts';
+import type { Span } from '#lab/settings.ts';
 
 interface LabNumberProps {
   readonly label: string;

@@ -1,7 +1,7 @@
-import { Deferred } from '#ui/deferred.tsx';
-import { PageHeader } from '../page-header.tsx';
-import type { Screen } from '../screen.ts';
-import page from '../table-page.module.css';
+import { Deferred } from '#ui/layout/deferred.tsx';
+import { PageHeader } from '#features/page/page-header.tsx';
+import type { Screen } from '#features/page/screen.ts';
+import page from '#features/page/table-page.module.css';
 
 export const labScreen: Screen<object> = {
   isFocused: true,

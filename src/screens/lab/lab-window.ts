@@ -1,6 +1,6 @@
 /** The stretch of a run that is drawn when it stands still, and which event of the picture is which instant of the run. */
 import type { Run, RunEvent } from '#content/figure.ts';
-import { runOfTrace } from '#figures/run-of-trace.ts';
+import { runOfTrace } from '#figures/runs/run-of-trace.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';
 import type { Happening } from '#simulator/schedule.ts';
 import { nodeName } from '#simulator/node-name.ts';

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { WhatIf } from '#content/what-if.ts';
 import { catalog } from '#protocols/catalog.ts';
 import { useServices } from '#services/services.ts';
-import { useMedia } from '#ui/use-media.ts';
+import { useMedia } from '#ui/layout/use-media.ts';
 import { Bench } from './bench.tsx';
 import { createLabModel, type LabModel } from './lab-model.ts';
 import { linkText, settingsIn } from './settings-link.ts';

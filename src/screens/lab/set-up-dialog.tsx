@@ -1,15 +1,15 @@
 import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
 import { useServices } from '#services/services.ts';
-import { Button } from '#ui/button.tsx';
-import { Dialog } from '#ui/dialog.tsx';
-import { ReferenceLinks } from '../reference-links.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import { ReferenceLinks } from '#features/reading/reference-links.tsx';
 import { KeepPart } from './keep-part.tsx';
 import type { LabModel, RunProgress } from './lab-model.ts';
-import { labSetUp } from './lab-set-up.ts';
+import { labSetUp } from '#lab/lab-set-up.ts';
 import { LabNumber } from './lab-number.tsx';
 import styles from './lab-screen.module.css';
 import { LabSelect } from './lab-select.tsx';
-import { firstSettings, limits, type LabSettings } from './settings.ts';
+import { firstSettings, limits, type LabSettings } from '#lab/settings.ts';
 import { SurroundingsPart } from './surroundings-part.tsx';
 
 interface SetUpDialogProps {

@@ -1,5 +1,5 @@
 /** A set-up as the text of a link, and back. Short, and readable by whoever gets it: `protocol=raft&size=5&loss=0.1`. */
-import { href } from '#services/navigation-service.ts';
+import { href } from '#services/device/navigation-service.ts';
 import type { NetworkFault } from '#simulator/schedule-options.ts';
 import {
   faultKinds,
@@ -10,7 +10,7 @@ import {
   type LabSettings,
   type SharedPosition,
   type Span,
-} from './settings.ts';
+} from '#lab/settings.ts';
 
 /** A script has no more moves. */
 const MOST_LISTED = 300;

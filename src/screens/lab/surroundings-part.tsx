@@ -1,14 +1,14 @@
 import { useState } from 'preact/hooks';
-import { Button } from '#ui/button.tsx';
-import { Disclosure } from '#ui/disclosure.tsx';
-import { IconButton } from '#ui/icon-button.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { IconButton } from '#ui/controls/icon-button.tsx';
 import { LabNumber, LabSpan } from './lab-number.tsx';
 import { LabSelect } from './lab-select.tsx';
 import styles from './lab-screen.module.css';
 import type { LabModel } from './lab-model.ts';
-import type { LabSetUp } from './lab-set-up.ts';
-import { faultKinds, limits, MOST_FAULTS, type LabFault, type LabFaultKind } from './settings.ts';
-import { faultText, faultWords } from './words.ts';
+import type { LabSetUp } from '#lab/lab-set-up.ts';
+import { faultKinds, limits, MOST_FAULTS, type LabFault, type LabFaultKind } from '#lab/settings.ts';
+import { faultText, faultWords } from '#lab/words.ts';
 
 interface SurroundingsPartProps {
   readonly model: LabModel;

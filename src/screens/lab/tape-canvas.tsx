@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { RunProgress } from './lab-model.ts';
 import styles from './lab-screen.module.css';
-import { tapeOf, type Stroke } from './tape.ts';
+import { tapeOf, type Stroke } from '#lab/tape.ts';
 
 interface TapeCanvasProps {
   readonly progress: RunProgress;

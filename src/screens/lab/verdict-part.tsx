@@ -1,10 +1,10 @@
 import { useEffect } from 'preact/hooks';
 import { useServices } from '#services/services.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import type { LabModel, RunProgress } from './lab-model.ts';
 import styles from './lab-screen.module.css';
-import type { HistoryViolation } from './verdict.ts';
-import { operationLabel } from './words.ts';
+import type { HistoryViolation } from '#lab/verdict.ts';
+import { operationLabel } from '#lab/words.ts';
 
 /** How many worlds the search for a broken rule may look at, and how long the search for another run keeps the page busy. */
 const MOST_WORLDS = 50_000;

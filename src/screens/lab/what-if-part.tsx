@@ -2,12 +2,12 @@ import { useState } from 'preact/hooks';
 import type { WhatIf } from '#content/what-if.ts';
 import { Prose } from '#figures/prose.tsx';
 import { plainText } from '#content/markup.ts';
-import { Button } from '#ui/button.tsx';
-import { announce } from '#ui/live-region.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
 import { useEffect } from 'preact/hooks';
 import type { Asked, LabModel } from './lab-model.ts';
 import styles from './lab-screen.module.css';
-import page from '../table-page.module.css';
+import page from '#features/page/table-page.module.css';
 
 interface WhatIfPartProps {
   readonly model: LabModel;

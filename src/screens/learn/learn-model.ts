@@ -1,10 +1,10 @@
 import { signal } from '@preact/signals';
 import type { TrackIndex } from '#content/compiled.ts';
 import { moduleState, type ModuleState } from '#progress/module-state.ts';
-import { readMemories } from '#services/concept-memories.ts';
+import { readMemories } from '#services/study/concept-memories.ts';
 import type { ConceptMemory } from '#scheduling/concept-memory.ts';
 import type { Services } from '#services/services.ts';
-import { keepLoading } from '../screen-model.ts';
+import { keepLoading } from '#features/page/screen-model.ts';
 
 /** How much of each module the learner has done. It is updated whenever the log changes. */
 export function createLearnModel({ progress, content, clock }: Services, track: TrackIndex) {

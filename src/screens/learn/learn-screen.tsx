@@ -1,16 +1,16 @@
 import type { TrackFront, TrackIndex } from '#content/compiled.ts';
-import { href } from '#services/navigation-service.ts';
+import { href } from '#services/device/navigation-service.ts';
 import { Prose } from '#figures/prose.tsx';
-import { LinkRow } from '#ui/link-row.tsx';
-import { Sheet } from '#ui/sheet.tsx';
-import { SourceLine } from '#ui/source-line.tsx';
-import { classNames } from '#ui/class-names.ts';
-import { PageHeader } from '../page-header.tsx';
-import type { Screen } from '../screen.ts';
+import { LinkRow } from '#ui/controls/link-row.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { SourceLine } from '#ui/text/source-line.tsx';
+import { classNames } from '#ui/styles/class-names.ts';
+import { PageHeader } from '#features/page/page-header.tsx';
+import type { Screen } from '#features/page/screen.ts';
 import { createLearnModel } from './learn-model.ts';
 import styles from './learn-screen.module.css';
 import { ModuleStep } from './module-step.tsx';
-import { useWatched } from '../screen-model.ts';
+import { useWatched } from '#features/page/screen-model.ts';
 
 interface LearnData {
   readonly index: TrackIndex;

@@ -1,9 +1,9 @@
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { ModuleState } from '#progress/module-state.ts';
-import { href } from '#services/navigation-service.ts';
-import { Disclosure } from '#ui/disclosure.tsx';
-import { LinkRow } from '#ui/link-row.tsx';
-import { Rail } from '#ui/rail.tsx';
+import { href } from '#services/device/navigation-service.ts';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { LinkRow } from '#ui/controls/link-row.tsx';
+import { Rail } from '#ui/charts/rail.tsx';
 import styles from './learn-screen.module.css';
 
 interface ModuleStepProps {

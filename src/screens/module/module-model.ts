@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Services } from '#services/services.ts';
-import { keepLoading } from '../screen-model.ts';
+import { keepLoading } from '#features/page/screen-model.ts';
 
 export type SectionMark = 'new' | 'open' | 'read';
 

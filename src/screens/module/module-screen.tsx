@@ -1,22 +1,22 @@
 import type { ModuleContent, ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import type { Module, Source } from '#content/track.ts';
 import { Prose } from '#figures/prose.tsx';
-import { href } from '#services/navigation-service.ts';
-import { Button } from '#ui/button.tsx';
-import { Foot } from '#ui/foot.tsx';
-import { Icon } from '#ui/icon.tsx';
-import { Notice } from '#ui/notice.tsx';
-import { Sheet } from '#ui/sheet.tsx';
-import { SourceList } from '#ui/source-list.tsx';
-import { classNames } from '#ui/class-names.ts';
-import { citedOrder } from '../cited-order.ts';
-import { OnPaper } from '../on-paper.tsx';
-import { PageHeader } from '../page-header.tsx';
-import { References } from '../references.tsx';
-import type { Screen } from '../screen.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Foot } from '#ui/layout/foot.tsx';
+import { Icon } from '#ui/styles/icon.tsx';
+import { Notice } from '#ui/layout/notice.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { SourceList } from '#ui/text/source-list.tsx';
+import { classNames } from '#ui/styles/class-names.ts';
+import { citedOrder } from '#features/reading/cited-order.ts';
+import { OnPaper } from '#features/print/on-paper.tsx';
+import { PageHeader } from '#features/page/page-header.tsx';
+import { References } from '#features/reading/references.tsx';
+import type { Screen } from '#features/page/screen.ts';
 import { createModuleModel, type SectionMark } from './module-model.ts';
 import styles from './module-screen.module.css';
-import { useWatched } from '../screen-model.ts';
+import { useWatched } from '#features/page/screen-model.ts';
 
 interface ModuleData {
   readonly content: ModuleContent;
@@ -40,7 +40,7 @@ export const moduleScreen: Screen<ModuleData> = {
   View: ModuleView,
 };
 
-const loadPrintedSections = async () => (await import('../printed-reading.tsx')).PrintedSections;
+const loadPrintedSections = async () => (await import('#features/print/printed-reading.tsx')).PrintedSections;
 
 /** Every text of the page, from top to bottom. */
 function textsOf({ status, summary, objectives, ...around }: Module) {

@@ -3,11 +3,11 @@ import type { Item } from '#content/item.ts';
 import { drillHead } from '#drills/drill-head.ts';
 import type { Level } from '#drills/family.ts';
 import { nextLevel, type DrillAnswer } from '#drills/next-level.ts';
-import { loadDrills, type DrillOf } from '#services/load-drills.ts';
-import type { StorageFault } from '#services/progress-service.ts';
+import { loadDrills, type DrillOf } from '#services/content/load-drills.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
-import { stateOf } from '../screen-model.ts';
-import { createWriteQueue } from '../write-queue.ts';
+import { stateOf } from '#features/page/screen-model.ts';
+import { createWriteQueue } from '#features/saving/write-queue.ts';
 
 /** Drills never run out, so the screen pauses after this many and offers to stop. */
 export const DRILLS_PER_SET = 5;

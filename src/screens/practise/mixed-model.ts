@@ -2,12 +2,12 @@ import { drawMixed, sectionOfItem } from '#assessment/mixed-draw.ts';
 import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
 import type { Item } from '#content/item.ts';
 import { drillAfterMiss, drillHead } from '#drills/drill-head.ts';
-import { loadDrills, type DrillOf } from '#services/load-drills.ts';
-import { nullIfUnavailable } from '#services/null-if-unavailable.ts';
-import type { StorageFault } from '#services/progress-service.ts';
+import { loadDrills, type DrillOf } from '#services/content/load-drills.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
-import { stateOf } from '../screen-model.ts';
-import { createWriteQueue } from '../write-queue.ts';
+import { stateOf } from '#features/page/screen-model.ts';
+import { createWriteQueue } from '#features/saving/write-queue.ts';
 
 export interface MixedQuestion {
   readonly item: Item;

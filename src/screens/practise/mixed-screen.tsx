@@ -1,18 +1,18 @@
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
-import { UnscoredQuestion } from '#screens/item/unscored-question.tsx';
-import { href } from '#services/navigation-service.ts';
+import { UnscoredQuestion } from '#features/item/unscored-question.tsx';
+import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
-import { Button } from '#ui/button.tsx';
-import { Foot } from '#ui/foot.tsx';
-import { LinkRow } from '#ui/link-row.tsx';
-import { Segments } from '#ui/segments.tsx';
-import { Sheet } from '#ui/sheet.tsx';
-import { counted } from '../counted.ts';
-import { PageHeader } from '../page-header.tsx';
-import { pathOfParagraph } from '../paragraph-path.ts';
-import type { Screen } from '../screen.ts';
-import { StorageNotice } from '../storage-notice.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Foot } from '#ui/layout/foot.tsx';
+import { LinkRow } from '#ui/controls/link-row.tsx';
+import { Segments } from '#ui/controls/segments.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { counted } from '#features/words/counted.ts';
+import { PageHeader } from '#features/page/page-header.tsx';
+import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
+import type { Screen } from '#features/page/screen.ts';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { createMixedModel, type MixedModel } from './mixed-model.ts';
 
 /** Five questions from different sections that the learner has read. They are not scored like a check. */

@@ -1,8 +1,8 @@
 import type { CheckRow } from '#progress/rows.ts';
-import { nullIfUnavailable } from '#services/null-if-unavailable.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { Services } from '#services/services.ts';
-import { todaysQueue, type TodaysQueue } from '#services/todays-queue.ts';
-import { keepLoading, stateOf } from '../screen-model.ts';
+import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
+import { keepLoading, stateOf } from '#features/page/screen-model.ts';
 
 /** Each part is `null` for as long as it is not known. The page works without it. */
 interface PractiseState {

@@ -1,8 +1,8 @@
-import { href } from '#services/navigation-service.ts';
-import type { TodaysQueue } from '#services/todays-queue.ts';
-import { Button } from '#ui/button.tsx';
-import { Sheet } from '#ui/sheet.tsx';
-import { counted } from '../counted.ts';
+import { href } from '#services/device/navigation-service.ts';
+import type { TodaysQueue } from '#services/study/todays-queue.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { counted } from '#features/words/counted.ts';
 
 /** What today's review holds, in cards and minutes. It only stands out while there are cards to review. */
 export function ReviewOffer({ queue }: { readonly queue: TodaysQueue | null }) {

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import type { PuzzleSummary } from '#content/compiled.ts';
 import type { PuzzleRow } from '#progress/rows.ts';
-import type { StorageFault } from '#services/progress-service.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
 
 export interface PuzzleStatus {

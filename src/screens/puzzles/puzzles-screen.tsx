@@ -1,12 +1,12 @@
 import { useEffect, useMemo } from 'preact/hooks';
 import type { ModuleSummary, PuzzleSummary } from '#content/compiled.ts';
-import { href } from '#services/navigation-service.ts';
+import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
-import { LinkRow } from '#ui/link-row.tsx';
-import { Sheet } from '#ui/sheet.tsx';
-import { PageHeader } from '../page-header.tsx';
-import type { Screen } from '../screen.ts';
-import { StorageNotice } from '../storage-notice.tsx';
+import { LinkRow } from '#ui/controls/link-row.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { PageHeader } from '#features/page/page-header.tsx';
+import type { Screen } from '#features/page/screen.ts';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { createPuzzlesModel, type PuzzleStatus } from './puzzles-model.ts';
 
 interface PuzzlesData {

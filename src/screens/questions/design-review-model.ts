@@ -3,10 +3,10 @@ import { ok } from '#base/result.ts';
 import type { DesignReviewRow } from '#progress/rows.ts';
 import type { JournalEntry } from '#services/journal/journal.ts';
 import { moveEntryToLog } from '#services/journal/journal-to-log.ts';
-import type { StorageFault } from '#services/progress-service.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
-import { createWriteQueue } from '../write-queue.ts';
-import { keepLoading, stateOf } from '../screen-model.ts';
+import { createWriteQueue } from '#features/saving/write-queue.ts';
+import { keepLoading, stateOf } from '#features/page/screen-model.ts';
 
 /** The review that is being written. */
 export interface Draft {

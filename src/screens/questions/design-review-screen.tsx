@@ -1,14 +1,14 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { QuestionPages } from '#content/compiled.ts';
 import { useServices } from '#services/services.ts';
-import { PageHeader } from '../page-header.tsx';
-import type { Screen } from '../screen.ts';
-import { StorageNotice } from '../storage-notice.tsx';
+import { PageHeader } from '#features/page/page-header.tsx';
+import type { Screen } from '#features/page/screen.ts';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { createDesignReviewModel, type DesignReviewModel } from './design-review-model.ts';
 import { KeptReviews } from './kept-reviews.tsx';
 import { ReviewForm } from './review-form.tsx';
 import { WorkedExamples } from './worked-examples.tsx';
-import { useWatched } from '../screen-model.ts';
+import { useWatched } from '#features/page/screen-model.ts';
 
 export const designReviewScreen: Screen<QuestionPages> = {
   load: (_params, content) => content.questions(),

@@ -1,13 +1,13 @@
 import { useState } from 'preact/hooks';
 import type { Question } from '#content/track.ts';
 import type { DesignReviewRow } from '#progress/rows.ts';
-import { Button } from '#ui/button.tsx';
-import { Dialog } from '#ui/dialog.tsx';
-import { EmptyState } from '#ui/empty-state.tsx';
-import { Foot } from '#ui/foot.tsx';
-import { IconButton } from '#ui/icon-button.tsx';
-import { announce } from '#ui/live-region.tsx';
-import { Sheet } from '#ui/sheet.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import { EmptyState } from '#ui/layout/empty-state.tsx';
+import { Foot } from '#ui/layout/foot.tsx';
+import { IconButton } from '#ui/controls/icon-button.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
 import { systemName, type DesignReviewModel } from './design-review-model.ts';
 import styles from './design-review-screen.module.css';
 

@@ -1,6 +1,6 @@
 import type { Question } from '#content/track.ts';
 import { Prose } from '#figures/prose.tsx';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import styles from './questions-screen.module.css';
 
 /** All six questions on one page. Only this table is printed, with room to write beside each question. */

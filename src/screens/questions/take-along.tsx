@@ -1,8 +1,8 @@
 import type { Question } from '#content/track.ts';
-import { designReviewMarkdown } from '#services/exports.ts';
+import { designReviewMarkdown } from '#services/backup/exports.ts';
 import { useServices } from '#services/services.ts';
-import { Button } from '#ui/button.tsx';
-import { announce } from '#ui/live-region.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
 import { systemName, type DesignReviewModel, type Draft } from './design-review-model.ts';
 
 interface TakeAlongProps {

@@ -3,12 +3,12 @@ import type { QuestionPages } from '#content/compiled.ts';
 import type { Question } from '#content/track.ts';
 import type { WorkedExample } from '#content/worked-example.ts';
 import { Prose } from '#figures/prose.tsx';
-import { Disclosure } from '#ui/disclosure.tsx';
-import { Sheet } from '#ui/sheet.tsx';
-import { SourceList } from '#ui/source-list.tsx';
-import { classNames } from '#ui/class-names.ts';
-import { citedOrder } from '../cited-order.ts';
-import { References } from '../references.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { SourceList } from '#ui/text/source-list.tsx';
+import { classNames } from '#ui/styles/class-names.ts';
+import { citedOrder } from '#features/reading/cited-order.ts';
+import { References } from '#features/reading/references.tsx';
 import styles from './design-review-screen.module.css';
 
 /**

@@ -1,12 +1,12 @@
 import { useEffect, useId, useRef, useState } from 'preact/hooks';
 import type { OwnWords } from '#content/section.ts';
 import { Prose } from '#figures/prose.tsx';
-import { keepOwnWords, ownWordsAt } from '#services/own-words.ts';
+import { keepOwnWords, ownWordsAt } from '#services/study/own-words.ts';
 import { useServices } from '#services/services.ts';
-import { Button } from '#ui/button.tsx';
-import { toggled } from '#ui/checkbox-list.tsx';
-import { Choices } from '#ui/option-list.tsx';
-import { Sheet } from '#ui/sheet.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { toggled } from '#ui/answers/checkbox-list.tsx';
+import { Choices } from '#ui/answers/option-list.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
 import type { ReaderModel } from './reader-model.ts';
 
 interface OwnWordsProps {

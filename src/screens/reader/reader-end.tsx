@@ -1,23 +1,23 @@
 import { useEffect } from 'preact/hooks';
 import type { ModuleContent } from '#content/compiled.ts';
 import type { Section } from '#content/section.ts';
-import { href } from '#services/navigation-service.ts';
+import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
-import { Button } from '#ui/button.tsx';
-import { Deferred } from '#ui/deferred.tsx';
-import { Foot } from '#ui/foot.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Deferred } from '#ui/layout/deferred.tsx';
+import { Foot } from '#ui/layout/foot.tsx';
+import { Moment } from '#ui/layout/moment.tsx';
 import { Prose } from '#figures/prose.tsx';
-import { Sheet } from '#ui/sheet.tsx';
-import type { SectionPlace } from '../section-place.ts';
-import { PuzzleLinks } from '../puzzle-links.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import type { SectionPlace } from '#features/reading/section-place.ts';
+import { PuzzleLinks } from '#features/reading/puzzle-links.tsx';
 import type { ReaderModel } from './reader-model.ts';
-import { ReferenceLinks } from '../reference-links.tsx';
+import { ReferenceLinks } from '#features/reading/reference-links.tsx';
 import { UndoRecall } from './recall-prompts.tsx';
 import styles from './reader-screen.module.css';
 import { sectionMoment } from './section-moment.ts';
 
-const loadInstallOffer = async () => (await import('../install-offer.tsx')).InstallOffer;
+const loadInstallOffer = async () => (await import('#features/saving/install-offer.tsx')).InstallOffer;
 
 interface ReaderEndProps {
   readonly content: ModuleContent;

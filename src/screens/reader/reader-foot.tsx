@@ -1,9 +1,9 @@
 import type { RefObject } from 'preact';
 import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { PinnedActions, type FigureAction } from '#figures/main-action.tsx';
-import { scrollBehavior } from '#ui/bring-into-view.ts';
-import { Button } from '#ui/button.tsx';
-import { Foot } from '#ui/foot.tsx';
+import { PinnedActions, type FigureAction } from '#figures/player/main-action.tsx';
+import { scrollBehavior } from '#ui/layout/bring-into-view.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Foot } from '#ui/layout/foot.tsx';
 import type { ReaderModel } from './reader-model.ts';
 import styles from './reader-screen.module.css';
 import type { StepsBack } from './use-steps-back.ts';

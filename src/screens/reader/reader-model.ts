@@ -8,10 +8,10 @@ import type { EventBody, ProgressEvent } from '#progress/event.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import type { PendingEvent } from '#services/journal/pending-event.ts';
 import type { Services } from '#services/services.ts';
-import type { StorageFault } from '#services/progress-service.ts';
-import { gradesUndone } from '../grades-undone.ts';
-import { createWriteQueue } from '../write-queue.ts';
-import { stateOf } from '../screen-model.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
+import { gradesUndone } from '#features/cards/grades-undone.ts';
+import { createWriteQueue } from '#features/saving/write-queue.ts';
+import { stateOf } from '#features/page/screen-model.ts';
 
 /** What a section needs beside its own text. Only deeper sections have questions at the end. */
 export interface ReadContent extends ModuleContent {

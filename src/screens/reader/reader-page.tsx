@@ -2,21 +2,21 @@ import { Fragment } from 'preact';
 import type { ModuleContent } from '#content/compiled.ts';
 import { isExperiment, predictionOf } from '#content/minutes.ts';
 import type { Block, Section } from '#content/section.ts';
-import { FigurePlayer } from '#figures/figure-player.tsx';
+import { FigurePlayer } from '#figures/player/figure-player.tsx';
 import { Prose } from '#figures/prose.tsx';
-import { verdictWords } from '#figures/verdict-words.ts';
-import { Deferred } from '#ui/deferred.tsx';
-import { OptionList } from '#ui/option-list.tsx';
-import { SourceList } from '#ui/source-list.tsx';
-import { citedOrder } from '../cited-order.ts';
-import { ProseBlock } from '../prose-block.tsx';
-import { References } from '../references.tsx';
+import { verdictWords } from '#figures/player/verdict-words.ts';
+import { Deferred } from '#ui/layout/deferred.tsx';
+import { OptionList } from '#ui/answers/option-list.tsx';
+import { SourceList } from '#ui/text/source-list.tsx';
+import { citedOrder } from '#features/reading/cited-order.ts';
+import { ProseBlock } from '#features/reading/prose-block.tsx';
+import { References } from '#features/reading/references.tsx';
 import type { ReaderModel } from './reader-model.ts';
 import styles from './reader-screen.module.css';
 
 const loadOwnWords = async () => (await import('./own-words.tsx')).OwnWordsQuestion;
-const loadRecord = async () => (await import('#figures/record-in-text.tsx')).RecordInText;
-const loadModelMap = async () => (await import('#figures/model-map.tsx')).ModelMap;
+const loadRecord = async () => (await import('#figures/transcript/record-in-text.tsx')).RecordInText;
+const loadModelMap = async () => (await import('#figures/model-map/model-map.tsx')).ModelMap;
 
 interface GuessFirstProps {
   readonly section: Section;

@@ -4,12 +4,12 @@ import { majorOf } from '#content/revision.ts';
 import type { Section } from '#content/section.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { useServices } from '#services/services.ts';
-import { Button } from '#ui/button.tsx';
-import { Foot } from '#ui/foot.tsx';
-import { CardFace } from '../card-face.tsx';
-import { isDoubleTap } from '../double-tap.ts';
-import { Icon } from '#ui/icon.tsx';
-import { useShortcuts } from '#ui/shortcuts.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Foot } from '#ui/layout/foot.tsx';
+import { CardFace } from '#features/cards/card-face.tsx';
+import { isDoubleTap } from '#features/cards/double-tap.ts';
+import { Icon } from '#ui/styles/icon.tsx';
+import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import type { ReaderModel } from './reader-model.ts';
 import styles from './reader-screen.module.css';
 

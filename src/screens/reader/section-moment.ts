@@ -1,7 +1,7 @@
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Grade } from '#scheduling/memory.ts';
-import type { Drawing } from '#ui/moment-drawing.tsx';
-import { counted } from '../counted.ts';
+import type { Drawing } from '#ui/layout/moment-drawing.tsx';
+import { counted } from '#features/words/counted.ts';
 
 interface SectionMoment {
   /** Whether this was the last unread core section, in whichever order the learner read them. */

@@ -2,11 +2,11 @@ import { useState } from 'preact/hooks';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item } from '#content/item.ts';
 import { drillAfterMiss } from '#drills/drill-head.ts';
-import { UnscoredQuestion } from '#screens/item/unscored-question.tsx';
-import { loadDrills } from '#services/load-drills.ts';
-import { nullIfUnavailable } from '#services/null-if-unavailable.ts';
+import { UnscoredQuestion } from '#features/item/unscored-question.tsx';
+import { loadDrills } from '#services/content/load-drills.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { useServices } from '#services/services.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import type { ReaderModel } from './reader-model.ts';
 
 interface SectionQuestionsProps {

@@ -1,6 +1,6 @@
 /** Remembers how the learner moved through the steps of a section, so that Back can retrace it. */
 import { useEffect, useRef } from 'preact/hooks';
-import { scrollBehavior } from '#ui/bring-into-view.ts';
+import { scrollBehavior } from '#ui/layout/bring-into-view.ts';
 
 export interface StepsBack {
   /** Called before a move within the step. `undo` reverses what the move does to a figure. */

@@ -1,6 +1,6 @@
 import type { RecordPage } from '#content/compiled.ts';
 import { plainText } from '#content/markup.ts';
-import { hasWordBeginning, normalized, wordsIn } from '../find-words.ts';
+import { hasWordBeginning, normalized, wordsIn } from '#text-search/find-words.ts';
 
 /** The records in which each word of the query begins some word, be it in their text, a command or an output. */
 export function matchingRecords(records: readonly RecordPage[], query: string): readonly RecordPage[] {

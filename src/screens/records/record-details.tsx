@@ -1,22 +1,22 @@
 import type { RecordPage, RecordPages } from '#content/compiled.ts';
 import { ChangedSince } from '#figures/changed-since.tsx';
 import { Prose } from '#figures/prose.tsx';
-import { seenOnAndWhen } from '#figures/seen-on.ts';
-import { Transcript } from '#figures/transcript.tsx';
-import { TryIt } from '#figures/try-it.tsx';
-import { useRunPlayer } from '#figures/use-run-player.ts';
-import { href } from '#services/navigation-service.ts';
-import { Deferred } from '#ui/deferred.tsx';
-import { LinkRow } from '#ui/link-row.tsx';
-import { Sheet } from '#ui/sheet.tsx';
-import { SourceList } from '#ui/source-list.tsx';
-import { classNames } from '#ui/class-names.ts';
-import { citedOrder } from '../cited-order.ts';
-import { PageHeader } from '../page-header.tsx';
-import { References } from '../references.tsx';
+import { seenOnAndWhen } from '#figures/transcript/seen-on.ts';
+import { Transcript } from '#figures/transcript/transcript.tsx';
+import { TryIt } from '#figures/transcript/try-it.tsx';
+import { useRunPlayer } from '#figures/player/use-run-player.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { Deferred } from '#ui/layout/deferred.tsx';
+import { LinkRow } from '#ui/controls/link-row.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { SourceList } from '#ui/text/source-list.tsx';
+import { classNames } from '#ui/styles/class-names.ts';
+import { citedOrder } from '#features/reading/cited-order.ts';
+import { PageHeader } from '#features/page/page-header.tsx';
+import { References } from '#features/reading/references.tsx';
 import styles from './record-details.module.css';
 
-const loadMessages = async () => (await import('#figures/recorded-messages.tsx')).RecordedMessages;
+const loadMessages = async () => (await import('#figures/transcript/recorded-messages.tsx')).RecordedMessages;
 
 interface RecordDetailsProps {
   readonly record: RecordPage;

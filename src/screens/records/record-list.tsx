@@ -1,12 +1,12 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { RecordPage } from '#content/compiled.ts';
 import { Prose } from '#figures/prose.tsx';
-import { href } from '#services/navigation-service.ts';
-import { Button } from '#ui/button.tsx';
-import { EmptyState } from '#ui/empty-state.tsx';
-import { announce } from '#ui/live-region.tsx';
-import { FindField } from '../find-field.tsx';
-import { PageHeader } from '../page-header.tsx';
+import { href } from '#services/device/navigation-service.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { EmptyState } from '#ui/layout/empty-state.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { FindField } from '#features/page/find-field.tsx';
+import { PageHeader } from '#features/page/page-header.tsx';
 import { bySystem, matchingRecords } from './find-records.ts';
 import styles from './record-list.module.css';
 

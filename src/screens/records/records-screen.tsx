@@ -1,5 +1,5 @@
 import type { RecordPage, RecordPages } from '#content/compiled.ts';
-import type { Screen } from '../screen.ts';
+import type { Screen } from '#features/page/screen.ts';
 import { RecordDetails } from './record-details.tsx';
 import { RecordList } from './record-list.tsx';
 

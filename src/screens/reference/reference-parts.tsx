@@ -1,8 +1,8 @@
 /** The three parts of a page to look up a protocol: what a node keeps, what it sends, and what it does. */
 import type { Harm, ReferencePage, ReferenceRule } from '#content/reference-page.ts';
-import { labLinkOfProtocol } from '#figures/lab-link.ts';
+import { labLinkOfProtocol } from '#figures/player/lab-link.ts';
 import { Prose } from '#figures/prose.tsx';
-import { classNames } from '#ui/class-names.ts';
+import { classNames } from '#ui/styles/class-names.ts';
 import styles from './reference-screen.module.css';
 
 interface PartProps {

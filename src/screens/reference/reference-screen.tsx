@@ -1,17 +1,17 @@
 import type { ReferencePages } from '#content/compiled.ts';
 import type { Source } from '#content/track.ts';
-import { labLinkOfProtocol } from '#figures/lab-link.ts';
+import { labLinkOfProtocol } from '#figures/player/lab-link.ts';
 import { Prose } from '#figures/prose.tsx';
-import { href } from '#services/navigation-service.ts';
-import { classNames } from '#ui/class-names.ts';
-import type { Hue } from '#ui/hue.ts';
-import { LinkRow } from '#ui/link-row.tsx';
-import { Sheet } from '#ui/sheet.tsx';
-import { SourceList } from '#ui/source-list.tsx';
-import { citedOrder } from '../cited-order.ts';
-import { PageHeader } from '../page-header.tsx';
-import { References } from '../references.tsx';
-import type { Screen } from '../screen.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { classNames } from '#ui/styles/class-names.ts';
+import type { Hue } from '#ui/styles/hue.ts';
+import { LinkRow } from '#ui/controls/link-row.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { SourceList } from '#ui/text/source-list.tsx';
+import { citedOrder } from '#features/reading/cited-order.ts';
+import { PageHeader } from '#features/page/page-header.tsx';
+import { References } from '#features/reading/references.tsx';
+import type { Screen } from '#features/page/screen.ts';
 import { Messages, Rules, State } from './reference-parts.tsx';
 import styles from './reference-screen.module.css';
 

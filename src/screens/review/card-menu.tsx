@@ -1,7 +1,7 @@
 import type { DeckCard } from '#content/compiled.ts';
-import { Button } from '#ui/button.tsx';
-import { Deferred } from '#ui/deferred.tsx';
-import { Disclosure } from '#ui/disclosure.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Deferred } from '#ui/layout/deferred.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
 import type { ReviewModel } from './review-model.ts';
 
 const loadRewordDialog = async () => (await import('./reword-dialog.tsx')).RewordDialog;

@@ -1,8 +1,8 @@
 import type { DeckCard } from '#content/compiled.ts';
 import type { Source } from '#content/track.ts';
-import { pathOfParagraph } from '../paragraph-path.ts';
-import { href } from '#services/navigation-service.ts';
-import { SourceLine } from '#ui/source-line.tsx';
+import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { SourceLine } from '#ui/text/source-line.tsx';
 
 interface CardOriginProps {
   readonly card: DeckCard;

@@ -1,7 +1,7 @@
 import type { Deck, ModuleSummary } from '#content/compiled.ts';
-import { Rail } from '#ui/rail.tsx';
-import { Sheet } from '#ui/sheet.tsx';
-import { basisWords, lengthWords } from '../memory-words.ts';
+import { Rail } from '#ui/charts/rail.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { basisWords, lengthWords } from '#features/memory/memory-words.ts';
 import type { ConceptGain } from './review-gains.ts';
 
 interface GainListProps {

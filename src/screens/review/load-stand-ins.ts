@@ -2,9 +2,9 @@ import { sectionOfItem } from '#assessment/mixed-draw.ts';
 import type { Item } from '#content/item.ts';
 import { majorOf } from '#content/revision.ts';
 import { chooseStandIns } from '#drills/stand-ins.ts';
-import { loadDrills } from '#services/load-drills.ts';
+import { loadDrills } from '#services/content/load-drills.ts';
 import type { Services } from '#services/services.ts';
-import type { TodaysQueue } from '#services/todays-queue.ts';
+import type { TodaysQueue } from '#services/study/todays-queue.ts';
 
 /**
  * Makes the drills of a review while its first card is open, so that card is never replaced. The code of the families

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { DeckCard, ModuleSummary } from '#content/compiled.ts';
-import { Button } from '#ui/button.tsx';
-import { Foot } from '#ui/foot.tsx';
-import { CardFace } from '../card-face.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Foot } from '#ui/layout/foot.tsx';
+import { CardFace } from '#features/cards/card-face.tsx';
 import type { ReviewModel } from './review-model.ts';
 import styles from './review-screen.module.css';
 

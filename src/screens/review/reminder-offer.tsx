@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
-import { saveReminder } from '#screens/reminder/save-reminder.ts';
-import { dismiss } from '#services/dismissals.ts';
+import { saveReminder } from '#features/reminder/save-reminder.ts';
+import { dismiss } from '#services/device/dismissals.ts';
 import { useServices } from '#services/services.ts';
-import { readSettings } from '#services/settings.ts';
-import { Button } from '#ui/button.tsx';
-import { announce } from '#ui/live-region.tsx';
-import { Notice } from '#ui/notice.tsx';
+import { readSettings } from '#services/study/settings.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { Notice } from '#ui/layout/notice.tsx';
 
 const SAVED = 'Open the saved file to add the reminder to your calendar. You can pick another time in Settings.';
 

@@ -2,9 +2,9 @@ import { useState } from 'preact/hooks';
 import type { Item } from '#content/item.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { describeDue } from '#scheduling/study-day.ts';
-import { UnscoredQuestion } from '#screens/item/unscored-question.tsx';
-import type { GradePreview } from '#services/grading.ts';
-import { Button } from '#ui/button.tsx';
+import { UnscoredQuestion } from '#features/item/unscored-question.tsx';
+import type { GradePreview } from '#services/study/grading.ts';
+import { Button } from '#ui/controls/button.tsx';
 
 interface ReviewDrillProps {
   readonly drill: Item;

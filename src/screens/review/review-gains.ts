@@ -2,8 +2,8 @@ import type { DeckCard } from '#content/compiled.ts';
 import type { CardRow } from '#progress/rows.ts';
 import { type ConceptMemory, typicalMemory } from '#scheduling/concept-memory.ts';
 import type { Grade } from '#scheduling/memory.ts';
-import { counted } from '../counted.ts';
-import { lengthWords } from '../memory-words.ts';
+import { counted } from '#features/words/counted.ts';
+import { lengthWords } from '#features/memory/memory-words.ts';
 
 /** The memory of a concept before and after a review. */
 export interface ConceptGain {

@@ -16,14 +16,14 @@ import {
   type Session,
 } from '#scheduling/session.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
-import { cardGraded, previewGrades, type GradePreview } from '#services/grading.ts';
+import { cardGraded, previewGrades, type GradePreview } from '#services/study/grading.ts';
 import type { Services } from '#services/services.ts';
-import { todaysQueue, type TodaysQueue } from '#services/todays-queue.ts';
-import type { StorageFault } from '#services/progress-service.ts';
-import { isDoubleTap } from '../double-tap.ts';
-import { gradesUndone } from '../grades-undone.ts';
-import { createWriteQueue } from '../write-queue.ts';
-import { stateOf } from '../screen-model.ts';
+import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
+import { isDoubleTap } from '#features/cards/double-tap.ts';
+import { gradesUndone } from '#features/cards/grades-undone.ts';
+import { createWriteQueue } from '#features/saving/write-queue.ts';
+import { stateOf } from '#features/page/screen-model.ts';
 
 /** The events that undo one step. */
 type Undo = readonly EventBody[];

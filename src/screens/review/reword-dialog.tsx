@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
 import type { DeckCard } from '#content/compiled.ts';
 import { LONGEST_OWN_WORDS_CHARACTERS } from '#progress/limits.ts';
-import { keepTypedWords, typedWords, type TypedWords } from '#services/typed-words.ts';
-import { Button } from '#ui/button.tsx';
-import { Dialog } from '#ui/dialog.tsx';
+import { keepTypedWords, typedWords, type TypedWords } from '#services/study/typed-words.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
 import type { ReviewModel } from './review-model.ts';
 import styles from './review-screen.module.css';
 

@@ -1,12 +1,12 @@
 import { computed } from '@preact/signals';
 import type { SearchEntry } from '#content/compiled.ts';
-import { nullIfUnavailable } from '#services/null-if-unavailable.ts';
-import { ContentUnavailable, type ContentService } from '#services/content-service.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import { ContentUnavailable, type ContentService } from '#services/content/content-service.ts';
 import type { Services } from '#services/services.ts';
-import { passageFor, passagesOf, type Passages } from './passages.ts';
-import { grouped, meantWords, resultsFor } from './rank.ts';
-import { indexWords, type WordIndex } from './word-index.ts';
-import { stateOf } from '../screen-model.ts';
+import { passageFor, passagesOf, type Passages } from '#text-search/passages.ts';
+import { grouped, meantWords, resultsFor } from '#text-search/rank.ts';
+import { indexWords, type WordIndex } from '#text-search/word-index.ts';
+import { stateOf } from '#features/page/screen-model.ts';
 
 interface SearchState {
   readonly query: string;

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { SearchEntry } from '#content/compiled.ts';
-import { href } from '#services/navigation-service.ts';
-import { Button } from '#ui/button.tsx';
-import { classNames } from '#ui/class-names.ts';
-import { mentions, type Group } from './rank.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { classNames } from '#ui/styles/class-names.ts';
+import { mentions, type Group } from '#text-search/rank.ts';
 import type { SearchModel } from './search-model.ts';
 import styles from './search-screen.module.css';
 

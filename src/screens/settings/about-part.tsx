@@ -1,9 +1,9 @@
-import { href } from '#services/navigation-service.ts';
-import { LinkRow } from '#ui/link-row.tsx';
-import { Sheet } from '#ui/sheet.tsx';
-import { WayToInstall } from '../install-offer.tsx';
+import { href } from '#services/device/navigation-service.ts';
+import { LinkRow } from '#ui/controls/link-row.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { WayToInstall } from '#features/saving/install-offer.tsx';
 import { MistakeReport } from './mistake-report.tsx';
-import { Part } from '../you-page.tsx';
+import { Part } from '#features/page/you-page.tsx';
 
 export function AboutPart() {
   return (

@@ -1,15 +1,15 @@
 import { useEffect } from 'preact/hooks';
-import { AddQuestion } from '#screens/backup/add-question.tsx';
-import type { BackupModel } from '#screens/backup/backup-model.ts';
-import { BackupOutcome } from '#screens/backup/backup-outcome.tsx';
-import { EarlierCopies } from '#screens/backup/earlier-copies.tsx';
-import { FileButton } from '#screens/backup/file-button.tsx';
-import { OutcomeNotice } from '#screens/backup/outcome-notice.tsx';
-import { Button } from '#ui/button.tsx';
-import { Disclosure } from '#ui/disclosure.tsx';
-import { Sheet } from '#ui/sheet.tsx';
+import { AddQuestion } from '#features/backup/add-question.tsx';
+import type { BackupModel } from '#features/backup/backup-model.ts';
+import { BackupOutcome } from '#features/backup/backup-outcome.tsx';
+import { EarlierCopies } from '#features/backup/earlier-copies.tsx';
+import { FileButton } from '#features/backup/file-button.tsx';
+import { OutcomeNotice } from '#features/backup/outcome-notice.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
 import type { KeepingModel } from './keeping-model.ts';
-import { Part } from '../you-page.tsx';
+import { Part } from '#features/page/you-page.tsx';
 
 interface BackupPartProps {
   readonly model: BackupModel;

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
-import type { BackupModel } from '#screens/backup/backup-model.ts';
-import { entries } from '#screens/backup/backup-words.ts';
-import { OutcomeNotice } from '#screens/backup/outcome-notice.tsx';
-import { Button } from '#ui/button.tsx';
-import { Dialog } from '#ui/dialog.tsx';
+import type { BackupModel } from '#features/backup/backup-model.ts';
+import { entries } from '#features/backup/backup-words.ts';
+import { OutcomeNotice } from '#features/backup/outcome-notice.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
 import type { KeepingModel } from './keeping-model.ts';
 import styles from './settings-screen.module.css';
 

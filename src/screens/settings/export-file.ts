@@ -1,9 +1,9 @@
 /** Exports the learner's cards, grades and design reviews to files that other programs can read. */
 import { ok, type Result } from '#base/result.ts';
-import { ankiText, designReviewMarkdown, reviewLogCsv } from '#services/exports.ts';
-import type { StorageFault } from '#services/progress-service.ts';
+import { ankiText, designReviewMarkdown, reviewLogCsv } from '#services/backup/exports.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
-import { counted } from '../counted.ts';
+import { counted } from '#features/words/counted.ts';
 
 interface ExportFile {
   readonly name: string;

@@ -1,14 +1,14 @@
-import type { StorageState } from '#services/device-service.ts';
+import type { StorageState } from '#services/device/device-service.ts';
 import { defaultSettings } from '#progress/settings.ts';
-import { forgetOwnWords } from '#services/own-words.ts';
-import type { StoreSummary } from '#services/progress-service.ts';
+import { forgetOwnWords } from '#services/study/own-words.ts';
+import type { StoreSummary } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
-import { backupFaultWords } from '#screens/backup/backup-words.ts';
-import type { Outcome } from '#screens/backup/outcome-notice.tsx';
-import { shortcutsEnabled } from '#ui/shortcuts-enabled.ts';
-import { nullIfUnavailable } from '#services/null-if-unavailable.ts';
+import { backupFaultWords } from '#features/backup/backup-words.ts';
+import type { Outcome } from '#features/backup/outcome-notice.tsx';
+import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { Export } from './export-file.ts';
-import { keepLoading, stateOf } from '../screen-model.ts';
+import { keepLoading, stateOf } from '#features/page/screen-model.ts';
 
 interface KeepingState {
   readonly summary: StoreSummary | null;

@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks';
 import { useServices } from '#services/services.ts';
-import { Button } from '#ui/button.tsx';
-import { Disclosure } from '#ui/disclosure.tsx';
-import { announce } from '#ui/live-region.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
 import { mistakeReport } from './mistake-text.ts';
 
 /** Reports a mistake. There is no server to send the report to, so the learner gets a text to pass on. */

@@ -1,5 +1,5 @@
-import { Sheet } from '#ui/sheet.tsx';
-import { Part } from '../you-page.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { Part } from '#features/page/you-page.tsx';
 import { NumberSetting } from './number-setting.tsx';
 import { ReadyBySetting } from './ready-by-setting.tsx';
 import { RetentionSetting } from './retention-setting.tsx';

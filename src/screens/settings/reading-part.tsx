@@ -1,6 +1,6 @@
-import { Sheet } from '#ui/sheet.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
 import { ChoiceSetting } from './choice-setting.tsx';
-import { Part } from '../you-page.tsx';
+import { Part } from '#features/page/you-page.tsx';
 import type { SettingsModel } from './settings-model.ts';
 import styles from './settings-screen.module.css';
 

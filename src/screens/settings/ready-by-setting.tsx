@@ -1,8 +1,8 @@
 import { useId, useMemo, useRef } from 'preact/hooks';
 import { LONGEST_PLAN_DAYS, type StudyPlan } from '#scheduling/outlook.ts';
 import { DAY_MS, type StudyDay } from '#scheduling/study-day.ts';
-import { Button } from '#ui/button.tsx';
-import { dateWords } from '../date-words.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { dateWords } from '#features/words/date-words.ts';
 import { readyByWords } from './ready-by-words.ts';
 import styles from './settings-screen.module.css';
 import { useDraft } from './use-draft.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
-import { refusedFile } from '#services/refused-file.ts';
-import { Notice } from '#ui/notice.tsx';
+import { refusedFile } from '#services/updates/refused-file.ts';
+import { Notice } from '#ui/layout/notice.tsx';
 
 /**
  * Explains why this device gets no new versions, if something between it and the server changes the files of the app.

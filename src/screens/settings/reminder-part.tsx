@@ -1,10 +1,10 @@
 import { useId, useState } from 'preact/hooks';
-import { saveReminder } from '#screens/reminder/save-reminder.ts';
+import { saveReminder } from '#features/reminder/save-reminder.ts';
 import { useServices } from '#services/services.ts';
-import { Button } from '#ui/button.tsx';
-import { announce } from '#ui/live-region.tsx';
-import { Sheet } from '#ui/sheet.tsx';
-import { Part } from '../you-page.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { Part } from '#features/page/you-page.tsx';
 import styles from './settings-screen.module.css';
 
 const hours = Array.from({ length: 24 }, (_, hour) => ({ hour, words: `${String(hour).padStart(2, '0')}:00` }));

@@ -2,7 +2,7 @@ import { useId, useMemo } from 'preact/hooks';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { outlook, OUTLOOK_DAYS, type StudyPlan } from '#scheduling/outlook.ts';
 import { SECONDS_PER_CARD } from '#scheduling/review-time.ts';
-import { counted } from '../counted.ts';
+import { counted } from '#features/words/counted.ts';
 import { useDraft } from './use-draft.ts';
 import styles from './settings-screen.module.css';
 

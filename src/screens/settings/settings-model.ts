@@ -3,12 +3,12 @@ import { majorOf } from '#content/revision.ts';
 import { defaultSettings, type SettingName, type Settings } from '#progress/settings.ts';
 import { askedOn } from '#scheduling/next-day.ts';
 import type { StudyPlan } from '#scheduling/outlook.ts';
-import { nullIfUnavailable } from '#services/null-if-unavailable.ts';
-import type { StorageFault } from '#services/progress-service.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
-import { todaysQueue, type TodaysQueue } from '#services/todays-queue.ts';
-import { keepLoading } from '../screen-model.ts';
-import { createWriteQueue } from '../write-queue.ts';
+import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
+import { keepLoading } from '#features/page/screen-model.ts';
+import { createWriteQueue } from '#features/saving/write-queue.ts';
 
 export type SettingsModel = ReturnType<typeof createSettingsModel>;
 

@@ -1,10 +1,10 @@
 import { useEffect, useMemo } from 'preact/hooks';
-import { createBackupModel } from '#screens/backup/backup-model.ts';
+import { createBackupModel } from '#features/backup/backup-model.ts';
 import { useServices } from '#services/services.ts';
-import { useWatched } from '../screen-model.ts';
-import type { Screen } from '../screen.ts';
-import { StorageNotice } from '../storage-notice.tsx';
-import { YouPage } from '../you-page.tsx';
+import { useWatched } from '#features/page/screen-model.ts';
+import type { Screen } from '#features/page/screen.ts';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { YouPage } from '#features/page/you-page.tsx';
 import { AboutPart } from './about-part.tsx';
 import { BackupPart } from './backup-part.tsx';
 import { createKeepingModel } from './keeping-model.ts';

@@ -1,10 +1,10 @@
 import type { TrackFront } from '#content/compiled.ts';
 import type { Source } from '#content/track.ts';
-import { SourceLine } from '#ui/source-line.tsx';
-import { PageHeader } from '../page-header.tsx';
-import type { Screen } from '../screen.ts';
-import { counted } from '../counted.ts';
-import { isoDateWords } from '../date-words.ts';
+import { SourceLine } from '#ui/text/source-line.tsx';
+import { PageHeader } from '#features/page/page-header.tsx';
+import type { Screen } from '#features/page/screen.ts';
+import { counted } from '#features/words/counted.ts';
+import { isoDateWords } from '#features/words/date-words.ts';
 import { Licence } from './licence.tsx';
 import styles from './sources-screen.module.css';
 

@@ -1,12 +1,12 @@
 import type { ComponentChildren } from 'preact';
-import type { BackupModel } from '#screens/backup/backup-model.ts';
-import { Button } from '#ui/button.tsx';
-import { announce } from '#ui/live-region.tsx';
-import { Sheet } from '#ui/sheet.tsx';
+import type { BackupModel } from '#features/backup/backup-model.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
 import { byteWords } from './byte-words.ts';
 import { DeleteEverything } from './delete-everything.tsx';
 import type { KeepingModel } from './keeping-model.ts';
-import { Part } from '../you-page.tsx';
+import { Part } from '#features/page/you-page.tsx';
 import { RefusedFileNotice } from './refused-file-notice.tsx';
 import styles from './settings-screen.module.css';
 

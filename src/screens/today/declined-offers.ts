@@ -1,6 +1,6 @@
 /** The suggestions that the learner has answered with "Not now". They are kept on this device, as lines of "day path". */
 import type { StudyDay } from '#scheduling/study-day.ts';
-import { keepText, keptText } from '#services/kept-text.ts';
+import { keepText, keptText } from '#services/device/kept-text.ts';
 
 interface Declined {
   readonly day: StudyDay;

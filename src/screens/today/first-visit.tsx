@@ -2,14 +2,14 @@ import { useState } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
 import { Prose } from '#figures/prose.tsx';
 import { moveEntryToLog } from '#services/journal/journal-to-log.ts';
-import { href } from '#services/navigation-service.ts';
+import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
-import { Button } from '#ui/button.tsx';
-import { Deferred } from '#ui/deferred.tsx';
-import { OptionList } from '#ui/option-list.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Deferred } from '#ui/layout/deferred.tsx';
+import { OptionList } from '#ui/answers/option-list.tsx';
 import styles from './today-screen.module.css';
 
-const loadReplay = async () => (await import('#figures/run-replay.tsx')).RunReplay;
+const loadReplay = async () => (await import('#figures/player/run-replay.tsx')).RunReplay;
 
 interface FirstVisitProps {
   readonly track: TrackIndex;

@@ -1,8 +1,8 @@
 import { useRef, useState } from 'preact/hooks';
 import { Prose } from '#figures/prose.tsx';
-import { href } from '#services/navigation-service.ts';
-import { Button } from '#ui/button.tsx';
-import { Sheet } from '#ui/sheet.tsx';
+import { href } from '#services/device/navigation-service.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
 import { declinedOffers, keepDeclined } from './declined-offers.ts';
 import styles from './returning.module.css';
 import type { Day } from './today-model.ts';

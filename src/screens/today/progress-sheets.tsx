@@ -1,10 +1,10 @@
 import { askedOn } from '#scheduling/next-day.ts';
-import { href } from '#services/navigation-service.ts';
-import { LinkRow } from '#ui/link-row.tsx';
-import { Sheet } from '#ui/sheet.tsx';
-import { dayWords } from '../date-words.ts';
-import { MemoryBar } from '../memory-bar.tsx';
-import { growthWords } from '../memory-words.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { LinkRow } from '#ui/controls/link-row.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { dayWords } from '#features/words/date-words.ts';
+import { MemoryBar } from '#features/memory/memory-bar.tsx';
+import { growthWords } from '#features/memory/memory-words.ts';
 import { conceptNames } from './step-words.ts';
 import type { Day } from './today-model.ts';
 

@@ -1,15 +1,15 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
-import type { StorageFault } from '#services/progress-service.ts';
-import { RecentDaysRow } from '../recent-days-row.tsx';
-import { StorageNotice } from '../storage-notice.tsx';
+import type { StorageFault } from '#services/study/progress-service.ts';
+import { RecentDaysRow } from '#features/memory/recent-days-row.tsx';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { OfferSheet } from './offer-sheet.tsx';
 import { ComingSheet, MemorySheet } from './progress-sheets.tsx';
 import styles from './returning.module.css';
 import { BestStepSheet, CardsDone, OtherSteps } from './step-sheets.tsx';
 import { createTodayModel, type TodayState } from './today-model.ts';
-import { useWatched } from '../screen-model.ts';
+import { useWatched } from '#features/page/screen-model.ts';
 
 /**
  * Who has opened the page, as far as the log tells. It is `unreadable` if the log could not be read, in which case a

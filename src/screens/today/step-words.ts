@@ -2,9 +2,9 @@
 import type { ModuleSummary } from '#content/compiled.ts';
 import { FEW_CARDS, type BestStep, type CourseStep, type FinishedCheck } from '#progress/day-plan.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
-import { counted } from '../counted.ts';
-import { dateWords, weekdayName } from '../date-words.ts';
-import { studyWords } from '../recent-days-row.tsx';
+import { counted } from '#features/words/counted.ts';
+import { dateWords, weekdayName } from '#features/words/date-words.ts';
+import { studyWords } from '#features/memory/recent-days-row.tsx';
 import type { Day } from './today-model.ts';
 
 type Action = readonly [label: string, path: string];

@@ -5,12 +5,12 @@ import type { DayRow } from '#progress/rows.ts';
 import type { ConceptMemory } from '#scheduling/concept-memory.ts';
 import type { MemoryGrowth } from '#scheduling/memory-growth.ts';
 import { DAY_MS, studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
-import { memoriesOf } from '#services/concept-memories.ts';
-import { nullIfUnavailable } from '#services/null-if-unavailable.ts';
-import type { StorageFault } from '#services/progress-service.ts';
+import { memoriesOf } from '#services/study/concept-memories.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
-import { todaysQueue, type TodaysQueue } from '#services/todays-queue.ts';
-import { keepLoading } from '../screen-model.ts';
+import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
+import { keepLoading } from '#features/page/screen-model.ts';
 import { practiceOffers, type PracticeOffer } from './practice-offer.ts';
 
 interface StudiedConcept {

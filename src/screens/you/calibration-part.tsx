@@ -1,10 +1,10 @@
 import type { Calibration } from '#assessment/calibration.ts';
 import type { Confidence } from '#assessment/response.ts';
-import { LineChart } from '#ui/line-chart.tsx';
-import { Sheet } from '#ui/sheet.tsx';
+import { LineChart } from '#ui/charts/line-chart.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
 import { shareWords, calibrationVerdict } from './calibration-words.ts';
-import { confidenceWords } from '../confidence-words.ts';
-import { Part } from '../you-page.tsx';
+import { confidenceWords } from '#features/item/confidence-words.ts';
+import { Part } from '#features/page/you-page.tsx';
 import type { YouModel } from './you-model.ts';
 
 /**

@@ -1,6 +1,6 @@
-import { Sheet } from '#ui/sheet.tsx';
-import { RecentDaysRow } from '../recent-days-row.tsx';
-import { Part } from '../you-page.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { RecentDaysRow } from '#features/memory/recent-days-row.tsx';
+import { Part } from '#features/page/you-page.tsx';
 import type { YouModel } from './you-model.ts';
 
 /** The days of the last weeks on which the learner studied. */

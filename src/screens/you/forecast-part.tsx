@@ -1,11 +1,11 @@
 import type { ForecastDay } from '#scheduling/forecast.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { localDateOf } from '#scheduling/study-day.ts';
-import { BarChart } from '#ui/bar-chart.tsx';
-import { Sheet } from '#ui/sheet.tsx';
-import { counted } from '../counted.ts';
-import { dayWords } from '../date-words.ts';
-import { Part } from '../you-page.tsx';
+import { BarChart } from '#ui/charts/bar-chart.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { counted } from '#features/words/counted.ts';
+import { dayWords } from '#features/words/date-words.ts';
+import { Part } from '#features/page/you-page.tsx';
 import type { YouModel } from './you-model.ts';
 
 const WEEK_DAYS = 7;

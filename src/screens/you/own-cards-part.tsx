@@ -1,12 +1,12 @@
 import { useRef } from 'preact/hooks';
 import { Prose } from '#figures/prose.tsx';
-import { Button } from '#ui/button.tsx';
-import { Disclosure } from '#ui/disclosure.tsx';
-import { announce } from '#ui/live-region.tsx';
-import { hiddenBlank } from '#ui/markup.tsx';
-import { Sheet } from '#ui/sheet.tsx';
-import { counted } from '../counted.ts';
-import { Part } from '../you-page.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { hiddenBlank } from '#ui/text/markup.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { counted } from '#features/words/counted.ts';
+import { Part } from '#features/page/you-page.tsx';
 import type { OwnCard, YouModel } from './you-model.ts';
 import styles from './you-screen.module.css';
 

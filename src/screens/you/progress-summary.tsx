@@ -2,13 +2,13 @@ import type { ModuleSummary } from '#content/compiled.ts';
 import { monthOf, studyDayOf } from '#scheduling/study-day.ts';
 import { useServices } from '#services/services.ts';
 import { shareWords } from './calibration-words.ts';
-import { confidenceWords } from '../confidence-words.ts';
-import { counted } from '../counted.ts';
-import { datedWords, monthName } from '../date-words.ts';
-import { memoryWords } from '../memory-words.ts';
+import { confidenceWords } from '#features/item/confidence-words.ts';
+import { counted } from '#features/words/counted.ts';
+import { datedWords, monthName } from '#features/words/date-words.ts';
+import { memoryWords } from '#features/memory/memory-words.ts';
 import { countDurable, type RememberedConcepts } from './remembered.ts';
 import css from './progress-summary.module.css';
-import { studyWords } from '../recent-days-row.tsx';
+import { studyWords } from '#features/memory/recent-days-row.tsx';
 import type { YouState } from './you-model.ts';
 
 interface ProgressSummaryProps {

@@ -1,11 +1,11 @@
-import { href } from '#services/navigation-service.ts';
-import { Disclosure } from '#ui/disclosure.tsx';
-import { LinkRow } from '#ui/link-row.tsx';
-import { Sheet } from '#ui/sheet.tsx';
-import { counted } from '../counted.ts';
-import { MemoryBar } from '../memory-bar.tsx';
-import { growthWords } from '../memory-words.ts';
-import { Part } from '../you-page.tsx';
+import { href } from '#services/device/navigation-service.ts';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { LinkRow } from '#ui/controls/link-row.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { counted } from '#features/words/counted.ts';
+import { MemoryBar } from '#features/memory/memory-bar.tsx';
+import { growthWords } from '#features/memory/memory-words.ts';
+import { Part } from '#features/page/you-page.tsx';
 import type { RememberedConcept } from './remembered.ts';
 import type { YouModel, YouState } from './you-model.ts';
 

@@ -6,15 +6,15 @@ import { calibration, type Calibration } from '#assessment/calibration.ts';
 import { forecast, type ForecastDay } from '#scheduling/forecast.ts';
 import { askedOn } from '#scheduling/next-day.ts';
 import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
-import { memoriesOf, type Memories } from '#services/concept-memories.ts';
-import { readSettings } from '#services/settings.ts';
-import type { StorageFault } from '#services/progress-service.ts';
+import { memoriesOf, type Memories } from '#services/study/concept-memories.ts';
+import { readSettings } from '#services/study/settings.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
 import type { Settings } from '#progress/settings.ts';
 import type { Services } from '#services/services.ts';
-import { createWriteQueue } from '../write-queue.ts';
+import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { rememberedConcepts, type RememberedConcepts } from './remembered.ts';
-import { nullIfUnavailable } from '#services/null-if-unavailable.ts';
-import { keepLoading } from '../screen-model.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import { keepLoading } from '#features/page/screen-model.ts';
 
 /** A card that the learner has reworded or taken out of the reviews. */
 export interface OwnCard {

@@ -1,19 +1,19 @@
 import { useEffect } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
 import { useServices } from '#services/services.ts';
-import { Button } from '#ui/button.tsx';
-import { OnPaper } from '../on-paper.tsx';
-import type { Screen } from '../screen.ts';
-import { StorageNotice } from '../storage-notice.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { OnPaper } from '#features/print/on-paper.tsx';
+import type { Screen } from '#features/page/screen.ts';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { CalibrationPart } from './calibration-part.tsx';
 import { ChecksPart } from './checks-part.tsx';
 import { DaysPart } from './days-part.tsx';
 import { ForecastPart } from './forecast-part.tsx';
 import { OwnCardsPart } from './own-cards-part.tsx';
-import { Part, YouPage } from '../you-page.tsx';
+import { Part, YouPage } from '#features/page/you-page.tsx';
 import { RememberedPart } from './remembered-part.tsx';
 import { createYouModel } from './you-model.ts';
-import { useWatched } from '../screen-model.ts';
+import { useWatched } from '#features/page/screen-model.ts';
 
 const loadProgressSummary = async () => (await import('./progress-summary.tsx')).ProgressSummary;
 

@@ -5,12 +5,12 @@
 import { ok, type Result } from '#base/result.ts';
 import { majorOf } from '#content/revision.ts';
 import type { EventBody } from '#progress/event.ts';
-import { outcomeOfAnswer } from '../answer-outcome.ts';
+import { outcomeOfAnswer } from '#services/study/answer-outcome.ts';
 import type { Instant } from '#scheduling/study-day.ts';
-import { cardGraded, previewGrades } from '../grading.ts';
-import type { StorageFault } from '../progress-service.ts';
+import { cardGraded, previewGrades } from '#services/study/grading.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
 import type { Services } from '../services.ts';
-import { nullIfUnavailable } from '../null-if-unavailable.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { UnscheduledAnswer } from './pending-event.ts';
 
 /** `time` is when the answer was given, which may be days before it is written. */

@@ -1,6 +1,6 @@
 import { failed, type Result } from '#base/result.ts';
 import type { EventBody, ProgressEvent } from '#progress/event.ts';
-import type { StorageFault } from '../progress-service.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
 import type { Services } from '../services.ts';
 import type { JournalEntry } from './journal.ts';
 import { isUnscheduled } from './pending-event.ts';

@@ -2,7 +2,7 @@
  * Keeps copies of the log in a cache, so that they survive whatever happens to the database. Everything that a list of
  * copies shows is in the address of each copy, so that none has to be decompressed for the list.
  */
-import { storageName } from '../storage-names.ts';
+import { storageName } from '#services/device/storage-names.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** The part of a `Cache` that copies need. */

@@ -1,5 +1,5 @@
 import type { DrawnCell } from '#content/figure.ts';
-import { classNames } from '../class-names.ts';
+import { classNames } from '#ui/styles/class-names.ts';
 import { lettersOf } from './lay-out.ts';
 import { LABEL_LINE_PX, type Label } from './place-labels.ts';
 import css from './space-time-diagram.module.css';

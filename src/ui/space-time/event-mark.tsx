@@ -1,4 +1,4 @@
-import { classNames } from '../class-names.ts';
+import { classNames } from '#ui/styles/class-names.ts';
 import type { Line } from './box.ts';
 import { Cells } from './cells.tsx';
 import type { EventMark } from './lay-out.ts';

@@ -1,7 +1,7 @@
 /** Draws what happened in a run, on which node and in which order. It does not know where the run comes from. */
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Run } from '#content/figure.ts';
-import { classNames } from '../class-names.ts';
+import { classNames } from '#ui/styles/class-names.ts';
 import { Events, Lifelines } from './layers.tsx';
 import { heightOf, layOut, type DiagramLayout, type EventMark, type Spot } from './lay-out.ts';
 import { NAME_LINE_PX } from './columns.ts';

@@ -1,7 +1,7 @@
 /** A learner who has studied for three weeks. Their progress is restored from a backup, as on a new phone. */
 import type { Page } from '@playwright/test';
-import { asUsual } from '#tests/pictures/scene.ts';
-import { now, readCourse, studiedFor } from '#tests/pictures/studied-weeks.ts';
+import { asUsual } from '#tools/screenshots/scene.ts';
+import { now, readCourse, studiedFor } from '#tools/screenshots/studied-weeks.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { root } from '#tests/support/built-site.ts';
 

@@ -9,7 +9,7 @@ import type { PuzzleSystem } from '#content/puzzle.ts';
 import { latencyMapBoard } from '#puzzles/boards/latency-map-board.ts';
 import { lastState } from '#simulator/replay.ts';
 import { boardOfShop } from '#tests/puzzles/board-of-shop.ts';
-import { shortcutsEnabled } from '#ui/shortcuts-enabled.ts';
+import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 
 beforeEach(() => {
   Element.prototype.scrollIntoView = () => {};

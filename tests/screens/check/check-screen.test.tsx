@@ -7,7 +7,7 @@ import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fa
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { holdWrites } from '#tests/support/held-writes.ts';
 import { valueOf } from '#tests/support/stores.ts';
-import { shortcutsEnabled } from '#ui/shortcuts-enabled.ts';
+import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 
 let services: FakeServices;
 beforeEach(() => {

@@ -3,7 +3,7 @@ import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
 import type { EventBody } from '#progress/event.ts';
 import { conceptScreen } from '#screens/concepts/concept-screen.tsx';
-import { cardGraded, previewGrades } from '#services/grading.ts';
+import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { soundRecord } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

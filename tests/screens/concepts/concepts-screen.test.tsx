@@ -3,7 +3,7 @@ import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/pr
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { conceptsScreen } from '#screens/concepts/concepts-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
-import { shortcutsEnabled } from '#ui/shortcuts-enabled.ts';
+import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 
 beforeEach(() => void (shortcutsEnabled.value = true));
 afterEach(cleanup);

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { simulation } from '#content/simulation.ts';
-import { simulate } from '#figures/simulate.ts';
+import { simulate } from '#figures/runs/simulate.ts';
 import { catalog } from '#protocols/catalog.ts';
 import { figureJson } from '#screens/lab/figure-json.ts';
-import { createLabRun } from '#screens/lab/lab-run.ts';
-import { labSetUp } from '#screens/lab/lab-set-up.ts';
+import { createLabRun } from '#lab/lab-run.ts';
+import { labSetUp } from '#lab/lab-set-up.ts';
 
 test('the JSON that the lab writes is a valid figure', async () => {
   const entry = await catalog['quorum-register']!();

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { WhatIf } from '#content/what-if.ts';
 import { labScreen } from '#screens/lab/lab-screen.tsx';
 import { settingsIn } from '#screens/lab/settings-link.ts';
-import { firstSettings } from '#screens/lab/settings.ts';
+import { firstSettings } from '#lab/settings.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 

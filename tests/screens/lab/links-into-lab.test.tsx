@@ -3,8 +3,8 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { simulation } from '#content/simulation.ts';
-import { labLink, labLinkOfPuzzle } from '#figures/lab-link.ts';
-import { simulate } from '#figures/simulate.ts';
+import { labLink, labLinkOfPuzzle } from '#figures/player/lab-link.ts';
+import { simulate } from '#figures/runs/simulate.ts';
 import { catalog } from '#protocols/catalog.ts';
 import { labScreen } from '#screens/lab/lab-screen.tsx';
 import { settingsIn } from '#screens/lab/settings-link.ts';

@@ -1,10 +1,10 @@
 /** Opens the lab without a screen, on this device and on another one. */
 import { catalog } from '#protocols/catalog.ts';
 import { createLabModel, type LabModel, type RunProgress } from '#screens/lab/lab-model.ts';
-import type { LabRun } from '#screens/lab/lab-run.ts';
-import { labSetUp, type LabSetUp } from '#screens/lab/lab-set-up.ts';
+import type { LabRun } from '#lab/lab-run.ts';
+import { labSetUp, type LabSetUp } from '#lab/lab-set-up.ts';
 import { linkText, settingsIn } from '#screens/lab/settings-link.ts';
-import type { LabSettings } from '#screens/lab/settings.ts';
+import type { LabSettings } from '#lab/settings.ts';
 import { canonicalJson } from '#simulator/digest.ts';
 
 /** The cluster that the lab makes from these settings. */

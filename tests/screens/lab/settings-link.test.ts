@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { linkText, settingsIn } from '#screens/lab/settings-link.ts';
-import { faultKinds, type LabSettings } from '#screens/lab/settings.ts';
+import { faultKinds, type LabSettings } from '#lab/settings.ts';
 
 const time = fc.integer({ min: 0, max: 1000 }).map((tenths) => tenths / 10);
 const span = fc.tuple(time, time).map(([one, other]) => [Math.min(one, other), Math.max(one, other)] as const);

@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
 import type { LabModel } from '#screens/lab/lab-model.ts';
-import type { LabSettings } from '#screens/lab/settings.ts';
+import type { LabSettings } from '#lab/settings.ts';
 import { VerdictPart } from '#screens/lab/verdict-part.tsx';
 import { ServicesContext } from '#services/services.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';

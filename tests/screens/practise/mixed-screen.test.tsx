@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
 import { mixedScreen } from '#screens/practise/mixed-screen.tsx';
-import { ContentUnavailable } from '#services/content-service.ts';
+import { ContentUnavailable } from '#services/content/content-service.ts';
 import { deepen } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

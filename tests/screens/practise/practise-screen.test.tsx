@@ -2,7 +2,7 @@
 import { act, cleanup, screen } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
 import { practiseScreen } from '#screens/practise/practise-screen.tsx';
-import { ContentUnavailable } from '#services/content-service.ts';
+import { ContentUnavailable } from '#services/content/content-service.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { soundFamily } from '#tests/authoring/fixture.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Services } from '#services/services.ts';
 import { createReaderModel, stepOfBlock } from '#screens/reader/reader-model.ts';
-import { todaysQueue } from '#services/todays-queue.ts';
+import { todaysQueue } from '#services/study/todays-queue.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { holdWrites } from '#tests/support/held-writes.ts';
 import { valueOf } from '#tests/support/stores.ts';

@@ -2,14 +2,14 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { ModelsBlock } from '#content/models.ts';
-import { SHORTEST_READING_MS } from '#screens/double-tap.ts';
+import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { gradeOf } from '#screens/reader/reader-model.ts';
 import { readerScreen } from '#screens/reader/reader-screen.tsx';
 import { deepen } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
-import { shortcutsEnabled } from '#ui/shortcuts-enabled.ts';
+import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 
 const address = '/learn/9.1/two-harbours/';
 let services: FakeServices;

@@ -3,7 +3,7 @@ import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { RecordedRun } from '#content/record.ts';
 import { readerScreen } from '#screens/reader/reader-screen.tsx';
-import { ContentUnavailable } from '#services/content-service.ts';
+import { ContentUnavailable } from '#services/content/content-service.ts';
 import { soundRecord, soundRecordOfMessages } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

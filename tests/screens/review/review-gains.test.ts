@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { basisWords } from '#screens/memory-words.ts';
+import { basisWords } from '#features/memory/memory-words.ts';
 import { biggestGains, knownWords } from '#screens/review/review-gains.ts';
 
 type Days = Readonly<Record<string, number>>;

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { EventBody } from '#progress/event.ts';
 import { grades } from '#scheduling/memory.ts';
-import { SHORTEST_READING_MS } from '#screens/double-tap.ts';
+import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { createReviewModel, type ReviewModel } from '#screens/review/review-model.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import type { Services } from '#services/services.ts';

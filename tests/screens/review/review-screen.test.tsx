@@ -3,15 +3,15 @@ import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/pr
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { EventBody } from '#progress/event.ts';
 import type { Grade } from '#scheduling/memory.ts';
-import { SHORTEST_READING_MS } from '#screens/double-tap.ts';
+import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { reviewScreen } from '#screens/review/review-screen.tsx';
-import { cardGraded, previewGrades } from '#services/grading.ts';
+import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import type { Fixture } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
-import { shortcutsEnabled } from '#ui/shortcuts-enabled.ts';
+import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 
 let services: FakeServices;
 beforeEach(() => {

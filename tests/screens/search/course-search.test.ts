@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { buildContent } from '#authoring/build-content.ts';
 import { searchEntries } from '#authoring/compile/search-entries.ts';
 import { allSections } from '#authoring/course.ts';
-import { passageFor, passagesOf } from '#screens/search/passages.ts';
-import { meantWords, resultsFor } from '#screens/search/rank.ts';
-import { indexWords } from '#screens/search/word-index.ts';
+import { passageFor, passagesOf } from '#text-search/passages.ts';
+import { meantWords, resultsFor } from '#text-search/rank.ts';
+import { indexWords } from '#text-search/word-index.ts';
 
 const { course } = buildContent(join(import.meta.dirname, '../../..'));
 const index = indexWords(course ? searchEntries(course) : []);

@@ -3,7 +3,7 @@ import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/pr
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { SearchEntry } from '#content/compiled.ts';
 import { searchScreen } from '#screens/search/search-screen.tsx';
-import { ContentUnavailable, type ContentService } from '#services/content-service.ts';
+import { ContentUnavailable, type ContentService } from '#services/content/content-service.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 

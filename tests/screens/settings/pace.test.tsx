@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
 import { settingsScreen } from '#screens/settings/settings-screen.tsx';
-import { readSettings } from '#services/settings.ts';
+import { readSettings } from '#services/study/settings.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';

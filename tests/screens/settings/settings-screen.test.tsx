@@ -4,12 +4,12 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { EventBody, ProgressEvent } from '#progress/event.ts';
 import { settingsScreen } from '#screens/settings/settings-screen.tsx';
 import { defaultSettings } from '#progress/settings.ts';
-import { createBackupService } from '#services/log-backup.ts';
+import { createBackupService } from '#services/backup/log-backup.ts';
 import type { Services } from '#services/services.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { backupOfOtherDevice } from '#tests/support/other-device.ts';
 import { valueOf } from '#tests/support/stores.ts';
-import { shortcutsEnabled } from '#ui/shortcuts-enabled.ts';
+import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 
 let services: FakeServices;
 beforeEach(() => {

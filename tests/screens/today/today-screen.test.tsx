@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { assert } from '#base/assert.ts';
 import type { EventBody } from '#progress/event.ts';
 import { todayScreen } from '#screens/today/today-screen.tsx';
-import { cardGraded, previewGrades } from '#services/grading.ts';
+import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { moveJournalToLog } from '#services/journal/journal-to-log.ts';
 import type { Services } from '#services/services.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -169,7 +169,7 @@ test('if the log cannot be read, Today says so, and the learner can try again', 
 
 test('the next step is also shown if the cards cannot be loaded', async () => {
   await record(reached);
-  const { ContentUnavailable } = await import('#services/content-service.ts');
+  const { ContentUnavailable } = await import('#services/content/content-service.ts');
   const content = { ...services.content, deck: () => Promise.reject(new ContentUnavailable('cards.json')) };
   await show({ ...services, content });
   expect(await screen.findByRole('heading', { name: 'Two harbours' })).toBeTruthy();

@@ -1,6 +1,6 @@
 import { renderToStringAsync } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
-import type { Screen } from '#screens/screen.ts';
+import type { Screen } from '#features/page/screen.ts';
 import { settingsScreen } from '#screens/settings/settings-screen.tsx';
 import { youScreen } from '#screens/you/you-screen.tsx';
 import { ServicesContext } from '#services/services.ts';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { EventBody } from '#progress/event.ts';
-import { createBackupService } from '#services/log-backup.ts';
+import { createBackupService } from '#services/backup/log-backup.ts';
 import { createSnapshotService } from '#services/snapshots/log-snapshots.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { memoryCache } from '#tests/support/snapshot-cache.ts';

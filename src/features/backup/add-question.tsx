@@ -1,0 +1,35 @@
+import { useServices } from '#services/services.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import type { BackupModel } from './backup-model.ts';
+import { counted } from '#features/words/counted.ts';
+import { momentWords } from './backup-words.ts';
+
+/** Asks the learner to confirm before the entries of a chosen file are added. */
+export function AddQuestion({ model }: { readonly model: BackupModel }) {
+  const { clock } = useServices();
+  const { chosen } = model.state.value;
+  return (
+    <Dialog
+      title="Restore this backup?"
+      isOpen={chosen !== null}
+      onClose={model.cancel}
+      actions={
+        <>
+          <Button onClick={model.cancel}>Cancel</Button>
+          <Button variant="go" onClick={() => void model.addChosen()}>
+            Restore progress
+          </Button>
+        </>
+      }
+    >
+      {chosen && (
+        <p>
+          {chosen.savedAt !== null && `This file was saved ${momentWords(chosen.savedAt, clock.now())}. `}
+          It has your progress on {counted(chosen.sections, 'section')} and {counted(chosen.cards, 'card')}. Everything
+          on this device is kept, and only what is missing is added.
+        </p>
+      )}
+    </Dialog>
+  );
+}

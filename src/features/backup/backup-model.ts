@@ -1,0 +1,151 @@
+import type { BackupSummary, RestoreReport } from '#services/backup/backup-service.ts';
+import type { Services } from '#services/services.ts';
+import type { Snapshot } from '#services/snapshots/snapshot.ts';
+import { backupFaultWords, entries, mergeWords } from './backup-words.ts';
+import type { Outcome } from './outcome-notice.tsx';
+import { stateOf } from '#features/page/screen-model.ts';
+
+/** A file that the learner has chosen. None of its entries have been added yet. */
+interface ChosenFile extends BackupSummary {
+  readonly file: File;
+}
+
+interface BackupState {
+  readonly chosen: ChosenFile | null;
+  /** Copies that the app made by itself, latest first. */
+  readonly copies: readonly Snapshot[];
+  readonly isBusy: boolean;
+  /** How much of the restore is done, from 0 to 1, or `null` if no restore is running. */
+  readonly progress: number | null;
+  readonly outcome: Outcome | null;
+  /** The ids of the entries that the last restore added. They are needed to undo it. */
+  readonly addedIds: RestoreReport['addedIds'];
+  /** The lines of the last restored file that could not be used. */
+  readonly leftOut: RestoreReport['leftOut'];
+}
+
+export type BackupModel = ReturnType<typeof createBackupModel>;
+
+const noOutcome = { outcome: null, addedIds: [], leftOut: [] };
+const bad = (words: string) => ({ outcome: { isGood: false, words } });
+const good = (words: string) => ({ outcome: { isGood: true, words } });
+
+/**
+ * Saves progress to a file or sends it to another device, and restores it from such a file or from the copies that the
+ * app makes by itself.
+ */
+export function createBackupModel({
+  backup,
+  snapshots,
+  progress,
+  device,
+}: Pick<Services, 'backup' | 'snapshots' | 'progress' | 'device'>) {
+  const { state, set } = stateOf<BackupState>({
+    chosen: null,
+    copies: [],
+    isBusy: false,
+    progress: null,
+    ...noOutcome,
+  });
+  const loadCopies = async () => set({ copies: await snapshots.list() });
+
+  /**
+   * Each command waits for the one before it, because the learner may choose a file while another one is still being
+   * added.
+   */
+  let last: Promise<unknown> = Promise.resolve();
+  const inTurn = (run: () => Promise<Partial<BackupState>>): Promise<void> => {
+    const turn = last.then(async () => {
+      set({ isBusy: true, ...noOutcome });
+      try {
+        set(await run());
+      } finally {
+        set({ isBusy: false, progress: null });
+      }
+    });
+    last = turn.catch(() => {});
+    return turn;
+  };
+
+  const add = async (file: File | string): Promise<Partial<BackupState>> => {
+    set({ progress: 0 });
+    const restored = await backup.restore(file, (fraction) => set({ progress: fraction }));
+    await loadCopies();
+    if (!restored.ok) return bad(backupFaultWords(restored.fault));
+    const { added, alreadyInLog, addedIds, leftOut } = restored.value;
+    if (added + alreadyInLog > 0) {
+      device.saveFirstPaint({ isReturning: true });
+      const log = await progress.summary();
+      device.acceptLog(log.ok ? log.value : undefined);
+    }
+    return { outcome: { isGood: added + alreadyInLog > 0, words: mergeWords(restored.value) }, addedIds, leftOut };
+  };
+
+  /** Reads what a file contains, so that the learner can confirm before anything is added. */
+  const choose = (file: File) =>
+    inTurn(async () => {
+      const described = await backup.describe(file);
+      return described.ok ? { chosen: { file, ...described.value } } : bad(backupFaultWords(described.fault));
+    });
+
+  return {
+    state,
+    loadCopies,
+    /** Clears the last outcome, so that the dialog for deleting everything does not show an old one. */
+    forgetOutcome: () => set(noOutcome),
+    save: () =>
+      inTurn(async () => {
+        const saved = await backup.exportBackup();
+        if (!saved.ok) return bad(backupFaultWords(saved.fault));
+        const { name, text, events } = saved.value;
+        device.saveFile(name, 'text/plain', text);
+        return good(`Saved ${entries(events)} as ${name}.`);
+      }),
+    send: () =>
+      inTurn(async () => {
+        const saved = await backup.exportBackup();
+        if (!saved.ok) return bad(backupFaultWords(saved.fault));
+        // Browsers do not share .jsonl files, but they do share .txt files.
+        const name = saved.value.name.replace(/\.\w+$/, '.txt');
+        const sent = await device.sendFile(name, saved.value.text);
+        return sent === 'cancelled' ? {} : good(sentWords(sent, name));
+      }),
+    choose,
+    /** If another app has shared a file with this one, treats the file as if the learner had chosen it here. */
+    chooseReceived: async () => {
+      const file = await device.takeReceivedFile();
+      if (file) await choose(file);
+    },
+    cancel: () => set({ chosen: null }),
+    addChosen: () => {
+      const { chosen } = state.value;
+      set({ chosen: null });
+      return inTurn(async () => (chosen ? add(chosen.file) : {}));
+    },
+    bringBack: (copy: Snapshot) =>
+      inTurn(async () => {
+        const text = await snapshots.read(copy);
+        return text === null ? bad('This copy can no longer be read. Nothing was changed.') : add(text);
+      }),
+    /** Removes the entries that the last restore added. Everything that the learner has done since then stays. */
+    undo: () => {
+      const { addedIds } = state.value;
+      return inTurn(async () => {
+        const undone = await progress.takeBack(addedIds);
+        if (!undone.ok) return { ...bad(backupFaultWords(undone.fault)), addedIds };
+        return good(`Removed ${entries(addedIds.length)}. Nothing else was changed.`);
+      });
+    },
+    saveLeftOut: () => {
+      const lines = state.value.leftOut.map(
+        ({ line, reason, text }) => `Line ${line} was left out: ${reason}.\n${text}\n`,
+      );
+      device.saveFile('quorum-left-out.txt', 'text/plain', lines.join('\n'));
+    },
+  };
+}
+
+const sentWords = (sent: 'shared' | 'saved', name: string): string =>
+  sent === 'shared'
+    ? 'Sent. On your other device, open Quorum’s settings and choose “Restore a backup”.'
+    : `Saved as ${name}. Move this file to your other device, open Quorum’s settings there, and choose “Restore a backup”.`;

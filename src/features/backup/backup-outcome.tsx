@@ -1,0 +1,38 @@
+import { Button } from '#ui/controls/button.tsx';
+import { Rail } from '#ui/charts/rail.tsx';
+import type { BackupModel } from './backup-model.ts';
+import { OutcomeNotice } from './outcome-notice.tsx';
+
+/** How many lines are listed here. The file that the learner can save has all of them. */
+const LINES_SHOWN = 3;
+
+interface BackupOutcomeProps {
+  readonly model: BackupModel;
+  readonly onDismiss?: () => void;
+}
+
+/** Shows the progress of a restore, and then its outcome, with a button to undo it. */
+export function BackupOutcome({ model, onDismiss }: BackupOutcomeProps) {
+  const { outcome, progress, addedIds, leftOut, isBusy } = model.state.value;
+  if (progress !== null) return <Rail value={progress} label="Entries added" />;
+  const actions = (addedIds.length > 0 || leftOut.length > 0) && (
+    <div class="ways">
+      {addedIds.length > 0 && (
+        <Button isOff={isBusy} onClick={() => void model.undo()}>
+          Undo this restore
+        </Button>
+      )}
+      {leftOut.length > 0 && <Button onClick={model.saveLeftOut}>Save the lines that were left out</Button>}
+    </div>
+  );
+  return (
+    <OutcomeNotice outcome={outcome} actions={actions || undefined} onDismiss={onDismiss}>
+      {leftOut.slice(0, LINES_SHOWN).map(({ line, reason }) => (
+        <p key={line}>
+          Line {line} was left out: {reason}.
+        </p>
+      ))}
+      {leftOut.length > LINES_SHOWN && <p>So were {leftOut.length - LINES_SHOWN} more lines.</p>}
+    </OutcomeNotice>
+  );
+}

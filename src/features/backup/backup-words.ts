@@ -1,0 +1,64 @@
+import type { BackupFault, RestoreReport } from '#services/backup/backup-service.ts';
+import type { Instant } from '#scheduling/study-day.ts';
+import type { SnapshotReason } from '#services/snapshots/snapshot.ts';
+import { counted } from '#features/words/counted.ts';
+import { dateWords } from '#features/words/date-words.ts';
+import { storageFaultWords } from '#features/saving/storage-fault-words.ts';
+
+export const entries = (count: number): string => counted(count, 'entry', 'entries');
+
+/** Says what has changed after a file or a copy was added. The lines that were left out are listed separately. */
+export function mergeWords(report: RestoreReport): string {
+  const cut = ` The file was cut off, so its last ${entries(report.missing)} ${report.missing === 1 ? 'is' : 'are'} missing.`;
+  return `${addedWords(report)}${report.missing > 0 ? cut : ''}`;
+}
+
+function addedWords({ added, alreadyInLog, ofUnknownKind }: RestoreReport): string {
+  if (added + alreadyInLog === 0) return 'Nothing was added, because the file has no usable entries.';
+  if (added === 0) {
+    const all = alreadyInLog === 1 ? 'the 1 entry in it was' : `all ${alreadyInLog} entries in it were`;
+    return `Nothing was added, because ${all} here already.`;
+  }
+  const rest = alreadyInLog > 0 ? ` ${entries(alreadyInLog)} ${alreadyInLog === 1 ? 'was' : 'were'} here already.` : '';
+  const newer = ` Quorum will use ${ofUnknownKind} of the new ones once it is updated, because a newer version wrote them.`;
+  return `Added ${entries(added)}.${rest}${ofUnknownKind > 0 ? newer : ''}`;
+}
+
+/** Why the app made a copy by itself. */
+export const reasonWords: Readonly<Record<SnapshotReason, string>> = {
+  restore: 'Before a restore',
+  upgrade: 'Before an app update',
+  deletion: 'Before everything was deleted',
+  week: 'Weekly copy',
+};
+
+/** "yesterday at 21:04" */
+export function momentWords(at: number, now: Instant): string {
+  const local = (ms: number) => ms + now.offset * 60_000;
+  const day = (ms: number) => Math.floor(local(ms) / 86_400_000);
+  return `${dateWords(day(at), day(now.at))} at ${new Date(local(at)).toISOString().slice(11, 16)}`;
+}
+
+/** Why a backup could not be written or read. */
+export function backupFaultWords(fault: BackupFault): string {
+  switch (fault.kind) {
+    case 'not-a-backup':
+      return `This file is not a Quorum backup: ${fault.reason}. Nothing was changed.`;
+    case 'newer-backup':
+      return `This backup has format ${fault.found}, from a newer version of Quorum; this version reads up to ${fault.known}. Update Quorum first. Nothing was changed.`;
+    case 'unreadable-file':
+      return 'This file could not be read. Nothing was changed.';
+    case 'quota':
+      return 'This device has no room left for that. Free some space, then try again. Nothing was changed.';
+    case 'lost':
+      return 'The connection to this device’s storage was lost. Try again. Nothing was changed.';
+    case 'denied':
+      return 'This browser cannot save progress, because this is a private window or storage is off. Nothing was changed.';
+    case 'unknown':
+      return `Something went wrong: ${fault.message}. Nothing was changed.`;
+    case 'newer':
+      return 'Your progress was written by a newer version of Quorum. Reload to get that version, then try again. Nothing was changed.';
+    case 'blocked':
+      return storageFaultWords(fault);
+  }
+}

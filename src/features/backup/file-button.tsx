@@ -1,0 +1,31 @@
+import type { ComponentChildren } from 'preact';
+import { useRef } from 'preact/hooks';
+import { Button } from '#ui/controls/button.tsx';
+
+interface FileButtonProps {
+  readonly children: ComponentChildren;
+  readonly isOff: boolean;
+  readonly onChoose: (file: File) => void;
+}
+
+/**
+ * Opens the system's file picker. The browser's own file field cannot be styled, so it stays hidden. It accepts every
+ * type of file, because phones grey out a backup if they do not know its extension.
+ */
+export function FileButton({ children, isOff, onChoose }: FileButtonProps) {
+  const field = useRef<HTMLInputElement>(null);
+  const choose = (input: HTMLInputElement) => {
+    const file = input.files?.[0];
+    if (file) onChoose(file);
+    // Otherwise, there would be no event when the learner chooses the same file again.
+    input.value = '';
+  };
+  return (
+    <>
+      <Button isOff={isOff} onClick={() => field.current?.click()}>
+        {children}
+      </Button>
+      <input type="file" hidden ref={field} onChange={(event) => choose(event.currentTarget)} />
+    </>
+  );
+}

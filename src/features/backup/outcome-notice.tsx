@@ -1,0 +1,36 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { announce } from '#ui/layout/live-region.tsx';
+import { Notice } from '#ui/layout/notice.tsx';
+
+/** The outcome of a command, as a sentence for the learner. */
+export interface Outcome {
+  readonly isGood: boolean;
+  readonly words: string;
+}
+
+interface OutcomeNoticeProps {
+  readonly outcome: Outcome | null;
+  /**
+   * Details that follow the sentence. They are not announced to screen readers, so that the announcement stays short.
+   */
+  readonly children?: ComponentChildren;
+  /** Buttons for what the learner can do next. */
+  readonly actions?: ComponentChildren;
+  readonly onDismiss?: (() => void) | undefined;
+}
+
+/** Shows the outcome of a command, and announces it to screen readers. */
+export function OutcomeNotice({ outcome, children, actions, onDismiss }: OutcomeNoticeProps) {
+  useEffect(() => {
+    if (outcome) announce(outcome.words);
+  }, [outcome]);
+  return (
+    outcome && (
+      <Notice tone={outcome.isGood ? 'good' : 'bad'} actions={actions} onDismiss={onDismiss}>
+        {outcome.words}
+        {children}
+      </Notice>
+    )
+  );
+}

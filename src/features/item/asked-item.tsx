@@ -1,0 +1,75 @@
+import { useEffect, useId, useRef } from 'preact/hooks';
+import { optionsAsRows } from '#assessment/arrange-parts.ts';
+import type { Item } from '#content/item.ts';
+import { Prose } from '#figures/prose.tsx';
+import { CellGrid } from '#ui/answers/cell-grid.tsx';
+import { Icon } from '#ui/styles/icon.tsx';
+import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import type { OpenItem } from './open-item.ts';
+import { adviceWords, answerVerdict } from './answer-words.ts';
+import styles from './item.module.css';
+import type { AnswerProps } from './drawn-kind.ts';
+import { drawnKindOf } from './kinds.ts';
+import { RowOptions } from './row-options.tsx';
+
+interface AskedItemProps {
+  readonly open: OpenItem;
+  /** A line above the question. */
+  readonly kicker?: string | undefined;
+  readonly onChange: AnswerProps<Item>['onChange'];
+}
+
+/** A question with the means to answer it. When it has been answered, it shows the verdict and the reasons. */
+export function AskedItem({ open: { item, shown, draft, given, comesBack }, kicker, onChange }: AskedItemProps) {
+  const id = useId();
+  const question = useRef<HTMLHeadingElement>(null);
+  const verdict = useRef<HTMLDivElement>(null);
+  const isAnswered = given !== null;
+  useEffect(() => {
+    if (isAnswered) {
+      verdict.current?.focus({ preventScroll: true });
+      verdict.current?.scrollIntoView({ block: 'nearest' });
+      return;
+    }
+    window.scrollTo(0, 0);
+    question.current?.focus({ preventScroll: true });
+  }, [isAnswered]);
+
+  const { Answer, below } = drawnKindOf(item);
+  const props: AnswerProps<Item> = {
+    item,
+    shown,
+    draft,
+    onChange,
+    isAnswered,
+    confidence: given?.confidence ?? null,
+    labelledBy: id,
+    hasKeys: shortcutsEnabled.value,
+  };
+  const grid = (given && item.solution?.grid) ?? item.grid;
+  const isGridAnswer = grid && !isAnswered && optionsAsRows(item) !== undefined;
+  return (
+    <article class={`stack roomy ${styles.item}`} data-answered={isAnswered}>
+      {kicker !== undefined && <p class="kicker">{kicker}</p>}
+      <h1 class={styles.question} id={id} tabIndex={-1} ref={question}>
+        {below?.heading ?? <Prose text={item.prompt} />}
+      </h1>
+      {below && (
+        <p class={`read ${styles.sentence}`}>
+          <below.Prompt {...props} />
+        </p>
+      )}
+      {grid && !isGridAnswer && <CellGrid grid={grid} />}
+      {given && (
+        <div class={styles.verdict} data-right={given.isRight} tabIndex={-1} ref={verdict}>
+          <Icon name={given.isRight ? 'check' : 'cross'} />
+          <p>
+            <strong>{answerVerdict(given)}</strong> {adviceWords(given, comesBack)}
+          </p>
+          {item.solution && <Prose as="p" class={styles.solution} text={item.solution.text} />}
+        </div>
+      )}
+      {isGridAnswer ? <RowOptions {...props} grid={grid} /> : <Answer {...props} />}
+    </article>
+  );
+}

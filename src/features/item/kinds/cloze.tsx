@@ -1,0 +1,82 @@
+import type { ShownParts } from '#assessment/item-rules.ts';
+import type { AnswerTo } from '#assessment/kinds.ts';
+import { rightIds } from '#assessment/kinds/options.ts';
+import type { ItemOf } from '#content/item.ts';
+import { plainText } from '#content/markup.ts';
+import { Prose } from '#figures/prose.tsx';
+import { AnsweredOptions } from '#ui/answers/answered-options.tsx';
+import { ChoiceBlank, FilledBlank } from '#ui/answers/choice-blank.tsx';
+import { chosenNote } from '../answer-words.ts';
+import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';
+import { drawnOptions } from './one-option.tsx';
+
+type ClozeProps = AnswerProps<ItemOf<'cloze'>>;
+
+export const drawnCloze: DrawnKind<ItemOf<'cloze'>, AnswerTo<'cloze'>> = {
+  Answer: (props) => (props.isAnswered ? <Reasons {...props} /> : <Choices {...props} />),
+  answerIn: ({ pairs: filled }, { blanks }) =>
+    blanks.every(({ id }) => filled[id] !== undefined) ? { filled } : undefined,
+  below: { heading: 'Which words fill the gaps?', Prompt: Sentence },
+};
+
+/** The sentence with its gaps, which show the words that were chosen. If there are several gaps, they are numbered. */
+function Sentence({ item, shown, draft, isAnswered }: ClozeProps) {
+  const { prompt, blanks } = item;
+  const gap = (id: string) => {
+    const index = blanks.findIndex((blank) => blank.id === id);
+    return (
+      <FilledBlank
+        number={blanks.length > 1 ? index + 1 : undefined}
+        options={plainOptions(shown, id)}
+        chosen={draft.pairs[id] ?? null}
+        right={isAnswered ? rightIds(blanks[index]?.options ?? [])[0] : undefined}
+      />
+    );
+  };
+  return <Prose text={prompt} blank={gap} />;
+}
+
+/** One list of options for each gap. The lists are below the sentence, because a long option would tear it apart. */
+function Choices({ item: { blanks }, shown, draft, onChange }: ClozeProps) {
+  return (
+    <div class="stack">
+      {blanks.map(({ id }, index) => (
+        <ChoiceBlank
+          key={id}
+          label={`Blank ${index + 1} of ${blanks.length}`}
+          number={blanks.length > 1 ? index + 1 : undefined}
+          options={plainOptions(shown, id)}
+          chosen={draft.pairs[id] ?? null}
+          onChoose={(option) => onChange({ pairs: { ...draft.pairs, [id]: option } })}
+        />
+      ))}
+    </div>
+  );
+}
+
+/** The options of a gap as plain text, because a `<select>` cannot show markup. */
+const plainOptions = ({ blanks }: ShownParts, id: string) =>
+  (blanks[id] ?? []).map((option) => ({ id: option.id, text: plainText(option.text) }));
+
+/** Why each option of each gap is right or wrong. */
+function Reasons({ item: { blanks }, shown, draft, confidence }: ClozeProps) {
+  return (
+    <>
+      {blanks.map((blank, index) => (
+        <section key={blank.id} class="stack" aria-label={`Blank ${index + 1} of ${blanks.length}`}>
+          {blanks.length > 1 && (
+            <p class="quiet" aria-hidden="true">
+              Blank {index + 1} of {blanks.length}
+            </p>
+          )}
+          <AnsweredOptions
+            options={drawnOptions(blank.options, { parts: shown.blanks[blank.id] ?? [] })}
+            chosen={[draft.pairs[blank.id] ?? '']}
+            right={rightIds(blank.options)}
+            chosenNote={chosenNote(confidence)}
+          />
+        </section>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,40 @@
+import type { AnswerTo } from '#assessment/kinds.ts';
+import type { ItemOf } from '#content/item.ts';
+import { Prose } from '#figures/prose.tsx';
+import { MatchList } from '#ui/answers/match-list.tsx';
+import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';
+
+export const drawnMatching: DrawnKind<ItemOf<'matching'>, AnswerTo<'matching'>> = {
+  Answer: Pairs,
+  answerIn: ({ pairs: matches }, { pairs }) =>
+    pairs.every(({ id }) => matches[id] !== undefined) ? { matches } : undefined,
+};
+
+function Pairs({
+  item: { pairs, spares = [] },
+  shown,
+  draft,
+  onChange,
+  isAnswered,
+  labelledBy,
+}: AnswerProps<ItemOf<'matching'>>) {
+  // If two right sides have the same text, either is accepted, and is shown as right.
+  const textOf = (id: string | undefined) => pairs.find((pair) => pair.id === id)?.right;
+  const judged = pairs.map(({ id, right }) => [id, textOf(draft.pairs[id]) === right ? id : (draft.pairs[id] ?? '')]);
+  return (
+    <MatchList
+      labelledBy={labelledBy}
+      pairs={pairs.map(({ id, left, right, why }) => ({
+        id,
+        left: <Prose text={left} />,
+        right: <Prose text={right} />,
+        why: <Prose text={why} />,
+      }))}
+      spares={spares.map(({ id, right, why }) => ({ id, right: <Prose text={right} />, why: <Prose text={why} /> }))}
+      offered={shown.parts.map(({ id }) => id)}
+      matches={isAnswered ? Object.fromEntries(judged) : draft.pairs}
+      onMatch={(matches) => onChange({ pairs: matches })}
+      isAnswered={isAnswered}
+    />
+  );
+}

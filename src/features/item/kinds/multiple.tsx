@@ -1,0 +1,27 @@
+import type { AnswerTo } from '#assessment/kinds.ts';
+import { rightIds } from '#assessment/kinds/options.ts';
+import type { ItemOf } from '#content/item.ts';
+import { CheckboxList, toggled } from '#ui/answers/checkbox-list.tsx';
+import { chosenNote } from '../answer-words.ts';
+import type { DrawnKind } from '../drawn-kind.ts';
+import { listedOptions } from './one-option.tsx';
+
+export const drawnMultiple: DrawnKind<ItemOf<'multiple'>, AnswerTo<'multiple'>> = {
+  Answer: ({ item, shown, draft, onChange, isAnswered, ...rest }) => {
+    const right = rightIds(item.options);
+    return (
+      <CheckboxList
+        labelledBy={rest.labelledBy}
+        options={listedOptions(item.options, shown, isAnswered ? draft : null)}
+        chosen={draft.chosen}
+        onChoose={(chosen) => onChange({ chosen })}
+        count={right.length}
+        right={isAnswered ? right : undefined}
+        chosenNote={chosenNote(rest.confidence)}
+        hasKeys={rest.hasKeys}
+      />
+    );
+  },
+  answerIn: ({ chosen }, { options }) => (chosen.length === rightIds(options).length ? { chosen } : undefined),
+  press: ({ chosen }, option) => ({ chosen: toggled(chosen, option) }),
+};

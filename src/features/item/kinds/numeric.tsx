@@ -1,0 +1,67 @@
+import type { AnswerTo } from '#assessment/kinds.ts';
+import { findTrap, numericRules } from '#assessment/kinds/numeric.ts';
+import type { Confidence } from '#assessment/response.ts';
+import type { ItemOf } from '#content/item.ts';
+import { Prose } from '#figures/prose.tsx';
+import { AnsweredOptions } from '#ui/answers/answered-options.tsx';
+import { NumberField } from '#ui/controls/number-field.tsx';
+import { numberTyped } from '#ui/controls/number-typed.ts';
+import { chosenNote } from '../answer-words.ts';
+import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';
+
+export const drawnNumeric: DrawnKind<ItemOf<'numeric'>, AnswerTo<'numeric'>> = {
+  Answer: NumericAnswer,
+  answerIn: ({ typed }) => {
+    const value = numberTyped(typed);
+    return value !== undefined && Number.isFinite(value) ? { value } : undefined;
+  },
+};
+
+const formatted = new Intl.NumberFormat('en-GB', { maximumSignificantDigits: 12 });
+
+/**
+ * A field for a number. Once the question is answered, it shows the right number and explains the mistake behind the
+ * learner's own, if it is a common one.
+ */
+function NumericAnswer({ item, draft, onChange, isAnswered, confidence }: AnswerProps<ItemOf<'numeric'>>) {
+  const value = numberTyped(draft.typed);
+  if (isAnswered && value !== undefined) return <NumericReasons item={item} value={value} confidence={confidence} />;
+  return (
+    <NumberField
+      label={<Prose text={item.prompt} />}
+      isLabelShown={false}
+      unit={item.unit}
+      value={draft.typed}
+      onInput={(typed) => onChange({ typed })}
+      fault={draft.typed.trim() !== '' && value === undefined ? 'Enter a number.' : undefined}
+    />
+  );
+}
+
+interface NumericReasonsProps {
+  readonly item: ItemOf<'numeric'>;
+  readonly value: number;
+  readonly confidence: Confidence | null;
+}
+
+function NumericReasons({ item, value, confidence }: NumericReasonsProps) {
+  const { answer, tolerance, unit, why } = item;
+  const words = (number: number) => `${formatted.format(number)} ${unit}`.trim();
+  const right = { id: 'answer', value: answer, why };
+  const isRight = numericRules.score(item, { value }) === 1;
+  const typed = { id: 'typed', value, why: findTrap(item, value)?.why };
+  const options = isRight ? [right] : [right, typed];
+  const range = tolerance > 0 ? `, give or take ${formatted.format(tolerance)}` : '';
+  return (
+    <AnsweredOptions
+      options={options.map((option) => ({
+        id: option.id,
+        text: option.id === 'answer' ? `${words(answer)}${range}` : words(option.value),
+        why: option.why !== undefined && <Prose text={option.why} />,
+      }))}
+      chosen={[(isRight ? right : typed).id]}
+      right={['answer']}
+      chosenNote={chosenNote(confidence, `You answered ${formatted.format(value)}`)}
+    />
+  );
+}

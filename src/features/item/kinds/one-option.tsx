@@ -1,0 +1,54 @@
+/** What the kinds that are answered with one option have in common. */
+import { type OneChosen, rightIds } from '#assessment/kinds/options.ts';
+import type { ShownParts } from '#assessment/item-rules.ts';
+import type { ItemOf, Option } from '#content/item.ts';
+import { Prose } from '#figures/prose.tsx';
+import { OptionList } from '#ui/answers/option-list.tsx';
+import { chosenNote } from '../answer-words.ts';
+import type { AnswerDraft } from '../draft.ts';
+import type { AnswerProps } from '../drawn-kind.ts';
+
+export const oneOption = {
+  answerIn: ({ chosen: [chosen] }: AnswerDraft): OneChosen | undefined =>
+    chosen === undefined ? undefined : { chosen },
+  press: (_: AnswerDraft, option: string) => ({ chosen: [option] }),
+};
+
+export function Options({
+  item,
+  shown,
+  draft,
+  onChange,
+  isAnswered,
+  ...rest
+}: AnswerProps<ItemOf<'single'> | ItemOf<'predict'>>) {
+  return (
+    <OptionList
+      labelledBy={rest.labelledBy}
+      options={listedOptions(item.options, shown, isAnswered ? draft : null)}
+      chosen={draft.chosen[0] ?? null}
+      onChoose={(id) => onChange({ chosen: [id] })}
+      right={isAnswered ? rightIds(item.options) : undefined}
+      chosenNote={chosenNote(rest.confidence)}
+      hasKeys={rest.hasKeys}
+    />
+  );
+}
+
+/** Puts the parts of an item into the order in which they are shown. */
+export const arranged = <Part extends { readonly id: string }>(
+  parts: readonly Part[],
+  shown: readonly { readonly id: string }[],
+) => shown.flatMap(({ id }) => parts.filter((part) => part.id === id));
+
+/** The options in the order of this attempt, with their text and reasons as elements. */
+export const drawnOptions = (options: readonly Option[], { parts }: Pick<ShownParts, 'parts'>) =>
+  arranged(options, parts).map(({ id, text, why }) => ({ id, text: <Prose text={text} />, why: <Prose text={why} /> }));
+
+/** After an answer, the right options come first and the learner's wrong ones next, so that both are in view. */
+export function listedOptions(options: readonly Option[], shown: ShownParts, answer: AnswerDraft | null) {
+  const drawn = drawnOptions(options, shown);
+  if (!answer) return drawn;
+  const rank = (id: string) => (rightIds(options).includes(id) ? 0 : answer.chosen.includes(id) ? 1 : 2);
+  return drawn.toSorted((one, other) => rank(one.id) - rank(other.id));
+}

@@ -1,0 +1,19 @@
+import type { AnswerTo } from '#assessment/kinds.ts';
+import type { ItemOf } from '#content/item.ts';
+import { OrderList } from '#ui/answers/order-list.tsx';
+import type { DrawnKind } from '../drawn-kind.ts';
+import { drawnOptions } from './one-option.tsx';
+
+export const drawnOrdering: DrawnKind<ItemOf<'ordering'>, AnswerTo<'ordering'>> = {
+  Answer: ({ item: { steps }, shown, draft, onChange, isAnswered, labelledBy }) => (
+    <OrderList
+      labelledBy={labelledBy}
+      steps={drawnOptions(steps, shown)}
+      order={draft.order.length > 0 ? draft.order : shown.parts.map(({ id }) => id)}
+      onReorder={(order) => onChange({ order })}
+      right={isAnswered ? steps.map(({ id }) => id) : undefined}
+    />
+  ),
+  // There is no answer until a step has been moved, because the steps never start in the right order.
+  answerIn: ({ order }, { steps }) => (order.length === steps.length ? { order } : undefined),
+};

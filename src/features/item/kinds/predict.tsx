@@ -1,0 +1,23 @@
+import type { OneChosen } from '#assessment/kinds/options.ts';
+import type { ItemOf } from '#content/item.ts';
+import { RunBeforeAnswer } from '#figures/player/run-before-answer.tsx';
+import styles from '../item.module.css';
+import type { DrawnKind } from '../drawn-kind.ts';
+import { oneOption, Options } from './one-option.tsx';
+
+export const drawnPredict: DrawnKind<ItemOf<'predict'>, OneChosen> = {
+  ...oneOption,
+  Answer: (props) => (
+    <>
+      <div class={styles.run}>
+        <RunBeforeAnswer
+          run={props.item.run}
+          title="The run that is asked about"
+          shownBefore={props.item.shownBefore}
+          isAnswered={props.isAnswered}
+        />
+      </div>
+      <Options {...props} />
+    </>
+  ),
+};

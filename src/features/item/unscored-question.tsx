@@ -1,0 +1,74 @@
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import { arrangeParts } from '#assessment/arrange-parts.ts';
+import { mark } from '#assessment/mark.ts';
+import { hashText } from '#base/random.ts';
+import type { Item } from '#content/item.ts';
+import { useServices } from '#services/services.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Foot } from '#ui/layout/foot.tsx';
+import { useShortcuts } from '#ui/controls/shortcuts.ts';
+import { AskedItem } from './asked-item.tsx';
+import { emptyDraft } from './draft.ts';
+import { responseOf, withKey } from './kinds.ts';
+import type { Given } from './open-item.ts';
+
+interface UnscoredQuestionProps {
+  readonly item: Item;
+  readonly kicker: string;
+  /** When a missed question comes back, which `onMissed` has to arrange. The default is tomorrow, and `null` promises nothing. */
+  readonly comesBack?: string | null;
+  /** Whether the screen cannot take an answer yet. */
+  readonly isWaiting?: boolean;
+  /** A quiet line under the button. */
+  readonly hint?: string;
+  /** Further actions, below the question. */
+  readonly children?: ComponentChildren;
+  readonly onRight?: () => void;
+  readonly onMissed?: (elapsedMs: number) => void;
+  readonly onNext: () => void;
+}
+
+/** No item has more options than this. */
+const OPTION_KEYS = 6;
+
+/** A question that is not part of a check. The learner answers it, reads why, and goes on. */
+export function UnscoredQuestion(props: UnscoredQuestionProps) {
+  const { item, kicker, comesBack = 'tomorrow', isWaiting, hint, children, onRight, onMissed, onNext } = props;
+  const { newSeed, pageAgeMs } = useServices();
+  const [askedAtMs] = useState(pageAgeMs);
+  const [shown] = useState(() => arrangeParts(item, hashText(`${item.id} ${newSeed()}`)));
+  const [draft, setDraft] = useState(emptyDraft);
+  const [given, setGiven] = useState<Given | null>(null);
+  const response = isWaiting ? undefined : responseOf(item, draft);
+
+  const answer = () => {
+    if (response === undefined) return;
+    const marked = mark(item, response);
+    setGiven({ response, ...marked, confidence: null });
+    if (marked.isRight) onRight?.();
+    else onMissed?.(Math.round(pageAgeMs() - askedAtMs));
+  };
+  const goOn = given ? onNext : answer;
+  const choosing = Array.from({ length: OPTION_KEYS }, (_, index) => [
+    String(index + 1),
+    () => setDraft(withKey(item, shown, draft, index)),
+  ]);
+  useShortcuts({ ...(!given && Object.fromEntries(choosing)), ' ': goOn, Enter: goOn });
+
+  return (
+    <>
+      <AskedItem
+        open={{ item, shown, draft, given, comesBack: given?.isRight === false ? comesBack : null }}
+        kicker={kicker}
+        onChange={(part) => !given && setDraft({ ...draft, ...part })}
+      />
+      {children}
+      <Foot hint={hint}>
+        <Button variant="go" isOff={!given && response === undefined} onClick={goOn}>
+          {given ? 'Next' : 'Answer'}
+        </Button>
+      </Foot>
+    </>
+  );
+}

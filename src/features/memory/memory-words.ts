@@ -1,0 +1,50 @@
+import { stageOf, type ConceptMemory } from '#scheduling/concept-memory.ts';
+import type { MemoryGrowth } from '#scheduling/memory-growth.ts';
+import { type StudyDay } from '#scheduling/study-day.ts';
+import { counted } from '#features/words/counted.ts';
+import { weekdayName } from '#features/words/date-words.ts';
+
+const WEEK_DAYS = 7;
+const MONTH_DAYS = 30.44;
+
+/** How long the memory of a concept lasts: "new", "9 days", "3 weeks", "durable", "fading". */
+export function memoryWords({ stage, days, isFading }: ConceptMemory): string {
+  if (isFading) return 'fading';
+  return stage === 'new' || stage === 'durable' ? stage : lengthWords(days);
+}
+
+/** " for 1 of 4 cards", or nothing once enough cards have been graded to speak for the whole concept. */
+export const basisWords = ({ basedOn }: ConceptMemory): string =>
+  basedOn ? ` for ${basedOn.cards} of ${basedOn.of} cards` : '';
+
+/** "a few hours", "9 days", "3 weeks" */
+export function lengthWords(days: number): string {
+  switch (stageOf(days)) {
+    case 'hours':
+      return 'a few hours';
+    case 'days':
+      return counted(Math.round(days), 'day');
+    case 'weeks':
+      return counted(Math.round(days / WEEK_DAYS), 'week');
+    case 'months':
+      return counted(Math.round(days / MONTH_DAYS), 'month');
+  }
+}
+
+const lengths: Readonly<Record<number, string>> = {
+  1: 'a day',
+  7: 'a week',
+  30: 'a month',
+  90: 'three months',
+  365: 'a year',
+};
+
+/** "You now remember 31 cards for longer than a week. On Monday, it was 9." */
+export function growthWords({ days, cards, earlierDay, earlierCards }: MemoryGrowth, today: StudyDay): string {
+  const length = lengths[days] ?? counted(days, 'day');
+  const then = earlierDay === today - 1 ? 'yesterday' : `on ${weekdayName(earlierDay)}`;
+  const remembered = `${counted(cards, 'card')} for longer than ${length}`;
+  if (cards === earlierCards) return `You remember ${remembered}, as many as ${then}.`;
+  const earlier = earlierCards === 0 ? 'there were none' : `it was ${earlierCards}`;
+  return `You now remember ${remembered}. ${then.charAt(0).toUpperCase()}${then.slice(1)}, ${earlier}.`;
+}

@@ -1,0 +1,51 @@
+import { recentDays, type RecentDay } from '#progress/recent-days.ts';
+import type { DayRow } from '#progress/rows.ts';
+import type { StudyDay } from '#scheduling/study-day.ts';
+import { DayDots } from '#ui/charts/day-dots.tsx';
+import { counted } from '#features/words/counted.ts';
+import { dayWords } from '#features/words/date-words.ts';
+
+interface RecentDaysRowProps {
+  readonly rows: readonly DayRow[];
+  readonly today: StudyDay;
+}
+
+/** Marks the days of the last weeks on which the learner studied. It is not a streak, so a missed day costs nothing. */
+export function RecentDaysRow({ rows, today }: RecentDaysRowProps) {
+  const days = recentDays(rows, today);
+  const words = recentDaysWords(days);
+  return (
+    <>
+      <p class="quiet">{words}</p>
+      <DayDots
+        label={words}
+        days={days.map(({ day, row }) => ({
+          label: [dayWords(day) + (day === today ? ', today' : ''), row && studyWords(row)].filter(Boolean).join(': '),
+          isDone: row !== null,
+          isToday: day === today,
+        }))}
+      />
+    </>
+  );
+}
+
+/** "9 of the last 30 days" */
+function recentDaysWords(days: readonly RecentDay[]): string {
+  const studied = days.filter(({ row }) => row !== null).length;
+  if (days.length === 1) return studied === 0 ? 'No study days yet' : 'Your first day';
+  // Today is not over yet, so it must not look like the only day that was missed.
+  if (days.at(-1)?.row === null && studied === days.length - 1)
+    return studied === 1 ? 'You studied yesterday' : `You studied on each of the last ${studied} days`;
+  return `You studied on ${studied} of the last ${days.length} days`;
+}
+
+/** "12 cards, 1 section". Empty if nothing was studied. */
+export function studyWords({ graded, sectionsRead, checksFinished, puzzlesSolved }: DayRow): string {
+  const parts = [
+    graded > 0 && counted(graded, 'card'),
+    sectionsRead > 0 && counted(sectionsRead, 'section'),
+    checksFinished > 0 && counted(checksFinished, 'check'),
+    puzzlesSolved > 0 && counted(puzzlesSolved, 'puzzle'),
+  ];
+  return parts.filter(Boolean).join(', ');
+}

@@ -1,0 +1,37 @@
+import type { ComponentChildren } from 'preact';
+import { href } from '#services/device/navigation-service.ts';
+import { Icon } from '#ui/styles/icon.tsx';
+import { ScreenHeader } from '#ui/layout/screen-header.tsx';
+import styles from './page-header.module.css';
+
+interface PageHeaderProps {
+  readonly title: string;
+  /** Path of the page above this one. */
+  readonly back?: { readonly path: string; readonly name: string };
+  readonly end?: ComponentChildren;
+  /** False if the screen has its own `h1` below the header. */
+  readonly isHeading?: boolean;
+  readonly start?: ComponentChildren;
+  /** Called before the learner leaves for the search. */
+  readonly onSearch?: () => void;
+}
+
+/** The header of every screen: its title, a link to the page above it, and search. */
+export function PageHeader({ title, back, end, start, onSearch, isHeading = true }: PageHeaderProps) {
+  return (
+    <ScreenHeader
+      title={title}
+      isHeading={isHeading}
+      start={start}
+      {...(back && { back: { href: href(back.path), label: back.name } })}
+      end={
+        <>
+          {end}
+          <a class={styles.search} href={href('/search/')} aria-label="Search" onClick={onSearch}>
+            <Icon name="search" />
+          </a>
+        </>
+      }
+    />
+  );
+}

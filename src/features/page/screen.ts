@@ -1,0 +1,23 @@
+import type { ComponentType } from 'preact';
+import type { ContentService } from '#services/content/content-service.ts';
+
+/** The values of a route's `:names`. */
+export type Params = Readonly<Record<string, string>>;
+
+/**
+ * What the router needs to know about a screen. `load` reads only the content, so that the build can prerender the
+ * page. The progress of the learner is read by the model of the screen after it has been mounted.
+ */
+export interface Screen<Data> {
+  /** Resolves to `undefined` if the page does not exist. */
+  readonly load: (params: Params, content: ContentService) => Promise<Data | undefined>;
+  /** Whether to hide the tab bar on a phone, so that the learner can concentrate on one thing. */
+  readonly isFocused?: boolean;
+  /** The document's title, to which the name of the app is added. */
+  readonly title: (data: Data) => string;
+  /**
+   * The content of the `main` element, which the layout provides. It begins with the header of the screen, and has one
+   * `h1`.
+   */
+  readonly View: ComponentType<{ readonly data: Data; readonly params: Params }>;
+}

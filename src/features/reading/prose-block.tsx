@@ -1,0 +1,97 @@
+import type { RecordSummary } from '#content/compiled.ts';
+import type { Block } from '#content/section.ts';
+import { Prose } from '#figures/prose.tsx';
+import { seenOn } from '#figures/transcript/seen-on.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { CodeBlock } from '#ui/text/code-block.tsx';
+import styles from './prose-block.module.css';
+
+interface ProseBlockProps {
+  readonly block: Extract<Block, { kind: 'paragraph' | 'list' | 'incident' | 'table' | 'code' }>;
+  /** The level of a title inside the text. */
+  readonly heading?: 'h2' | 'h4';
+  /**
+   * Whether the block gets its id. Pass false if the same block is on the page a second time, because an id must be
+   * unique.
+   */
+  readonly isNamed?: boolean;
+  /** The recorded runs that paragraphs may name. */
+  readonly records: readonly RecordSummary[];
+}
+
+/** Shows a block of text that has no interactive parts. */
+export function ProseBlock({ block, heading: Heading = 'h2', isNamed = true, records }: ProseBlockProps) {
+  const id = isNamed ? block.id : undefined;
+  switch (block.kind) {
+    case 'paragraph':
+      return (
+        <p id={id} class="read">
+          <Prose text={block.text} />
+          <SeenOn records={records.filter(({ id: record }) => block.records?.includes(record))} />
+        </p>
+      );
+    case 'list': {
+      const List = block.isOrdered ? 'ol' : 'ul';
+      return (
+        <List id={id} class="read bullets">
+          {block.items.map((text) => (
+            <Prose as="li" text={text} />
+          ))}
+        </List>
+      );
+    }
+    case 'incident':
+      return (
+        <section id={id} class={styles.incident}>
+          <Heading>{block.title}</Heading>
+          <Prose as="p" class="read" text={block.text} />
+        </section>
+      );
+    case 'code': {
+      const { language, lines, caption } = block;
+      return <CodeBlock id={id} language={language} lines={lines} caption={caption && <Prose text={caption} />} />;
+    }
+    case 'table':
+      return (
+        <div class={styles.scroller} id={id} tabIndex={0} role="region" aria-label={block.head.join(', ')}>
+          <Table head={block.head} rows={block.rows} />
+        </div>
+      );
+  }
+}
+
+/** Links to the runs on real servers that bear out a paragraph. */
+const SeenOn = ({ records }: { readonly records: readonly RecordSummary[] }) => (
+  <>
+    {records.map((record) => (
+      <span key={record.id} class={styles.seenOn}>
+        {seenOn(record)}: <a href={href(`/learn/records/${record.id}/`)}>{record.title}</a>
+      </span>
+    ))}
+  </>
+);
+
+function Table({ head, rows }: { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] }) {
+  return (
+    <table>
+      <thead>
+        <tr>
+          {head.map((text) => (
+            <th scope="col">
+              <Prose text={text} />
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <tr>
+            {row.map((text) => (
+              <Prose as="td" text={text} />
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

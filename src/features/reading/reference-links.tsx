@@ -1,0 +1,35 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { ReferencePage } from '#content/reference-page.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import { useServices } from '#services/services.ts';
+import { LinkRow } from '#ui/controls/link-row.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+
+interface ReferenceLinksProps {
+  readonly of: { readonly section: string } | { readonly concept: string } | { readonly protocol: string };
+}
+
+/** The pages on which one can look up the protocol of a section, a concept or a lab. Shows nothing if there are none. */
+export function ReferenceLinks({ of }: ReferenceLinksProps) {
+  const { content } = useServices();
+  const [pages, setPages] = useState<readonly ReferencePage[]>([]);
+  useEffect(() => {
+    const load = async () => setPages((await content.reference().catch(nullIfUnavailable))?.pages ?? []);
+    void load();
+  }, []);
+  const own = pages.filter(({ protocol, sections, concepts }) => {
+    if ('section' in of) return sections.includes(of.section);
+    return 'concept' in of ? concepts.includes(of.concept) : protocol === of.protocol;
+  });
+  if (own.length === 0) return null;
+  return (
+    <Sheet tone="list">
+      {own.map(({ protocol, name }) => (
+        <LinkRow key={protocol} href={href(`/reference/${protocol}/`)}>
+          {name}: state, messages and rules
+        </LinkRow>
+      ))}
+    </Sheet>
+  );
+}

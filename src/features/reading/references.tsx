@@ -1,0 +1,35 @@
+import type { ComponentChildren } from 'preact';
+import { useMemo } from 'preact/hooks';
+import type { Source } from '#content/track.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { MarkupContext } from '#ui/text/markup-context.ts';
+import { Term } from '#ui/text/term.tsx';
+
+interface ReferencesProps {
+  /** In the order of the page's list of sources. Citations show their numbers in this list. */
+  readonly sources: readonly Source[];
+  /** A short explanation of each concept by its id. It opens below a link to the concept. */
+  readonly meanings?: Readonly<Record<string, string>>;
+  readonly children: ComponentChildren;
+}
+
+/** Gives the texts inside it what they need to resolve links and citations. */
+export function References({ sources, meanings = {}, children }: ReferencesProps) {
+  const references = useMemo(() => {
+    const numbers = new Map(sources.map(({ id }, index) => [id, index + 1]));
+    return {
+      concept: (id: string, words: ComponentChildren) => conceptIn(meanings[id], href(`/concepts/${id}/`), words),
+      numberOf: (source: string) => numbers.get(source),
+    };
+  }, [sources, meanings]);
+  return <MarkupContext.Provider value={references}>{children}</MarkupContext.Provider>;
+}
+
+function conceptIn(meaning: string | undefined, page: string, words: ComponentChildren) {
+  if (meaning === undefined) return <a href={page}>{words}</a>;
+  return (
+    <Term meaning={meaning} href={page}>
+      {words}
+    </Term>
+  );
+}

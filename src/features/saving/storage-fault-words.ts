@@ -1,0 +1,19 @@
+import type { StorageFault } from '#services/study/progress-service.ts';
+
+/** Says why progress could not be saved or read, and what the learner can do about it. */
+export function storageFaultWords(fault: StorageFault): string {
+  switch (fault.kind) {
+    case 'blocked':
+      return 'An older version of Quorum is open in another tab. Close the other Quorum tabs, then try again.';
+    case 'newer':
+      return 'Your progress was written by a newer version of Quorum. Reload to get that version. Any unsaved answers will then be saved.';
+    case 'quota':
+      return 'This device has no room left, so the last answer is not saved yet. Free some space, then try again.';
+    case 'denied':
+      return 'This browser cannot save progress, because this is a private window or storage is off. You can read and answer, but your answers will be lost when the window closes.';
+    case 'lost':
+      return 'The connection to this device’s storage was lost, so the last answer is not saved yet. Try again.';
+    case 'unknown':
+      return `Saving did not work: ${fault.message}. Try again.`;
+  }
+}

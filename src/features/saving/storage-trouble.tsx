@@ -1,0 +1,35 @@
+import { useEffect } from 'preact/hooks';
+import type { StorageFault } from '#services/study/progress-service.ts';
+import { useServices } from '#services/services.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { Notice } from '#ui/layout/notice.tsx';
+import { storageFaultWords } from './storage-fault-words.ts';
+
+export interface StorageTroubleProps {
+  readonly fault: StorageFault;
+  /** Tries again to save the answers that are still waiting. */
+  readonly onRetry: () => void;
+}
+
+export function StorageTrouble({ fault, onRetry }: StorageTroubleProps) {
+  const { journal } = useServices();
+  // If storage is denied, the notice already says that everything is lost when the window is closed.
+  const wouldLose = fault.kind !== 'denied' && !journal.survivesReload();
+  const warning = wouldLose
+    ? ' Do not reload before this device has room again, because that would lose your last answers.'
+    : '';
+  const words = storageFaultWords(fault) + warning;
+  useEffect(() => announce(words), [words]);
+  const action =
+    fault.kind === 'newer' && !wouldLose ? (
+      <Button onClick={() => location.reload()}>Reload</Button>
+    ) : (
+      <Button onClick={onRetry}>Try again</Button>
+    );
+  return (
+    <Notice tone="bad" actions={action}>
+      {words}
+    </Notice>
+  );
+}

@@ -1,0 +1,86 @@
+import { useMemo } from 'preact/hooks';
+import type { ItemOf } from '#content/item.ts';
+import { plainText } from '#content/markup.ts';
+import { classNames } from '#ui/styles/class-names.ts';
+import { announce } from '#ui/layout/live-region.tsx';
+import { OptionList, type OptionListProps } from '#ui/answers/option-list.tsx';
+import { SpaceTimeDiagram } from '#ui/space-time/space-time-diagram.tsx';
+import { StepList } from '#ui/space-time/step-list.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { Prose } from '../prose.tsx';
+import css from './hot-spot-question.module.css';
+import { runSummary } from './run-summary.ts';
+
+interface HotSpotQuestionProps extends Pick<OptionListProps, 'legend' | 'labelledBy' | 'chosenNote'> {
+  readonly run: ItemOf<'hot-spot'>['run'];
+  readonly spots: ItemOf<'hot-spot'>['spots'];
+  readonly title: string;
+  readonly chosen: string | null;
+  readonly onChoose: (id: string) => void;
+  readonly isAnswered: boolean;
+  readonly hasKeys?: boolean;
+  /** A class from the screen, which decides where the run is placed. */
+  readonly runClass?: string | undefined;
+}
+
+/**
+ * Asks the learner to point at a place in a run. The same places are also listed below it, for the keyboard and for
+ * screen readers.
+ */
+export function HotSpotQuestion(props: HotSpotQuestionProps) {
+  const { run, spots, title, chosen, onChoose, isAnswered, hasKeys = false, runClass, ...group } = props;
+  const right = isAnswered ? spots.filter((spot) => spot.isRight).map((spot) => spot.id) : undefined;
+  const places = useMemo(() => spots.map(({ id, node, at }) => ({ id, node, at })), [spots]);
+  const point = (id: string) => {
+    onChoose(id);
+    announce(`Chosen: ${plainText(spots.find((spot) => spot.id === id)?.text ?? '')}`);
+  };
+  return (
+    <div class={classNames(css.question, !isAnswered && css.open)}>
+      <div class={classNames(css.question, runClass)}>
+        <SpaceTimeDiagram
+          run={run}
+          label={runSummary(run, run.events.length, title)}
+          spots={places}
+          selectedSpot={chosen}
+          rightSpots={right}
+          {...(!isAnswered && { onSelectSpot: point })}
+        />
+        <Disclosure summary="The steps, as text">
+          <StepList steps={run.events.map((event) => plainText(event.text))} current={null} />
+        </Disclosure>
+      </div>
+      <OptionList
+        {...group}
+        options={spots.map((spot, index) => ({
+          id: spot.id,
+          text: (
+            <>
+              <b class={css.number}>{index + 1}</b>{' '}
+              <span class={css.place}>
+                <Prose text={spot.text} />
+              </span>
+            </>
+          ),
+          why: <Prose text={spot.why} />,
+        }))}
+        chosen={chosen}
+        onChoose={onChoose}
+        right={right}
+        hasKeys={hasKeys}
+      />
+      {!isAnswered && (
+        <div class={css.chosen} aria-hidden="true">
+          <p class="quiet" data-shown={chosen === null}>
+            Tap a number here or in the diagram.
+          </p>
+          {spots.map(({ id, text }) => (
+            <p key={id} data-shown={id === chosen}>
+              {plainText(text)}
+            </p>
+          ))}
+        </div>
+      )}
+    </div>
+  );
+}

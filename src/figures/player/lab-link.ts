@@ -1,0 +1,62 @@
+import type { Run } from '#content/figure.ts';
+import type { PuzzleSystem } from '#content/puzzle.ts';
+import type { Simulation } from '#content/simulation.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { diagramScale, UNITS_A_MOVE } from '#figures/runs/diagram-time.ts';
+
+/** A link that opens the lab at the moment that the reader is looking at: after the first `shown` events of a run. */
+export function labLink({ events }: Pick<Run, 'events'>, simulation: Simulation, shown: number): string {
+  const { moves, timed } = simulation;
+  const end = Math.max(0, ...events.slice(0, shown).map((event) => ('arrives' in event ? event.arrives : event.at)));
+  return linkOf([
+    ...clusterParts(simulation),
+    ['options', written(simulation.options)],
+    ['seed', timed?.seed],
+    ['latency', timed?.link?.latency.join('-')],
+    ['loss', timed?.link?.loss],
+    ['copies', timed?.link?.duplication],
+    ['think', timed?.thinkTime?.join('-')],
+    ['clocks', timed?.clockRates?.join('-')],
+    ['told', written(timed?.faults)],
+    ['script', written(moves?.slice(0, Math.ceil(end / UNITS_A_MOVE)))],
+    ['time', timed && end / diagramScale(timed)],
+  ]);
+}
+
+/** A link that opens the position of a puzzle in the lab, where every fault is possible. */
+export const labLinkOfPuzzle = (system: PuzzleSystem, script: readonly string[]): string =>
+  linkOf([...clusterParts(system), ['options', written(system.options)], ['script', written(script)]]);
+
+/** A link that runs a protocol in the lab, perhaps without one of its rules. The lab then shows what goes wrong. */
+export const labLinkOfProtocol = (protocol: string, broken?: string): string =>
+  linkOf([
+    ['protocol', protocol],
+    ['without', broken],
+  ]);
+
+type Part = readonly [name: string, value: string | number | undefined];
+
+const clusterParts = ({
+  protocol,
+  broken,
+  size,
+  requests,
+  names,
+}: Pick<Simulation, 'protocol' | 'broken' | 'size' | 'requests' | 'names'>): readonly Part[] => [
+  ['protocol', protocol],
+  ['without', broken],
+  ['size', size],
+  ['requests', written(requests)],
+  ['names', written(names)],
+  // The clients make each request once, as in the picture that the reader comes from.
+  ['rounds', 1],
+];
+
+const written = (value: unknown): string | undefined => (value === undefined ? undefined : JSON.stringify(value));
+
+const linkOf = (parts: readonly Part[]): string =>
+  href(
+    `/lab/#${parts
+      .flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${encodeURIComponent(value)}`]))
+      .join('&')}`,
+  );

@@ -1,0 +1,62 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect, useId, useRef } from 'preact/hooks';
+import type { Run } from '#content/figure.ts';
+import { bringIntoView } from '#ui/layout/bring-into-view.ts';
+import { Foot } from '#ui/layout/foot.tsx';
+import { RunView } from './run-view.tsx';
+import css from './run-with-question.module.css';
+import { useRunPlayer } from './use-run-player.ts';
+import { verdictWords } from './verdict-words.ts';
+
+export interface RunReplayProps {
+  readonly run: Run;
+  readonly title: string;
+  readonly isRight: boolean;
+  /** The right answer, which is repeated because the options scroll out of view. */
+  readonly answer: ComponentChildren;
+  /** Shown after the learner has seen the end of the run. */
+  readonly outcome: ComponentChildren;
+  /** The button that leads on, which is within reach from the start. */
+  readonly onward: ComponentChildren;
+}
+
+/** A run whose question was answered elsewhere on the screen: it scrolls into view and plays as soon as it appears. */
+export function RunReplay({ run, title, isRight, answer, outcome, onward }: RunReplayProps) {
+  const titleId = useId();
+  const player = useRunPlayer(run.events.length, 0);
+  const start = useRef<HTMLDivElement>(null);
+  const end = useRef<HTMLDivElement>(null);
+  useEffect(() => player.play(), []);
+  // Wait until everything below the diagram has been drawn, because the page is too short to scroll this far before
+  // that.
+  useEffect(() => {
+    if (player.isMoved) bringIntoView(start.current, 'start');
+  }, [player.isMoved]);
+  useEffect(() => {
+    if (player.hasEnded) bringIntoView(end.current, 'nearest');
+  }, [player.hasEnded]);
+  return (
+    <div ref={start}>
+      <div class={css.outcome}>
+        <p class="ask">
+          <span class={css.verdict} data-right={isRight}>
+            {verdictWords(isRight)}
+          </span>{' '}
+          The answer is “{answer}”.
+        </p>
+        <figure class={css.figure} aria-labelledby={titleId}>
+          <figcaption id={titleId} class={css.title}>
+            {title}
+          </figcaption>
+          <RunView run={run} title={title} player={player} isPlayable takesFocus />
+          {player.hasEnded && (
+            <div class={css.outcome} ref={end}>
+              {outcome}
+            </div>
+          )}
+        </figure>
+      </div>
+      <Foot>{onward}</Foot>
+    </div>
+  );
+}

@@ -1,0 +1,110 @@
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { Simulation } from '#content/simulation.ts';
+import type { SearchOutcome, SearchQuestion } from '#services/simulation/search-service.ts';
+import { useServices } from '#services/services.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { StepList } from '#ui/space-time/step-list.tsx';
+import { classNames } from '#ui/styles/class-names.ts';
+import css from './proof-panel.module.css';
+import { proofQuestion } from './proof-questions.ts';
+import { formattedCount, verdict } from './proof-words.ts';
+import { useProof } from './use-proof.ts';
+
+/** A phone can search this many states within seconds, and has enough memory for them. */
+const LIMIT = 50_000;
+
+interface ProofPanelProps {
+  /** The cluster that the figure runs. It must not change while the panel is shown. */
+  readonly question: Omit<SearchQuestion, 'limit'> & Simulation;
+}
+
+/**
+ * Asks a question about every possible order of events, and answers it by trying them all. The panel appears after the
+ * outcome of a figure, and loads the search only when the learner starts it.
+ */
+export function ProofPanel({ question }: ProofPanelProps) {
+  const { searches } = useServices();
+  const { protocol, moves = [], timed } = question;
+  const shown = [...moves, ...(timed?.faults ?? []).map(({ move }) => move)];
+  const { proof, start, stop } = useProof<SearchOutcome>(
+    (options) => searches.run({ ...question, shown, limit: LIMIT }, options),
+    verdict,
+  );
+  const startButton = useRef<HTMLElement>(null);
+  const isRunning = proof.kind === 'running';
+  return (
+    <div class={css.proof} role="group" aria-label="Every order" aria-busy={isRunning}>
+      <p class={css.note}>This was one order of events. Your device can try all of them.</p>
+      <div class={classNames('buttons', css.buttons)}>
+        <Button isOff={isRunning} onClick={() => void start()} elementRef={startButton}>
+          {proofQuestion(protocol)}
+        </Button>
+        {isRunning && <StopButton onClick={stop} next={startButton} />}
+      </div>
+      {isRunning && (
+        <p class={css.note}>
+          {proof.states === 0
+            ? 'Searching.'
+            : `Searching: ${formattedCount(proof.states, 'world')} so far, ${formattedCount(proof.depth, 'move')} deep.`}
+        </p>
+      )}
+      {proof.kind === 'ended' && <Outcome outcome={proof.outcome} />}
+    </div>
+  );
+}
+
+interface StopButtonProps {
+  readonly onClick: () => void;
+  /** The element that gets the focus when this one disappears. */
+  readonly next: { readonly current: HTMLElement | null };
+}
+
+export function StopButton({ onClick, next }: StopButtonProps) {
+  const button = useRef<HTMLElement>(null);
+  useLayoutEffect(
+    () => () => {
+      if (document.activeElement === button.current) next.current?.focus({ preventScroll: true });
+    },
+    [],
+  );
+  return (
+    <Button onClick={onClick} elementRef={button}>
+      Stop
+    </Button>
+  );
+}
+
+function Outcome({ outcome }: { readonly outcome: SearchOutcome }) {
+  return (
+    <>
+      <p class={css.verdict}>{verdict(outcome)}</p>
+      {outcome.kind === 'found' && (
+        <Disclosure summary="How it happens">
+          {outcome.missing !== undefined && <p>One rule is missing: {outcome.missing}</p>}
+          {outcome.moves.length > 0 && <StepList steps={outcome.moves} current={null} label="The shortest way" />}
+          <p>
+            This breaks “{outcome.invariant}”: {outcome.why}.
+          </p>
+        </Disclosure>
+      )}
+      {outcome.kind === 'holds' && (
+        <Disclosure summary="What was searched">
+          <p>
+            The search covered all {formattedCount(outcome.states, 'world')} that can be reached, up to{' '}
+            {formattedCount(outcome.depth, 'move')} deep. It allowed: {outcome.bounds.join(', ')}.
+          </p>
+          <p>
+            These rules hold in all of them: {outcome.invariants.map((name) => `“${name}”`).join(', ')}. The digest of
+            the search is <code>{outcome.digest}</code>.
+          </p>
+        </Disclosure>
+      )}
+      {outcome.kind === 'unknown' && (
+        <Disclosure summary="What was searched">
+          <p>The search gave up after {formattedCount(outcome.states, 'world')}, without finding a broken rule.</p>
+        </Disclosure>
+      )}
+    </>
+  );
+}

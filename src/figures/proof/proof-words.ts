@@ -1,0 +1,27 @@
+/** Words for the result of a search. */
+import type { SearchOutcome } from '#services/simulation/search-service.ts';
+
+const formatted = new Intl.NumberFormat('en-GB');
+
+export const formattedCount = (number: number, noun: string): string =>
+  `${formatted.format(number)} ${noun}${number === 1 ? '' : 's'}`;
+
+/** Answers the figure's question in one sentence. `ProofPanel` explains separately how the search found the answer. */
+export function verdict(outcome: SearchOutcome): string {
+  switch (outcome.kind) {
+    case 'holds':
+      return outcome.hasFewerFaults
+        ? 'Not settled: it never happens with fewer faults than in this run, but with all of them there are too many orders to try here.'
+        : 'No, not in any of the orders that were tried.';
+    case 'found':
+      return outcome.moves.length === 0
+        ? 'Yes, right from the start.'
+        : `Yes, and the shortest way takes ${formattedCount(outcome.moves.length, 'step')}.`;
+    case 'unknown':
+      return 'Not settled: there are too many orders to try here.';
+    case 'stopped':
+      return 'Not settled: you stopped the search.';
+    case 'failed':
+      return outcome.why;
+  }
+}

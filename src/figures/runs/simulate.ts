@@ -1,0 +1,133 @@
+/** Runs a protocol as a simulation in the content describes, and turns what happened into a run for the diagram. */
+import { failed, ok, type Result } from '#base/result.ts';
+import type { Run, RunEvent } from '#content/figure.ts';
+import type { Simulation, SimulationFault } from '#content/simulation.ts';
+import type { CatalogEntry, Example } from '#protocols/kit/catalog-entry.ts';
+import { exampleOf, variationFaultPath, variationFaultText } from '#protocols/kit/variation.ts';
+import { apply, initialWorld } from '#simulator/apply.ts';
+import { firstViolation } from '#simulator/checkers/invariants.ts';
+import { moves } from '#simulator/moves.ts';
+import type { AnyProtocol } from '#simulator/protocol.ts';
+import { schedule, type Happening } from '#simulator/schedule.ts';
+import type { ScheduleOptions } from '#simulator/schedule-options.ts';
+import { scriptLine } from '#simulator/script-line.ts';
+import { anyFault, faultSaid } from '#simulator/scripted-faults.ts';
+import type { Setup, World } from '#simulator/world.ts';
+import { diagramScale, UNITS_A_MOVE } from './diagram-time.ts';
+import { runOfTrace } from './run-of-trace.ts';
+
+type Outcome<Value> = Result<Value, SimulationFault>;
+type Happenings = readonly Happening<AnyProtocol>[];
+
+/** A figure with more moves than this would be too long to follow. */
+const MOST_MOVES = 300;
+
+/** Returns the run that the simulation describes, on the cluster of `entry`. */
+export function simulate(entry: CatalogEntry, simulation: Simulation): Outcome<Run> {
+  const varied = exampleOf(entry, simulation);
+  if (!varied.ok) return failed({ path: variationFaultPath(varied.fault), reason: variationFaultText(varied.fault) });
+  const { moves: script, timed, breaks } = simulation;
+  const example = timed ? varied.value : withAnyFault(varied.value);
+  const start = initialWorld(example.setup);
+  const happenings = timed ? byClock(example, start, timed) : byHand(example.setup, start, script ?? []);
+  if (!happenings.ok) return happenings;
+  const verdict = verdictFault(example, [start, ...happenings.value.map(({ world }) => world)], breaks);
+  if (verdict !== null) return failed({ path: 'breaks', reason: verdict });
+  const run = runOfTrace(example.setup, start, happenings.value, {
+    scale: timed ? diagramScale(timed) : 1,
+    showsClocks: simulation.showsClocks === true,
+    showsRows: simulation.showsRows === true,
+    showsTimers: simulation.showsTimers ?? [],
+    hides: simulation.hides ?? [],
+  });
+  const ordered = inOrder(run, simulation.columns);
+  return ordered.ok ? inOtherWords(ordered.value, simulation.says ?? []) : ordered;
+}
+
+const withAnyFault = (example: Example<AnyProtocol>): Example<AnyProtocol> => ({
+  ...example,
+  setup: { ...example.setup, budget: anyFault, sheltered: [] },
+});
+
+function byHand(setup: Setup<AnyProtocol>, start: World<AnyProtocol>, script: readonly string[]): Outcome<Happenings> {
+  const happenings: Happening<AnyProtocol>[] = [];
+  let world = start;
+  for (const [index, wanted] of script.entries()) {
+    const possible = moves(setup, world);
+    const said = possible.map((move) => scriptLine(setup, world, move));
+    const move = possible[said.indexOf(wanted)];
+    if (move === undefined)
+      return failed({
+        path: `moves[${index}]`,
+        reason: `“${wanted}” cannot be done here; what can: ${said.join('; ')}`,
+      });
+    world = apply(setup, world, move);
+    happenings.push({ at: (index + 1) * UNITS_A_MOVE, move, world });
+  }
+  return ok(happenings);
+}
+
+function byClock(
+  { setup, timed }: Example<AnyProtocol>,
+  start: World<AnyProtocol>,
+  { seed, until, faults, ...options }: NonNullable<Simulation['timed']>,
+): Outcome<Happenings> {
+  const made = faults?.map(({ at, move }) => ({ at, move: faultSaid(setup, move), said: move }));
+  const unknown = made?.findIndex(({ move }) => move === undefined) ?? -1;
+  if (unknown >= 0)
+    return failed({
+      path: `timed.faults[${unknown}]`,
+      reason: `“${made?.[unknown]?.said}” is no fault of this cluster`,
+    });
+  const given = {
+    ...timed,
+    ...options,
+    ...(made && { faults: made.flatMap(({ at, move }) => (move ? [{ at, move }] : [])) }),
+  } as ScheduleOptions<AnyProtocol>;
+  const happenings: Happening<AnyProtocol>[] = [];
+  for (const happening of schedule(setup, seed, given, start)) {
+    if (happening.at > until) break;
+    if (happenings.length === MOST_MOVES)
+      return failed({ path: 'timed.until', reason: `more than ${MOST_MOVES} moves happen until then` });
+    happenings.push(happening);
+  }
+  return ok(happenings);
+}
+
+/** Returns what is wrong if the run does not break exactly the invariant that its author names. */
+function verdictFault(
+  { invariants }: Example<AnyProtocol>,
+  worlds: readonly World<AnyProtocol>[],
+  breaks: string | undefined,
+): string | null {
+  const fault = firstViolation(invariants, worlds);
+  if (fault?.invariant === breaks) return null;
+  return fault === null ? `the run does not break “${breaks}”` : `the run breaks “${fault.invariant}”: ${fault.why}`;
+}
+
+function inOrder(run: Run, columns: readonly number[] | undefined): Outcome<Run> {
+  if (columns === undefined) return ok(run);
+  const nodes = columns.flatMap((place) => run.nodes[place] ?? []);
+  if (new Set(nodes).size !== columns.length)
+    return failed({ path: 'columns', reason: `a column is one of ${run.nodes.length} nodes, counted from 0` });
+  const isDrawn = (id: string): boolean => nodes.some((node) => node.id === id);
+  return ok({ nodes, events: run.events.filter((event) => nodesOf(event).every(isDrawn)) });
+}
+
+function nodesOf(event: RunEvent): readonly string[] {
+  if (event.kind === 'message') return [event.from, event.to];
+  return event.kind === 'cut' ? event.between : [event.node];
+}
+
+function inOtherWords(run: Run, says: NonNullable<Simulation['says']>): Outcome<Run> {
+  const texts = run.events.map(({ text }) => text);
+  const said = [...texts];
+  for (const [index, { of, text, nth }] of says.entries()) {
+    const places = texts.flatMap((each, place) => (each === of ? [place] : []));
+    const meant = nth === undefined ? places : places.slice(nth - 1, nth);
+    if (meant.length === 0)
+      return failed({ path: `says[${index}].of`, reason: `no step says this; the steps: ${texts.join(' | ')}` });
+    for (const place of meant) said[place] = text;
+  }
+  return ok({ ...run, events: run.events.map((event, place) => ({ ...event, text: said[place] ?? event.text })) });
+}

@@ -1,0 +1,51 @@
+import { useState } from 'preact/hooks';
+import { Prose } from '#figures/prose.tsx';
+import { Table } from '#figures/table/table.tsx';
+import { roundProgress } from '#puzzles/judge.ts';
+import { lastState } from '#simulator/replay.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { classNames } from '#ui/styles/class-names.ts';
+import { OptionList } from '#ui/answers/option-list.tsx';
+import { HowSure } from '#features/item/how-sure.tsx';
+import { Goal } from './goal.tsx';
+import type { PlaceProps } from './place-props.ts';
+import styles from './puzzle-screen.module.css';
+import page from '#features/page/table-page.module.css';
+
+/** What this round is about, and the question what will come of it. Both stand beside the table, so nothing is hidden. */
+export function BeforePlay({ model, roundInPlay: { round, board }, attempt }: PlaceProps) {
+  const [chosen, setChosen] = useState<string | null>(null);
+  const { prompt, options } = round.prediction;
+  const { replay } = attempt.play;
+  const told = round.change === undefined ? model.puzzle.story : [round.change];
+  return (
+    <>
+      <Goal round={round} parts={roundProgress(board, round, replay).parts} />
+      <div class={styles.intro}>
+        {told.map((text, place) => (
+          <p key={place}>
+            <Prose text={text} />
+          </p>
+        ))}
+      </div>
+      <Table state={board.table(lastState(replay))} moves={[]} />
+      <div class={classNames(page.bottom, styles.guess)}>
+        <OptionList
+          legend={<Prose text={prompt} />}
+          options={options.map(({ id, text }) => ({ id, text: <Prose text={text} /> }))}
+          chosen={chosen}
+          onChoose={setChosen}
+        />
+        {chosen === null ? (
+          <Button onClick={model.beginWithoutPrediction}>Play without a guess</Button>
+        ) : (
+          <HowSure
+            label="How sure are you? Then you can play."
+            isOff={false}
+            onChoose={(confidence) => model.predict(chosen, confidence)}
+          />
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,96 @@
+import { useState } from 'preact/hooks';
+import type { Reason } from '#content/puzzle.ts';
+import { Prose } from '#figures/prose.tsx';
+import { isClaimRight } from '#puzzles/judge.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { OptionList } from '#ui/answers/option-list.tsx';
+import { firstMoveThatMatters } from './explained-ways.ts';
+import type { PlaceProps } from './place-props.ts';
+import styles from './puzzle-screen.module.css';
+
+interface ClaimDialogProps extends PlaceProps {
+  readonly isOpen: boolean;
+  readonly onClose: () => void;
+}
+
+/**
+ * Whoever says that the goal cannot be reached has to say why. A wrong reason is struck out and explained. If the goal can
+ * be reached after all, there is nothing left to explain, and the dialog shows a move that helps.
+ */
+export function ClaimDialog({ isOpen, onClose, ...place }: ClaimDialogProps) {
+  const { model, roundInPlay, attempt } = place;
+  const { round } = roundInPlay;
+  const [chosen, setChosen] = useState<Reason | null>(null);
+  /** The reasons that turned out to be wrong. */
+  const [refuted, setRefuted] = useState<readonly Reason[]>([]);
+  const isPossible = attempt.wrongClaims > 0 && !isClaimRight(round);
+  const close = () => {
+    setChosen(null);
+    onClose();
+  };
+  const claim = () => {
+    if (chosen === null) return;
+    if (chosen.why !== undefined) {
+      setRefuted([...refuted, chosen]);
+      setChosen(null);
+      announce(verdictOn(place));
+    }
+    model.apply({ kind: 'claim', reason: chosen });
+  };
+  return (
+    <Dialog
+      title={isPossible ? 'It can be done' : 'Why is it impossible?'}
+      isOpen={isOpen}
+      onClose={close}
+      actions={
+        <Button variant="go" isOff={!isPossible && chosen === null} onClick={isPossible ? close : claim}>
+          {isPossible ? 'Play on' : 'It is impossible'}
+        </Button>
+      }
+    >
+      {attempt.wrongClaims > 0 && (
+        <div class={styles.answer}>
+          {refuted.length > 0 && <Refuted reasons={refuted} />}
+          <p>{verdictOn(place)}</p>
+          <p class="quiet">Because of the wrong answer, your solution no longer counts as clean.</p>
+        </div>
+      )}
+      {!isPossible && (
+        <OptionList
+          legend="Choose the reason."
+          options={round.reasons.flatMap((reason, place) =>
+            refuted.includes(reason) ? [] : [{ id: `${place}`, text: <Prose text={reason.text} /> }],
+          )}
+          chosen={chosen && `${round.reasons.indexOf(chosen)}`}
+          onChoose={(id) => setChosen(round.reasons[Number(id)] ?? null)}
+        />
+      )}
+      {attempt.wrongClaims === 0 && (
+        <p class="quiet">
+          If it can be done after all, you will see a move that helps. A wrong answer means that your solution no longer
+          counts as clean.
+        </p>
+      )}
+    </Dialog>
+  );
+}
+
+const Refuted = ({ reasons }: { readonly reasons: readonly Reason[] }) => (
+  <ul class={styles.whys}>
+    {reasons.map(({ text, why = '' }) => (
+      <li key={text}>
+        <s>
+          <Prose text={text} />
+        </s>{' '}
+        <Prose text={why} />
+      </li>
+    ))}
+  </ul>
+);
+
+const verdictOn = ({ roundInPlay: { round, board } }: PlaceProps): string =>
+  isClaimRight(round)
+    ? 'It is impossible, but for another reason.'
+    : `This move matters on one of the shortest ways: ${firstMoveThatMatters(board, round)}.`;

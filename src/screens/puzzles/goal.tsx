@@ -1,0 +1,82 @@
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { ProvenRound } from '#content/compiled.ts';
+import { Prose } from '#figures/prose.tsx';
+import type { RoundProgress } from '#puzzles/judge.ts';
+import { Icon } from '#ui/styles/icon.tsx';
+import styles from './puzzle-screen.module.css';
+
+interface GoalProps {
+  readonly round: Pick<ProvenRound, 'ask' | 'rule'>;
+  readonly parts?: RoundProgress['parts'];
+  /** Whether the goal may fold if the table below it has too little room, which is so from five nodes on. */
+  readonly canFold?: boolean;
+}
+
+/**
+ * What has to be reached, with a tick for each part that is. If the goal has to make room for the table, it folds to the
+ * parts that are still missing, and a tap shows all of it again.
+ */
+export function Goal({ round, parts = [], canFold = false }: GoalProps) {
+  const section = useRef<HTMLElement>(null);
+  const isFolded = useIsFolded(section, canFold && parts.length > 0);
+  const [isOpen, setOpen] = useState(false);
+  const missing = parts.filter(({ isReached }) => !isReached).map(({ text }) => text);
+  return (
+    <section
+      class={styles.goal}
+      aria-label="The goal"
+      tabIndex={-1}
+      data-goal
+      ref={section}
+      data-open={!isFolded || isOpen}
+    >
+      {isFolded && (
+        <button type="button" class={styles.fold} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          <span>{isOpen ? 'The goal' : `Still missing: ${missing.join(', ')}`}</span>
+          <Icon name="chevron" />
+        </button>
+      )}
+      <p>
+        <Prose text={round.ask} />
+      </p>
+      {round.rule !== undefined && <p class={styles.rule}>Now: {round.rule}</p>}
+      {parts.length > 0 && (
+        <ul>
+          {parts.map(({ text, isReached }, place) => (
+            <li key={place} data-reached={isReached}>
+              <span aria-hidden="true">{isReached ? '✓' : '○'}</span> {text}
+              {isReached && <span class="hidden-text">, reached</span>}
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}
+
+/**
+ * Folds the goal if a move has left the table with too little room, and unfolds it as soon as there is enough. A card that
+ * was only tapped does not fold it, because the player needs the goal while choosing a move.
+ */
+function useIsFolded(section: { readonly current: HTMLElement | null }, canFold: boolean): boolean {
+  const [isFolded, setFolded] = useState(false);
+  const table = () => section.current?.parentElement?.querySelector('[data-table]');
+  /** Measured with the whole goal on the screen, so that the answer does not depend on whether it is folded now. */
+  const isCrowded = (): boolean => {
+    const [goal, cards] = [section.current, table()];
+    if (!goal || !cards) return false;
+    goal.toggleAttribute('data-measured', true);
+    const isTooHigh = cards.scrollHeight > cards.clientHeight + 1;
+    goal.toggleAttribute('data-measured', false);
+    return isTooHigh;
+  };
+  useLayoutEffect(() => setFolded(canFold && isCrowded()));
+  useLayoutEffect(() => {
+    const cards = table()?.firstElementChild;
+    if (!isFolded || !cards) return undefined;
+    const observer = new ResizeObserver(() => isCrowded() || setFolded(false));
+    observer.observe(cards);
+    return () => observer.disconnect();
+  }, [isFolded]);
+  return isFolded;
+}

@@ -1,0 +1,144 @@
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { faultsLeft } from '#figures/table/faults-left.ts';
+import { GrowingDiagram } from '#figures/table/growing-diagram.tsx';
+import type { Way } from '#figures/table/play.ts';
+import { runOfBoard, tableMoves } from '#figures/table/run-of-board.ts';
+import { Table } from '#figures/table/table.tsx';
+import { testOf } from '#puzzles/condition.ts';
+import { roundProgress, type RoundProgress } from '#puzzles/judge.ts';
+import { lastState } from '#simulator/replay.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Icon } from '#ui/styles/icon.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { useShortcuts } from '#ui/controls/shortcuts.ts';
+import { useIsWide } from '#ui/layout/use-media.ts';
+import { movesBeforeClaim } from './attempt.ts';
+import { ClaimDialog } from './claim-dialog.tsx';
+import { Goal } from './goal.tsx';
+import { HelpDialog } from './help-dialog.tsx';
+import { lastMoveWords } from './last-move-words.ts';
+import { MovesDialog } from './moves-dialog.tsx';
+import type { PlaceProps } from './place-props.ts';
+import styles from './puzzle-screen.module.css';
+import page from '#features/page/table-page.module.css';
+
+/** With more nodes than this, a phone may have no room for all of them and the whole goal. */
+const MOST_NODES_IN_VIEW = 4;
+
+type OpenDialog = 'moves' | 'help' | 'claim' | null;
+
+/** A move that the player asked to be shown, and the moves that had been made by then. */
+interface ShownMove {
+  readonly after: Way;
+  readonly index: number;
+}
+
+/** The table, with the goal above it and everything else that one may want below, within reach of the thumb. */
+export function Playing(place: PlaceProps) {
+  const { model, roundInPlay, attempt } = place;
+  const { board, round } = roundInPlay;
+  const { replay } = attempt.play;
+  const [dialog, setDialog] = useState<OpenDialog>(null);
+  const [shown, setShown] = useState<ShownMove | null>(null);
+  const state = lastState(replay);
+  const count = replay.moves.length;
+  const progress = roundProgress(board, round, replay);
+  const moves = useMemo(() => tableMoves(board, state, testOf(round.goal, board)), [board, state]);
+  const run = useMemo(() => runOfBoard(board, replay), [board, replay]);
+  const last = lastMoveWords(board, replay);
+  // Once another move has been made or taken back, what was shown no longer applies.
+  const next = shown?.after === replay.indexes ? moves.find(({ index }) => index === shown.index) : undefined;
+  const showMove = (index: number) => {
+    setShown({ after: replay.indexes, index });
+    announce(nextWords(board.say(state, board.system.moves(state)[index])));
+  };
+  const toTry = movesBeforeClaim(attempt);
+  const free = moves.flatMap(({ index, handles }) =>
+    handles.flatMap((handle) => (handle.on === 'table' ? [{ index, verb: handle.verb }] : [])),
+  );
+  const isWide = useIsWide();
+  useSpokenMoves(count, last, progress);
+  const undo = () => count > 0 && model.apply({ kind: 'goBack', length: count - 1 });
+  useShortcuts({ u: undo, h: () => setDialog('help') });
+  const earlier = replay.states[count - 1];
+  const close = () => setDialog(null);
+  return (
+    <>
+      <Goal round={round} parts={progress.parts} canFold={board.names.length > MOST_NODES_IN_VIEW} />
+      <div class={page.table} data-table>
+        <Table
+          state={board.table(state)}
+          before={count === 0 ? undefined : board.table(earlier)}
+          moves={moves}
+          shown={next?.index}
+          onMove={(index) => model.apply({ kind: 'move', index })}
+        />
+        {moves.length === 0 && (
+          <p class="quiet">
+            The rules of this puzzle allow no further move. Undo a move, or ask under Hint where the goal got out of
+            reach.
+          </p>
+        )}
+      </div>
+      <div class={page.bottom}>
+        <button type="button" class={page.strip} onClick={() => setDialog('moves')}>
+          <span class={styles.last}>
+            {next ? nextWords(next.sentence) : last || 'Tap a message or a server to make a move.'}
+          </span>
+          <span>{[moveCount(count), faultsLeft(board, state)].filter(Boolean).join(' · ')}</span>
+          <Icon name="up" />
+        </button>
+        <div class={page.actions}>
+          {free.map(({ index, verb }) => (
+            <Button
+              key={index}
+              variant={index === next?.index ? 'go' : 'plain'}
+              onClick={() => model.apply({ kind: 'move', index })}
+            >
+              {verb}
+            </Button>
+          ))}
+          <Button isOff={count === 0} onClick={undo} shortcut="U">
+            Undo
+          </Button>
+          <Button onClick={() => setDialog('help')} shortcut="H">
+            Hint
+          </Button>
+          {toTry === 0 ? (
+            <Button onClick={() => setDialog('claim')}>Impossible</Button>
+          ) : (
+            <p class={styles.toTry}>
+              Impossible? First try {toTry} {count > 0 && 'more '}
+              {toTry === 1 ? 'move' : 'moves'}.
+            </p>
+          )}
+        </div>
+      </div>
+      {isWide && (
+        <aside class={page.beside} aria-label="Messages over time">
+          <GrowingDiagram run={run} title="The run so far" />
+        </aside>
+      )}
+      <MovesDialog {...place} run={run} isOpen={dialog === 'moves'} onClose={close} />
+      <HelpDialog {...place} isOpen={dialog === 'help'} onClose={close} onShowMove={showMove} />
+      <ClaimDialog {...place} isOpen={dialog === 'claim'} onClose={close} />
+    </>
+  );
+}
+
+const nextWords = (sentence: string): string => `A good next move: ${sentence}.`;
+
+export const moveCount = (count: number): string => `${count} ${count === 1 ? 'move' : 'moves'}`;
+
+/** Screen readers hear what a move did, and which parts of the goal it has reached. */
+function useSpokenMoves(count: number, last: string, { parts }: RoundProgress): void {
+  const before = useRef({ count, parts });
+  useEffect(() => {
+    const known = before.current;
+    before.current = { count, parts };
+    if (known.count === count) return;
+    if (count < known.count) return announce(`Back at ${moveCount(count)}.`);
+    const reached = parts.filter(({ isReached }, place) => isReached && !known.parts[place]?.isReached);
+    announce([`${last}.`, ...reached.map(({ text }) => `Reached: ${text}.`)].join(' '));
+  }, [count]);
+}

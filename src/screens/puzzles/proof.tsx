@@ -1,0 +1,83 @@
+import { useEffect, useRef } from 'preact/hooks';
+import type { ProvenRound } from '#content/compiled.ts';
+import { StopButton } from '#figures/proof/proof-panel.tsx';
+import { formattedCount } from '#figures/proof/proof-words.ts';
+import { useProof } from '#figures/proof/use-proof.ts';
+import { MOST_STATES } from '#puzzles/prove.ts';
+import type { ProofOutcome } from '#services/simulation/search-service.ts';
+import { useServices } from '#services/services.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { caveat, proofWords } from './puzzle-words.ts';
+import styles from './puzzle-screen.module.css';
+
+interface ProofProps {
+  readonly round: ProvenRound;
+  /** Whether this device begins to repeat the proof at once. */
+  readonly isStarted?: boolean;
+}
+
+/** The proof as it was written down, and the same search again on this device. */
+export function Proof({ round, isStarted = false }: ProofProps) {
+  const { truth, system, goal } = round;
+  const { searches } = useServices();
+  const { proof, start, stop } = useProof<ProofOutcome>(
+    (options) => searches.prove({ system, goal, limit: MOST_STATES }, options),
+    proofWords,
+  );
+  const startButton = useRef<HTMLElement>(null);
+  const isRunning = proof.kind === 'running';
+  useEffect(() => {
+    if (isStarted) void start();
+  }, []);
+  return (
+    <section class="stack" aria-busy={isRunning} aria-labelledby="proof">
+      <h2 id="proof">The proof</h2>
+      <Certificate round={round} />
+      {isRunning && (
+        <>
+          <progress class={styles.progress} max={truth.states} value={proof.states} aria-label="States searched" />
+          <p class="quiet">
+            Your device tries everything again: {formattedCount(proof.states, 'position')} so far, up to{' '}
+            {formattedCount(proof.depth, 'move')} from the start.
+          </p>
+        </>
+      )}
+      {proof.kind === 'ended' && (
+        <p class={styles.verdict}>
+          {proofWords(proof.outcome, proof.seen)}
+          {proof.outcome.kind === 'impossible' &&
+            truth.kind === 'impossible' &&
+            proof.outcome.digest !== truth.digest &&
+            ' But these are other positions than those of the proof above.'}
+        </p>
+      )}
+      <div class="buttons">
+        <Button isOff={isRunning} onClick={() => void start()} elementRef={startButton}>
+          {proof.kind === 'ended' ? 'Prove it again' : 'Prove it on this device'}
+        </Button>
+        {isRunning && <StopButton onClick={stop} next={startButton} />}
+      </div>
+      <p class="quiet">{caveat}</p>
+    </section>
+  );
+}
+
+function Certificate({ round: { truth } }: Pick<ProofProps, 'round'>) {
+  if (truth.kind === 'possible')
+    return (
+      <p>
+        A search tried all ways of one move, then all of two, and so on. After{' '}
+        {formattedCount(truth.states, 'position')} it reached the goal in {formattedCount(truth.par, 'move')}, so no way
+        is shorter.
+      </p>
+    );
+  return (
+    <>
+      <p>
+        A search tried every move in every position. It found {formattedCount(truth.states, 'position')}, up to{' '}
+        {formattedCount(truth.depth, 'move')} from the start, and the goal is not among them.
+      </p>
+      <p class="quiet">The limits of the search: {truth.bounds.join(', ')}.</p>
+    </>
+  );
+}

@@ -1,0 +1,210 @@
+import { signal } from '@preact/signals';
+import type { Confidence } from '#assessment/response.ts';
+import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
+import type { PuzzleTry } from '#progress/event.ts';
+import type { PuzzleRow } from '#progress/rows.ts';
+import { isClean } from '#puzzles/judge.ts';
+import { loadBoard } from '#puzzles/load-board.ts';
+import { openShared, readShared } from '#puzzles/share-link.ts';
+import type { PendingEvent } from '#services/journal/pending-event.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
+import type { Services } from '#services/services.ts';
+import { createWriteQueue } from '#features/saving/write-queue.ts';
+import {
+  applyAction,
+  beginAttempt,
+  helpIn,
+  sharedAttempt,
+  type Action,
+  type CurrentAttempt,
+  type RoundInPlay,
+} from './attempt.ts';
+import { roundToOpen } from './round-to-open.ts';
+
+/** `stale`: the puzzle has changed since the link was made. `broken`: the link does not belong to this puzzle. */
+export type LinkFault = 'stale' | 'broken';
+
+interface PuzzleState {
+  /** `null` until the log has been read. */
+  readonly rows: readonly PuzzleRow[] | null;
+  readonly round: ProvenRound;
+  /** The prediction that the player has made before the first move, now or on an earlier visit. */
+  readonly prediction: { readonly choice: string; readonly isRight: boolean } | null;
+  /** Whether the player has begun the round, with or without a prediction. */
+  readonly hasBegun: boolean;
+  /** Both are `null` until the board has been loaded. */
+  readonly roundInPlay: RoundInPlay | null;
+  readonly attempt: CurrentAttempt | null;
+  /** Whether the round was opened at a position from a shared link. */
+  readonly isShared: boolean;
+  readonly linkFault: LinkFault | null;
+  /** Why the board could not be loaded, in words. */
+  readonly boardFault: string | null;
+  readonly fault: StorageFault | null;
+}
+
+/** Identifies the state of an attempt, so that it is saved only if it has changed. */
+const placeOf = (attempt: CurrentAttempt): string =>
+  JSON.stringify([attempt.play.replay.indexes, helpIn(attempt), attempt.wrongClaims]);
+
+export type PuzzleModel = ReturnType<typeof createPuzzleModel>;
+
+export function createPuzzleModel(services: Services, puzzle: ProvenPuzzle) {
+  const { progress } = services;
+  const first = puzzle.rounds[0] as ProvenRound;
+  const state = signal<PuzzleState>({
+    rows: null,
+    round: first,
+    prediction: null,
+    hasBegun: false,
+    roundInPlay: null,
+    attempt: null,
+    isShared: false,
+    linkFault: null,
+    boardFault: null,
+    fault: null,
+  });
+  const set = (change: Partial<PuzzleState>) => {
+    state.value = { ...state.value, ...change };
+  };
+  const queue = createWriteQueue(services, (fault) => set({ fault }));
+  const write = (event: PendingEvent) => void queue.write([event]);
+  /** The part of the current attempt that is already in the log. */
+  let kept = '';
+
+  const rowOf = (): PuzzleRow | undefined => state.value.rows?.find((row) => row.puzzle === puzzle.id);
+  const read = async () => {
+    const rows = await progress.rows('puzzle');
+    set(rows.ok ? { rows: rows.value } : { rows: [], fault: rows.fault });
+  };
+
+  const openBoard = async (round: ProvenRound): Promise<RoundInPlay | null> => {
+    const loaded = await loadBoard(round.system);
+    if (loaded.ok) return { round, board: loaded.value };
+    set({ boardFault: loaded.fault.reason });
+    return null;
+  };
+
+  const openRound = async (round: ProvenRound, isAnew = false): Promise<void> => {
+    const known = rowOf()?.rounds[round.id];
+    // A place from the time when rounds had practice versions may belong to another round.
+    const open = known?.open?.rung === 'alone' && !isAnew ? known.open : undefined;
+    set({
+      round,
+      prediction: known?.prediction ?? null,
+      hasBegun: known !== undefined,
+      roundInPlay: null,
+      attempt: null,
+    });
+    const roundInPlay = await openBoard(round);
+    if (roundInPlay === null || state.value.round !== round) return;
+    const attempt = beginAttempt(roundInPlay, open);
+    kept = placeOf(attempt);
+    set({ roundInPlay, attempt });
+  };
+
+  /** Opens a shared link, and resolves to whether that has worked. */
+  const openLink = async (hash: string): Promise<boolean> => {
+    const shared = readShared(hash);
+    const round = shared?.puzzle === puzzle.id ? puzzle.rounds.find(({ id }) => id === shared.round) : undefined;
+    if (!shared || !round) {
+      set({ linkFault: 'broken' });
+      return false;
+    }
+    const roundInPlay = await openBoard(round);
+    if (roundInPlay === null || !openShared(roundInPlay.board.system, shared).ok) {
+      set({ linkFault: 'stale' });
+      return false;
+    }
+    const prediction = rowOf()?.rounds[round.id]?.prediction ?? null;
+    const attempt = sharedAttempt(roundInPlay, shared.moves);
+    kept = placeOf(attempt);
+    set({ round, prediction, hasBegun: true, isShared: true, roundInPlay, attempt });
+    return true;
+  };
+
+  const tryOf = (attempt: CurrentAttempt): PuzzleTry => ({
+    puzzle: puzzle.id,
+    round: state.value.round.id,
+    rung: 'alone',
+    hints: helpIn(attempt),
+    wrongClaims: attempt.wrongClaims,
+  });
+
+  const keepPlace = () => {
+    const { attempt } = state.value;
+    if (attempt === null || attempt.isSolved || placeOf(attempt) === kept) return;
+    kept = placeOf(attempt);
+    write({ kind: 'puzzleAttempted', ...tryOf(attempt), path: attempt.play.replay.indexes });
+  };
+
+  const keepSolve = (attempt: CurrentAttempt) => {
+    const own = tryOf(attempt);
+    const by = attempt.reason === null ? 'moves' : 'claim';
+    const moves = by === 'claim' ? 0 : attempt.play.replay.moves.length;
+    write({ kind: 'puzzleSolved', ...own, moves, by, isClean: isClean(own), cards: puzzle.cards });
+  };
+
+  return {
+    puzzle,
+    state,
+    keepPlace,
+
+    apply: (action: Action) => {
+      const { roundInPlay, attempt } = state.value;
+      if (!roundInPlay || !attempt) return;
+      const after = applyAction(roundInPlay, attempt, action);
+      if (after === attempt) return;
+      const isFirst = action.kind === 'move' && kept === placeOf(beginAttempt(roundInPlay));
+      set({ attempt: after });
+      if (after.isSolved) keepSolve(after);
+      else if (isFirst || after.wrongClaims > attempt.wrongClaims) keepPlace();
+    },
+
+    /** Reads the log, and then opens the shared link in the address, or else the round at which the player stopped. */
+    load: async (hash: string) => {
+      await queue.leftoversWritten;
+      await read();
+      if (hash !== '' && (await openLink(hash))) return;
+      await openRound(roundToOpen(puzzle.rounds, rowOf()) ?? first);
+    },
+
+    /** Reads the log again after each change. Returns a function that stops this and saves the current attempt. */
+    watch: () => {
+      const stop = progress.subscribe((kinds) => {
+        if (kinds.has('puzzle')) void read();
+      });
+      return () => {
+        keepPlace();
+        stop();
+      };
+    },
+
+    /** Whether the player has solved the round, now or earlier. */
+    isSolved: ({ id }: ProvenRound): boolean => rowOf()?.rounds[id]?.isSolved === true,
+
+    openRound: (round: ProvenRound) => {
+      keepPlace();
+      return openRound(round);
+    },
+
+    playAgain: () => openRound(state.value.round, true),
+
+    beginWithoutPrediction: () => set({ hasBegun: true }),
+
+    predict: (choice: string, confidence: Confidence) => {
+      const { round, prediction } = state.value;
+      if (prediction !== null) return;
+      const isRight = choice === round.prediction.answer;
+      set({ prediction: { choice, isRight }, hasBegun: true });
+      // A prediction that was wrong brings its card back tomorrow, as a missed item of a check does.
+      const card = puzzle.cards[0] ?? '';
+      write({ kind: 'roundPredicted', puzzle: puzzle.id, round: round.id, choice, isRight, confidence, card });
+    },
+
+    retry: async () => {
+      await queue.flush();
+      if (state.value.fault === null && state.value.rows === null) await read();
+    },
+  };
+}

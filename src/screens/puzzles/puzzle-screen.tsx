@@ -1,0 +1,132 @@
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import type { ModuleSummary, ProvenPuzzle, PuzzlePages } from '#content/compiled.ts';
+import type { Source } from '#content/track.ts';
+import { dismiss, isDismissed } from '#services/device/dismissals.ts';
+import { useServices } from '#services/services.ts';
+import { classNames } from '#ui/styles/class-names.ts';
+import { Notice } from '#ui/layout/notice.tsx';
+import { citedOrder } from '#features/reading/cited-order.ts';
+import { PageHeader } from '#features/page/page-header.tsx';
+import { References } from '#features/reading/references.tsx';
+import type { Screen } from '#features/page/screen.ts';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { BeforePlay } from './before-play.tsx';
+import { Goal } from './goal.tsx';
+import { Playing } from './playing.tsx';
+import { PuzzleEnd } from './puzzle-end.tsx';
+import { createPuzzleModel, type LinkFault, type PuzzleModel } from './puzzle-model.ts';
+import styles from './puzzle-screen.module.css';
+import { Story } from './story.tsx';
+import { Toy } from './toy.tsx';
+import page from '#features/page/table-page.module.css';
+
+export interface PuzzleData {
+  readonly puzzle: ProvenPuzzle;
+  readonly module: ModuleSummary | undefined;
+  readonly pages: Pick<PuzzlePages, 'meanings' | 'sources'>;
+}
+
+export const puzzleScreen: Screen<PuzzleData> = {
+  isFocused: true,
+  load: async ({ puzzle: id = '' }, content) => {
+    const [{ puzzles }, { modules }] = await Promise.all([content.puzzles(), content.track()]);
+    const summary = puzzles.find((each) => each.id === id);
+    const pages = summary && (await content.puzzlesOf(summary.module));
+    const puzzle = pages?.puzzles.find((each) => each.id === id);
+    return pages && puzzle && { puzzle, pages, module: modules.find((each) => each.id === puzzle.module) };
+  },
+  title: ({ puzzle }) => puzzle.title,
+  View: PuzzleView,
+};
+
+function PuzzleView({ data }: { readonly data: PuzzleData }) {
+  const { puzzle, module, pages } = data;
+  const services = useServices();
+  const model = useMemo(() => createPuzzleModel(services, puzzle), []);
+  const { attempt, fault, linkFault, round } = model.state.value;
+  useAddress(model);
+  // Only the end has room for a list of sources, so only there do the texts show the numbers of their sources.
+  const sources = useMemo(
+    () => (attempt?.isSolved ? citedOrder([puzzle.story, round], pages.sources) : []),
+    [attempt?.isSolved, round],
+  );
+  const isUnfinished = attempt !== null && !attempt.isSolved && attempt.play.replay.moves.length > 0;
+  useEffect(() => (isUnfinished ? services.navigation.holdUpdates() : undefined), [isUnfinished]);
+  return (
+    <References sources={sources} meanings={pages.meanings}>
+      <div class={classNames(page.page, styles.page)} data-hue={module?.hue} data-solved={attempt?.isSolved} data-wide>
+        <PageHeader
+          title={puzzle.title}
+          back={{ path: '/puzzles/', name: 'Puzzles' }}
+          end={attempt && <Story model={model} bounds={model.state.value.roundInPlay?.board.bounds ?? []} />}
+        />
+        {linkFault && <Notice>{linkWords[linkFault]}</Notice>}
+        <Stage data={data} model={model} sources={sources} />
+        <StorageNotice fault={fault} onRetry={() => void model.retry()} />
+      </div>
+    </References>
+  );
+}
+
+const linkWords: Readonly<Record<LinkFault, string>> = {
+  stale:
+    'This puzzle has changed since the link was made, so its moves no longer lead where they did. You start from the beginning.',
+  broken:
+    'This link does not lead to a position of this puzzle. Perhaps a part of it is missing. You start from the beginning.',
+};
+
+interface StageProps {
+  readonly data: PuzzleData;
+  readonly model: PuzzleModel;
+  readonly sources: readonly Source[];
+}
+
+function Stage({ data, model, sources }: StageProps) {
+  const { rows, round, hasBegun, roundInPlay, attempt, boardFault } = model.state.value;
+  const [isPractised, setPractised] = useState(() => isDismissed('toyDismissed'));
+  const endPractice = () => {
+    dismiss('toyDismissed');
+    setPractised(true);
+  };
+  useNewStage(`${round.id} ${isPractised} ${hasBegun} ${attempt?.isSolved}`);
+  if (boardFault !== null) return <p>This puzzle cannot be set up here: {boardFault}.</p>;
+  // Until the log has been read, the goal is all that can be shown.
+  if (rows === null || !roundInPlay || !attempt) return <Goal round={round} />;
+  if (rows.length === 0 && !hasBegun && !isPractised) return <Toy onDone={endPractice} />;
+  const place = { model, roundInPlay, attempt };
+  if (attempt.isSolved) return <PuzzleEnd {...place} {...data} sources={sources} />;
+  return hasBegun ? <Playing key={round.id} {...place} /> : <BeforePlay key={round.id} {...place} />;
+}
+
+/** Another stage is another page: it begins at its top, and if the pressed button is gone, the goal gets the focus. */
+function useNewStage(stage: string): void {
+  useEffect(() => {
+    window.scrollTo(0, 0);
+    if (document.activeElement !== document.body) return;
+    document.querySelector<HTMLElement>('[data-goal]')?.focus({ preventScroll: true });
+  }, [stage]);
+}
+
+/** The #hash is a shared position. It is opened once, and then the address is the puzzle's again. */
+function useAddress(model: PuzzleModel) {
+  useEffect(() => {
+    const open = () => {
+      const hash = location.hash.slice(1);
+      if (hash !== '') history.replaceState(history.state, '', `${location.pathname}${location.search}`);
+      return model.load(hash);
+    };
+    void open();
+    // A citation leads to its source on this page.
+    const isOnPage = () => document.getElementById(location.hash.slice(1)) !== null;
+    const follow = () => location.hash !== '' && !isOnPage() && void open();
+    const leave = () => document.visibilityState === 'hidden' && model.keepPlace();
+    addEventListener('hashchange', follow);
+    document.addEventListener('visibilitychange', leave);
+    const stop = model.watch();
+    return () => {
+      removeEventListener('hashchange', follow);
+      document.removeEventListener('visibilitychange', leave);
+      stop();
+    };
+  }, []);
+}

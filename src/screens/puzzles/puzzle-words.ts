@@ -1,0 +1,22 @@
+/** What the puzzle screen says in more than one place. */
+import { formattedCount } from '#figures/proof/proof-words.ts';
+import type { ProofOutcome } from '#services/simulation/search-service.ts';
+
+/** What our simulator never does, whatever the puzzle. */
+export const caveat =
+  'This is a model of the real system. Its network never corrupts a message, a machine never stops in the middle of a step, and disks keep what was saved.';
+
+export function proofWords(outcome: ProofOutcome, seen: number): string {
+  switch (outcome.kind) {
+    case 'impossible':
+      return `Your device has tried all ${formattedCount(outcome.states, 'position')}, and the goal is not among them.`;
+    case 'possible':
+      return `Your device has found a shortest way too. It takes ${formattedCount(outcome.moves.length, 'move')}.`;
+    case 'unknown':
+      return `Your device gave up after ${formattedCount(outcome.states, 'position')}.`;
+    case 'stopped':
+      return `You stopped the search after ${formattedCount(seen, 'position')}.`;
+    case 'failed':
+      return outcome.why;
+  }
+}

@@ -1,0 +1,32 @@
+import { useState } from 'preact/hooks';
+import { sharedText, shareRun } from '#puzzles/share-link.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { backTo } from '#simulator/replay.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { copyText } from '#ui/controls/copy-text.ts';
+import type { PlaceProps } from './place-props.ts';
+import page from '#features/page/table-page.module.css';
+
+/**
+ * A link to the present position, or to the start of a solved round, so that a friend can still solve it. The link is also
+ * shown, for browsers that do not copy.
+ */
+export function ShareLink({ model, roundInPlay: { round, board }, attempt }: PlaceProps) {
+  const [link, setLink] = useState<string | null>(null);
+  const share = () => {
+    const puzzle = model.puzzle.id;
+    const replay = attempt.isSolved ? backTo(attempt.play.replay, 0) : attempt.play.replay;
+    const text = sharedText(shareRun(board.system, { puzzle, round: round.id }, replay));
+    const made = `${location.origin}${href(`/puzzles/${puzzle}/`)}#${text}`;
+    setLink(made);
+    void copyText(made);
+  };
+  return (
+    <>
+      <Button variant="quiet" onClick={share}>
+        {attempt.isSolved ? 'Copy a link to this round' : 'Copy a link to this position'}
+      </Button>
+      {link !== null && <output class={page.link}>{link}</output>}
+    </>
+  );
+}

@@ -1,0 +1,65 @@
+import { useState } from 'preact/hooks';
+import { labLinkOfPuzzle } from '#figures/player/lab-link.ts';
+import { scriptOf } from '#figures/table/run-of-board.ts';
+import { Prose } from '#figures/prose.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import type { PuzzleModel } from './puzzle-model.ts';
+import { caveat } from './puzzle-words.ts';
+import page from '#features/page/table-page.module.css';
+
+interface StoryProps {
+  readonly model: PuzzleModel;
+  readonly bounds: readonly string[];
+}
+
+/** The story and the rules, which open with a tap, and the way to the other rounds. */
+export function Story({ model, bounds }: StoryProps) {
+  const { round, roundInPlay, attempt, isShared } = model.state.value;
+  // Whoever follows a link to a position has not read what the round is about.
+  const [isOpen, setOpen] = useState(isShared);
+  const { rounds, story } = model.puzzle;
+  const close = () => setOpen(false);
+  return (
+    <>
+      <button type="button" class={page.opener} onClick={() => setOpen(true)}>
+        Story
+      </button>
+      <Dialog title={model.puzzle.title} isOpen={isOpen} onClose={close}>
+        {[...story, ...(round.change === undefined ? [] : [round.change])].map((text, place) => (
+          <p key={place}>
+            <Prose text={text} />
+          </p>
+        ))}
+        <p>
+          <strong>The goal:</strong> <Prose text={round.ask} />
+        </p>
+        <div class={page.actions} role="group" aria-label="Rounds">
+          {rounds.map((each, place) => (
+            <Button
+              key={each.id}
+              isPressed={each.id === round.id}
+              onClick={() => {
+                void model.openRound(each);
+                close();
+              }}
+            >
+              Round {place + 1}
+              {model.isSolved(each) && <span class="quiet">solved</span>}
+            </Button>
+          ))}
+        </div>
+        <p class="quiet">The limits of this round: {bounds.join(', ')}.</p>
+        <p class="quiet">{caveat}</p>
+        {roundInPlay?.board.picture.kind === 'worlds' && attempt && (
+          <Button
+            variant="quiet"
+            href={labLinkOfPuzzle(round.system, scriptOf(roundInPlay.board, attempt.play.replay))}
+          >
+            Open this position in the lab
+          </Button>
+        )}
+      </Dialog>
+    </>
+  );
+}

@@ -1,0 +1,66 @@
+import { useState } from 'preact/hooks';
+import { Prose } from '#figures/prose.tsx';
+import { beginPlay, makeMove } from '#figures/table/play.ts';
+import { tableMoves } from '#figures/table/run-of-board.ts';
+import { Table } from '#figures/table/table.tsx';
+import { loadBoard } from '#puzzles/load-board.ts';
+import type { Board } from '#puzzles/board.ts';
+import { lastState } from '#simulator/replay.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Deferred } from '#ui/layout/deferred.tsx';
+import { Goal } from './goal.tsx';
+import styles from './puzzle-screen.module.css';
+import page from '#features/page/table-page.module.css';
+
+/** One payment: the customer sends it, and it has to arrive. */
+const system = {
+  protocol: 'request-response',
+  options: { retries: 0, answersLater: false },
+  budget: { crashes: 0, drops: 0 },
+  moves: ['request', 'deliver to Shop'],
+};
+
+const lessons = [
+  'Each card is a machine, and you are the network between them. **Tap Customer**, then let the customer pay.',
+  'The payment is waiting to be delivered to the shop. **Tap the message**, then deliver it.',
+  'That is all there is to it. From now on, each message waits until you decide what happens to it.',
+];
+
+interface ToyProps {
+  readonly onDone: () => void;
+}
+
+const load = async () => {
+  const loaded = await loadBoard(system);
+  const Practice = ({ onDone }: ToyProps) => (loaded.ok ? <TwoMoves board={loaded.value} onDone={onDone} /> : null);
+  return Practice;
+};
+
+/** Two moves that show how the table works. Whoever opens a puzzle for the first time gets them first. */
+export const Toy = ({ onDone }: ToyProps) => <Deferred load={load} props={{ onDone }} />;
+
+function TwoMoves({ board, onDone }: ToyProps & { readonly board: Board }) {
+  const [play, setPlay] = useState(() => beginPlay(board.system));
+  const state = lastState(play.replay);
+  const made = play.replay.moves.length;
+  return (
+    <>
+      <Goal round={{ ask: 'First, a puzzle of two moves: let the customer pay the shop.' }} />
+      <p class={styles.intro}>
+        <Prose text={lessons[made] ?? ''} />
+      </p>
+      <div class={page.table}>
+        <Table
+          state={board.table(state)}
+          moves={tableMoves(board, state)}
+          onMove={(index) => setPlay(makeMove(board.system, play, index))}
+        />
+      </div>
+      <div class={page.bottom}>
+        <Button variant={made === 2 ? 'go' : 'quiet'} onClick={onDone}>
+          {made === 2 ? 'To the puzzle' : 'Skip this'}
+        </Button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,28 @@
+import type { Result } from '#base/result.ts';
+import type { RestoreFault, RestoreReport } from '#storage/restoring.ts';
+import type { RestoreReply, RestoreRequest } from '#workers/restore.ts';
+import { askWorker, type WorkerFor } from '../ask-worker.ts';
+
+export type RestoreWorker = WorkerFor<RestoreRequest, RestoreReply>;
+
+const startRestoreWorker = (): RestoreWorker =>
+  new Worker(new URL('../../workers/restore.ts', import.meta.url), { type: 'module' });
+
+/**
+ * Restores a backup in a worker. Resolves with `null` if that is not possible, and the caller can then restore the
+ * backup itself. That does no harm even if the worker had already finished, because merging a backup twice is the same
+ * as merging it once.
+ */
+export function restoreInWorker(
+  request: RestoreRequest,
+  onProgress: (fraction: number) => void,
+  start: (() => RestoreWorker) | null = startRestoreWorker,
+): Promise<Result<RestoreReport, RestoreFault> | null> {
+  return askWorker(start, (worker, resolve) => {
+    worker.addEventListener('message', ({ data }) => {
+      if (data.kind === 'progress') onProgress(data.fraction);
+      else resolve(data.restored);
+    });
+    worker.postMessage(request);
+  });
+}

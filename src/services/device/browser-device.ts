@@ -1,0 +1,77 @@
+import { signal, type Signal } from '@preact/signals';
+import type { DeviceService, KnownLog } from './device-service.ts';
+import { readFirstPaint, saveFirstPaint } from './first-paint.ts';
+
+export type BrowserDevice = DeviceService & KnownLog;
+
+/** This code is seldom needed, so it is loaded when it is first called. */
+const actions = () => import('./browser-actions.ts');
+
+type Install = DeviceService['install']['value'];
+
+/** An event that only Chromium has, so TypeScript does not know it. `prompt` can be called only once. */
+interface InstallPromptEvent extends Event {
+  readonly prompt: () => Promise<{ readonly outcome: 'accepted' | 'dismissed' }>;
+}
+
+export function createBrowserDevice(): BrowserDevice {
+  const install = signal<Install>(installAtStart());
+  const promptInstall = followInstall(install);
+  const wasEmptied = signal(false);
+  // Read this first, because the app soon stores that somebody has studied here.
+  const hadStudied = readFirstPaint().isReturning === true;
+  let loading: Promise<KnownLog> | undefined;
+  const knownLog = () =>
+    (loading ??= import('#services/backup/known-log.ts').then(({ createKnownLog }) =>
+      createKnownLog(wasEmptied, hadStudied),
+    ));
+
+  return {
+    install,
+    promptInstall,
+    storage: async () => (await actions()).storageState(),
+    persist: async () => (await actions()).persist(),
+    setBadge: (count) => void actions().then(({ setBadge }) => setBadge(count)),
+    saveFile: (name, type, text) => void actions().then(({ saveFile }) => saveFile(name, type, text)),
+    sendFile: async (name, text) => (await actions()).sendFile(name, text),
+    takeReceivedFile: async () => (await actions()).takeReceivedFile(),
+    saveFirstPaint,
+    wasEmptied,
+    compareLog: async (log) => (await knownLog()).compareLog(log),
+    acceptLog: async (log) => (await knownLog()).acceptLog(log),
+    forgetLog: async () => (await knownLog()).forgetLog(),
+  };
+}
+
+function installAtStart(): Install {
+  const isStandalone =
+    matchMedia('(display-mode: standalone)').matches || ('standalone' in navigator && navigator.standalone === true);
+  if (isStandalone) return 'installed';
+  // An iPad says that it is a Mac, but no Mac has a touch screen.
+  const isIos =
+    /iPhone|iPad|iPod/.test(navigator.userAgent) ||
+    (/Macintosh/.test(navigator.userAgent) && navigator.maxTouchPoints > 1);
+  return isIos ? 'ios' : 'unavailable';
+}
+
+/** Keeps `install` up to date, and returns a function that shows the browser's install prompt. */
+function followInstall(install: Signal<Install>): () => Promise<void> {
+  let offer: InstallPromptEvent | undefined;
+  addEventListener('beforeinstallprompt', (event) => {
+    // Keep the browser from asking now. The app offers to install itself after the first finished section.
+    event.preventDefault();
+    offer = event as InstallPromptEvent;
+    install.value = 'prompt';
+  });
+  addEventListener('appinstalled', () => {
+    install.value = 'installed';
+  });
+  return async () => {
+    const event = offer;
+    offer = undefined;
+    if (event === undefined) return;
+    const { outcome } = await event.prompt();
+    // If the learner declines, the browser may offer it again later with a new event.
+    if (outcome === 'dismissed') install.value = 'unavailable';
+  };
+}

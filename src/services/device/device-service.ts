@@ -1,0 +1,57 @@
+import type { ReadonlySignal } from '@preact/signals';
+import type { FirstPaint } from './first-paint.ts';
+import type { StoreSummary } from '#services/study/progress-service.ts';
+
+export interface StorageState {
+  readonly isPersisted: boolean;
+  /** Bytes, or `null` if the browser does not say. */
+  readonly usedBytes: number | null;
+  readonly quotaBytes: number | null;
+}
+
+/** Remembers this device's log outside the database, to notice when the browser has deleted the database. */
+export interface KnownLog {
+  /** Compares the log in the database that was just opened with the log that this device had before. */
+  readonly compareLog: (log: StoreSummary) => void;
+  /**
+   * Accepts the log that is in the database now, because the learner has restored the old log or goes on without it.
+   * Pass `log` after a merge, which may have changed the device id. Otherwise, this accepts the log that `compareLog`
+   * was called with last.
+   */
+  readonly acceptLog: (log?: StoreSummary) => void;
+  /** Forgets the log, because the learner has deleted everything on purpose. */
+  readonly forgetLog: () => void;
+}
+
+/**
+ * What the app needs from the device: installing, storage, the badge, files, and a copy of the settings for the first
+ * paint.
+ */
+export interface DeviceService extends Pick<KnownLog, 'acceptLog' | 'forgetLog'> {
+  /** True if the browser has emptied its storage, so that the log is not the one that this device had before. */
+  readonly wasEmptied: ReadonlySignal<boolean>;
+  /**
+   * How the app can be installed: with the browser's prompt, by following instructions on iOS, or not at all.
+   * `installed` means that this has already happened.
+   */
+  readonly install: ReadonlySignal<'prompt' | 'ios' | 'unavailable' | 'installed'>;
+  readonly promptInstall: () => Promise<void>;
+  readonly storage: () => Promise<StorageState>;
+  /** Asks the browser never to delete the storage on its own. Resolves with true if it agrees. */
+  readonly persist: () => Promise<boolean>;
+  /** Shows the number of due cards on the app's icon. 0 removes it. */
+  readonly setBadge: (count: number) => void;
+  readonly saveFile: (name: string, type: string, text: string) => void;
+  /** Offers a text file to the system's share sheet, or saves it if there is none. */
+  readonly sendFile: (name: string, text: string) => Promise<'shared' | 'saved' | 'cancelled'>;
+  /**
+   * The file that another app has shared with this one, if the system opened the app for that. Only the first call
+   * returns it.
+   */
+  readonly takeReceivedFile: () => Promise<File | null>;
+  /**
+   * Saves what the next first paint needs: the look of the page, whether single-key shortcuts work, and whether
+   * somebody has studied here before.
+   */
+  readonly saveFirstPaint: (first: FirstPaint) => void;
+}

@@ -1,0 +1,80 @@
+/** Computes the due days that the grade buttons show, and makes the event that stores the chosen one. */
+import type { Result } from '#base/result.ts';
+import type { EventBody } from '#progress/event.ts';
+import type { CardRow } from '#progress/rows.ts';
+import { type CardMemory, dueDay, memoryDigest } from '#scheduling/card-schedule.ts';
+import { fsrs } from '#scheduling/fsrs.ts';
+import { grades, type Grade } from '#scheduling/memory.ts';
+import { correctedRetention } from '#scheduling/own-forgetting.ts';
+import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
+import type { StorageFault } from './progress-service.ts';
+import type { Services } from '../services.ts';
+import { readSettings } from './settings.ts';
+
+/** When a card would return after each grade, and everything that this was computed from. */
+export interface GradePreview {
+  readonly card: string;
+  /** The card's major revision in the content. */
+  readonly major: number;
+  readonly row: CardRow | undefined;
+  readonly today: StudyDay;
+  readonly retention: number;
+  readonly dueDays: Readonly<Record<Grade, StudyDay>>;
+}
+
+/** How many days ahead we count the due cards, so that no day gets many more than the others. */
+const BALANCED_DAYS = 90;
+
+/** A card's memory before its next grade. If the content has a newer major revision, the card counts as new. */
+export function memoryOf(card: string, major: number, row: CardRow | undefined): CardMemory {
+  if (row === undefined || row.memory === null || row.major < major) {
+    return { card, memory: null, lastDay: null, latestDay: null, reps: 0 };
+  }
+  return row;
+}
+
+/**
+ * Computes on which day a card would return after each grade. The event of the grade stores that day. A review passes
+ * the learner's `forgettingRatio`; a single answer elsewhere does without, because it would have to read every card.
+ */
+export async function previewGrades(
+  { progress, clock }: Pick<Services, 'progress' | 'clock'>,
+  card: string,
+  major: number,
+  forgetting = 1,
+): Promise<Result<GradePreview, StorageFault>> {
+  const today = studyDayOf(clock.now());
+  const [row, dueCounts, settings] = await Promise.all([
+    progress.row('card', card),
+    progress.dueCounts(today + 1, today + BALANCED_DAYS),
+    readSettings(progress),
+  ]);
+  if (!row.ok) return row;
+  if (!dueCounts.ok) return dueCounts;
+  const retention = correctedRetention(settings.retention, forgetting);
+  const before = memoryOf(card, major, row.value);
+  const days = grades.map((grade) => [grade, dueDay(fsrs, before, today, grade, retention, dueCounts.value)] as const);
+  const dueDays = Object.fromEntries(days) as Record<Grade, StudyDay>;
+  return { ok: true, value: { card, major, row: row.value, today, retention, dueDays } };
+}
+
+/** The event for a grade, with the due day that its button showed. */
+export function cardGraded(
+  preview: GradePreview,
+  grade: Grade,
+  during: 'review' | 'recall',
+  elapsedMs: number,
+): Extract<EventBody, { kind: 'cardGraded' }> {
+  const { card, major, retention } = preview;
+  return {
+    kind: 'cardGraded',
+    card,
+    major,
+    during,
+    elapsedMs,
+    grade,
+    dueDay: preview.dueDays[grade],
+    memoryBefore: memoryDigest(memoryOf(card, major, preview.row)),
+    retention,
+  };
+}

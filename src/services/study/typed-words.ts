@@ -1,0 +1,22 @@
+import { keepText, keptText } from '#services/device/kept-text.ts';
+
+/** A learner's own wording of a card, while it is being typed. */
+export interface TypedWords {
+  readonly card: string;
+  readonly prompt: string;
+  readonly answer: string;
+}
+
+/** What was being typed for `card` in this tab before it was reloaded, or `null`. */
+export function typedWords(card: string): TypedWords | null {
+  try {
+    const kept = JSON.parse(keptText('sessionStorage', 'typedWords') ?? 'null') as TypedWords | null;
+    return kept?.card === card ? kept : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Keeps what is being typed. Pass `null` when it has been saved or discarded. */
+export const keepTypedWords = (words: TypedWords | null): boolean =>
+  keepText('sessionStorage', 'typedWords', words && JSON.stringify(words));

@@ -1,0 +1,34 @@
+import type { LogEvent } from '#progress/event.ts';
+import type { Replayed } from '#progress/replay.ts';
+import type { RebuildReply, RebuildRequest } from '#workers/rebuilder.ts';
+import { askWorker, type WorkerFor } from '../ask-worker.ts';
+
+export type ReplayWorker = WorkerFor<RebuildRequest, RebuildReply>;
+
+/** How many events one message to the worker contains. Sending so few does not delay a frame. */
+const EVENTS_PER_MESSAGE = 2000;
+
+export const startReplayWorker = (): ReplayWorker =>
+  new Worker(new URL('../../workers/rebuild.ts', import.meta.url), { type: 'module' });
+
+/** Replays a log in a worker. Resolves with `null` if that is not possible. */
+export function replayInWorker(
+  events: readonly LogEvent[],
+  onProgress: (fraction: number) => void,
+  start: (() => ReplayWorker) | null = startReplayWorker,
+): Promise<Replayed | null> {
+  return askWorker(start, (worker, resolve) => {
+    let sent = 0;
+    const sendNext = (): void => {
+      if (sent >= events.length) return worker.postMessage({ kind: 'replay' });
+      worker.postMessage({ kind: 'addEvents', events: events.slice(sent, sent + EVENTS_PER_MESSAGE) });
+      sent += EVENTS_PER_MESSAGE;
+    };
+    worker.addEventListener('message', ({ data }) => {
+      if (data.kind === 'eventsAdded') sendNext();
+      else if (data.kind === 'replayed') onProgress(data.events / events.length);
+      else resolve(data.rows);
+    });
+    sendNext();
+  });
+}

@@ -1,0 +1,43 @@
+import { keepText, keptText } from '#services/device/kept-text.ts';
+import { storageName } from '#services/device/storage-names.ts';
+
+/**
+ * If a chunk is missing because the version of this page is gone, reloads the page once, so that the page and its
+ * chunks match again. Firefox and Safari also report a missing chunk when somebody leaves the page while the chunk is
+ * loading, and a reload would take them back. So this reloads only if the script that started the page is gone too.
+ */
+export function reloadOnMissingChunk(): void {
+  addEventListener('vite:preloadError', async () => {
+    if ((await isVersionGone()) && markReload()) location.reload();
+  });
+}
+
+async function isVersionGone(): Promise<boolean> {
+  const start = document.querySelector<HTMLLinkElement>('link[data-late=modulepreload]');
+  try {
+    return start !== null && !(await fetch(start.href, { cache: 'no-store' })).ok;
+  } catch {
+    // Without a network, a reload might show even less, so keep this page, which says what is missing.
+    return false;
+  }
+}
+
+/**
+ * Called once the page works. If a chunk is missing after that, it is a new problem, so the page may reload once more,
+ * and `public/repair.js` may repair it again.
+ */
+export function forgetChunkReload(): void {
+  try {
+    sessionStorage.removeItem(storageName('chunkReload'));
+    sessionStorage.removeItem('quorum.repaired');
+  } catch {
+    // Storage is denied, so there is nothing to remove.
+  }
+}
+
+/**
+ * Remembers the reload. Returns false if this tab has already reloaded, or if the reload cannot be remembered, because
+ * the page could then reload for ever.
+ */
+const markReload = (): boolean =>
+  keptText('sessionStorage', 'chunkReload') === null && keepText('sessionStorage', 'chunkReload', 'once');

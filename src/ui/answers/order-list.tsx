@@ -1,0 +1,114 @@
+import { useLayoutEffect, useId, useRef } from 'preact/hooks';
+import { AnsweredSteps } from './answered-steps.tsx';
+import type { AnswerOption } from './answered-options.tsx';
+import { classNames } from '#ui/styles/class-names.ts';
+import { Icon } from '#ui/styles/icon.tsx';
+import iconButton from '#ui/controls/icon-button.module.css';
+import { announce } from '#ui/layout/live-region.tsx';
+import optionCss from './option.module.css';
+import css from './order-list.module.css';
+import { QuestionGroup, type QuestionGroupProps } from './question-group.tsx';
+import { holdPage, useRowDrag } from './use-row-drag.ts';
+
+interface OrderListProps extends QuestionGroupProps {
+  /** The steps in any order. `order` tells how the learner has arranged them. */
+  readonly steps: readonly AnswerOption[];
+  readonly order: readonly string[];
+  readonly onReorder: (order: readonly string[]) => void;
+  /** The ids in the right order, once the question is answered. */
+  readonly right?: readonly string[] | undefined;
+}
+
+/** Steps to be put in order. They are moved by dragging, with their buttons, or with the arrow keys on those buttons. */
+export function OrderList({ steps, order, onReorder, right, ...group }: OrderListProps) {
+  const id = useId();
+  const list = useRef<HTMLOListElement>(null);
+  const moved = useRef<string | null>(null);
+  // A button loses the focus when its element moves in the document, so we give it back before the next paint.
+  useLayoutEffect(() => {
+    if (moved.current !== null) list.current?.querySelector<HTMLElement>(`[data-move="${moved.current}"]`)?.focus();
+    moved.current = null;
+  }, [order]);
+  const put = (from: number, to: number) => {
+    onReorder(order.toSpliced(from, 1).toSpliced(to, 0, ...order.slice(from, from + 1)));
+    announce(`Now step ${to + 1} of ${order.length}`);
+  };
+  const startDrag = useRowDrag(put);
+
+  if (right !== undefined) {
+    return (
+      <QuestionGroup {...group}>
+        <AnsweredSteps steps={steps} order={order} right={right} />
+      </QuestionGroup>
+    );
+  }
+  const move = (step: string, way: Way) => {
+    const place = order.indexOf(step) + (way === 'up' ? -1 : 1);
+    if (place < 0 || place >= order.length) return;
+    moved.current = `${way} ${step}`;
+    put(order.indexOf(step), place);
+  };
+  return (
+    <QuestionGroup {...group} hint="Drag the steps by their dots, or use the arrows.">
+      <ol class={`stack ${css.steps}`} ref={list}>
+        {order.map((step, index) => (
+          <li
+            key={step}
+            class={classNames(optionCss.answered, css.step)}
+            onPointerDown={startDrag}
+            onTouchMove={holdPage}
+          >
+            <span class={css.handle} data-handle aria-hidden="true">
+              {index + 1}
+            </span>
+            <span class={css.text} id={`${id}-${step}`}>
+              {steps.find((each) => each.id === step)?.text}
+            </span>
+
+            <MoveButton way="up" step={step} textId={`${id}-${step}`} isOff={index === 0} onMove={move} />
+            <MoveButton
+              way="down"
+              step={step}
+              textId={`${id}-${step}`}
+              isOff={index === order.length - 1}
+              onMove={move}
+            />
+          </li>
+        ))}
+      </ol>
+    </QuestionGroup>
+  );
+}
+
+type Way = 'up' | 'down';
+
+interface MoveButtonProps {
+  readonly way: Way;
+  readonly step: string;
+  readonly textId: string;
+  readonly isOff: boolean;
+  readonly onMove: (step: string, way: Way) => void;
+}
+
+function MoveButton({ way, step, textId, isOff, onMove }: MoveButtonProps) {
+  const id = useId();
+  return (
+    <button
+      id={id}
+      class={iconButton.iconButton}
+      type="button"
+      data-move={`${way} ${step}`}
+      aria-label={way === 'up' ? 'Move up' : 'Move down'}
+      aria-labelledby={`${id} ${textId}`}
+      aria-disabled={isOff ? 'true' : undefined}
+      onClick={() => onMove(step, way)}
+      onKeyDown={(event) => {
+        if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
+        event.preventDefault();
+        onMove(step, event.key === 'ArrowUp' ? 'up' : 'down');
+      }}
+    >
+      <Icon name={way} />
+    </button>
+  );
+}

@@ -1,0 +1,26 @@
+import { clickUnlessOff } from './button.tsx';
+import { Icon, type IconName } from '#ui/styles/icon.tsx';
+import css from './icon-button.module.css';
+
+interface IconButtonProps {
+  readonly icon: IconName;
+  /** What the button does. Screen readers say it, and it appears when the mouse is over the button. */
+  readonly label: string;
+  readonly onClick?: (event: MouseEvent) => void;
+  readonly isOff?: boolean;
+}
+
+export function IconButton({ icon, label, onClick, isOff = false }: IconButtonProps) {
+  return (
+    <button
+      class={css.iconButton}
+      type="button"
+      onClick={clickUnlessOff({ isOff, onClick })}
+      aria-label={label}
+      title={label}
+      aria-disabled={isOff ? 'true' : undefined}
+    >
+      <Icon name={icon} />
+    </button>
+  );
+}

@@ -1,0 +1,46 @@
+import type { ComponentChildren } from 'preact';
+import { useId } from 'preact/hooks';
+import field from './number-field.module.css';
+import css from '#ui/answers/option.module.css';
+import { showWholeField } from './show-whole-field.ts';
+
+interface NumberFieldProps {
+  readonly label: ComponentChildren;
+  /** False if a heading already asks the question, so that the label need not repeat it. */
+  readonly isLabelShown?: boolean;
+  readonly unit: string;
+  /** The text as it was typed, which may not be a number. */
+  readonly value: string;
+  readonly onInput: (value: string) => void;
+  /** Shown if the text is not a number. */
+  readonly fault?: string | undefined;
+}
+
+/** A text field for a number. A field of type `number` would let a scroll wheel change an answer by accident. */
+export function NumberField({ label, isLabelShown = true, unit, value, onInput, fault }: NumberFieldProps) {
+  const id = useId();
+  return (
+    <div class="stack roomy">
+      <label class={isLabelShown ? css.legend : 'hidden-text'} for={id}>
+        {label}
+      </label>
+      <div class={field.field}>
+        <input
+          id={id}
+          type="text"
+          onFocus={showWholeField}
+          inputMode="decimal"
+          autoComplete="off"
+          value={value}
+          aria-invalid={fault !== undefined}
+          aria-describedby={`${id}-unit ${id}-fault`}
+          onInput={(event) => onInput(event.currentTarget.value)}
+        />
+        <span id={`${id}-unit`}>{unit}</span>
+      </div>
+      <p class="quiet" id={`${id}-fault`} hidden={fault === undefined}>
+        {fault}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,26 @@
+import type { ComponentChildren } from 'preact';
+import { classNames } from '#ui/styles/class-names.ts';
+import { IconButton } from '#ui/controls/icon-button.tsx';
+import css from './notice.module.css';
+
+interface NoticeProps {
+  readonly children: ComponentChildren;
+  readonly tone?: 'plain' | 'good' | 'bad';
+  /** Buttons or links. */
+  readonly actions?: ComponentChildren;
+  readonly onDismiss?: (() => void) | undefined;
+}
+
+/**
+ * A message in the page. Screen readers do not announce it, so a component that shows it later has to call
+ * `announce`.
+ */
+export function Notice({ children, tone = 'plain', actions, onDismiss }: NoticeProps) {
+  return (
+    <div class={classNames(css.notice, css[tone])}>
+      <div class={css.words}>{children}</div>
+      {onDismiss && <IconButton icon="cross" label="Dismiss" onClick={onDismiss} />}
+      {actions !== undefined && <div class={`buttons ${css.actions}`}>{actions}</div>}
+    </div>
+  );
+}

@@ -1,0 +1,36 @@
+import type { ComponentChildren } from 'preact';
+import { Icon } from '#ui/styles/icon.tsx';
+import css from './screen-header.module.css';
+
+interface ScreenHeaderProps {
+  readonly title: ComponentChildren;
+  /** False if the `h1` of the screen is further down, for example because it is a question. */
+  readonly isHeading?: boolean;
+  readonly back?: { readonly href: string; readonly label: string } | undefined;
+  /** Shown before the title, like the logo on the Today screen. */
+  readonly start?: ComponentChildren;
+  /** A few words or one icon button. */
+  readonly end?: ComponentChildren;
+}
+
+/** The top of every screen. Its heading takes the focus after a navigation. */
+export function ScreenHeader({ title, isHeading = true, back, start, end }: ScreenHeaderProps) {
+  return (
+    <header class={css.header}>
+      {back && (
+        <a class={css.back} href={back.href} aria-label={back.label} title={back.label}>
+          <Icon name="back" />
+        </a>
+      )}
+      {start}
+      {isHeading ? (
+        <h1 class={css.heading} tabIndex={-1}>
+          {title}
+        </h1>
+      ) : (
+        <p class={css.title}>{title}</p>
+      )}
+      {end !== undefined && <div class={css.end}>{end}</div>}
+    </header>
+  );
+}

@@ -1,0 +1,23 @@
+import type { ComponentChildren } from 'preact';
+import { classNames } from '#ui/styles/class-names.ts';
+import type { Hue } from '#ui/styles/hue.ts';
+import css from './sheet.module.css';
+
+interface SheetProps {
+  readonly children: ComponentChildren;
+  readonly as?: 'div' | 'section' | 'article' | 'li';
+  readonly hue?: Hue | undefined;
+  /** `wash` is for the most important next step on a screen. `list` has no gaps, for rows with lines between them. */
+  readonly tone?: 'plain' | 'wash' | 'list';
+  readonly id?: string;
+  readonly labelledBy?: string;
+}
+
+/** A box with a border that sets something apart from the page. */
+export function Sheet({ children, as: Tag = 'div', hue, tone = 'plain', id, labelledBy }: SheetProps) {
+  return (
+    <Tag class={classNames('stack', css.sheet, css[tone])} data-hue={hue} id={id} aria-labelledby={labelledBy}>
+      {children}
+    </Tag>
+  );
+}

@@ -1,0 +1,83 @@
+import type { ComponentChildren } from 'preact';
+import type { Code } from '#content/section.ts';
+import { Button } from '#ui/controls/button.tsx';
+import css from './code-block.module.css';
+import { copyText } from '#ui/controls/copy-text.ts';
+
+type Language = Code['language'];
+
+const languages: Readonly<Record<Language, { readonly name: string; readonly comment?: string }>> = {
+  sql: { name: 'SQL', comment: '--' },
+  go: { name: 'Go', comment: '//' },
+  python: { name: 'Python', comment: '#' },
+  shell: { name: 'Shell', comment: '#' },
+  yaml: { name: 'YAML', comment: '#' },
+  json: { name: 'JSON' },
+  http: { name: 'HTTP' },
+  text: { name: 'Text' },
+};
+
+/** The stylesheet has a rule for every second space up to this many. */
+const DEEPEST_INDENT = 12;
+
+interface CodeBlockProps {
+  readonly id?: string | undefined;
+  readonly language: Language;
+  readonly lines: readonly string[];
+  readonly caption?: ComponentChildren;
+}
+
+/**
+ * Code to read and to copy. A line that is too long for the screen goes on below, further in than it began, so nobody
+ * has to scroll sideways or mistakes the rest for a new line.
+ */
+export function CodeBlock({ id, language, lines, caption }: CodeBlockProps) {
+  return (
+    <figure id={id} class={css.block}>
+      <figcaption class={css.caption}>
+        <span class={css.language}>{languages[language].name}</span>
+        {caption && <span>{caption}</span>}
+        <Button variant="quiet" onClick={() => void copyText(lines.join('\n'))}>
+          Copy<span class="hidden-text"> this code</span>
+        </Button>
+      </figcaption>
+      <pre class={css.code}>
+        <code>
+          {lines.map((line) => (
+            <Line text={line} comment={commentIn(line, languages[language].comment)} />
+          ))}
+        </code>
+      </pre>
+    </figure>
+  );
+}
+
+function Line({ text, comment }: { readonly text: string; readonly comment: string }) {
+  const spaces = text.length - text.trimStart().length;
+  const code = text.slice(0, text.length - comment.length);
+  return (
+    <span class={css.line} data-indent={Math.min(spaces - (spaces % 2), DEEPEST_INDENT) || undefined}>
+      {/* An empty line needs a line break, because it would have no height otherwise. */}
+      {text === ''
+        ? '\n'
+        : code.split(/(\S*-\S+)/).map((part, index) => (index % 2 === 0 ? part : <Whole>{part}</Whole>))}
+      {comment && <span class={css.comment}>{comment}</span>}
+    </span>
+  );
+}
+
+/** A word with a dash, as in `--keys-only`. A browser would break the line after the dash, and tear the word apart. */
+const Whole = ({ children }: { readonly children: string }) => <span class={css.whole}>{children}</span>;
+
+/** The comment at the end of a line, with its marker. Markers inside quotes, or inside a word, begin no comment. */
+export function commentIn(line: string, marker: string | undefined): string {
+  if (marker === undefined) return '';
+  let quote = '';
+  for (let at = 0; at < line.length; at++) {
+    const character = line.charAt(at);
+    if (quote !== '') quote = character === quote ? '' : quote;
+    else if (`"'\``.includes(character)) quote = character;
+    else if (line.startsWith(marker, at) && /^$| /.test(line.charAt(at - 1))) return line.slice(at);
+  }
+  return '';
+}

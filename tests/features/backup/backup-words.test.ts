@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import { backupFaultWords, mergeWords, momentWords } from '#features/backup/backup-words.ts';
+import type { BackupFault } from '#services/backup/backup-service.ts';
+
+test('the report of a restore distinguishes new entries, known ones and missing ones', () => {
+  const report = { added: 0, alreadyInLog: 0, ofUnknownKind: 0, addedIds: [], leftOut: [], missing: 0 };
+  expect(mergeWords({ ...report, added: 3, alreadyInLog: 12 })).toBe('Added 3 entries. 12 entries were here already.');
+  expect(mergeWords({ ...report, added: 1, alreadyInLog: 1 })).toBe('Added 1 entry. 1 entry was here already.');
+  expect(mergeWords({ ...report, alreadyInLog: 12 })).toBe(
+    'Nothing was added, because all 12 entries in it were here already.',
+  );
+  expect(mergeWords({ ...report, added: 3, ofUnknownKind: 2 })).toMatch(
+    /will use 2 of the new ones once it is updated/,
+  );
+  expect(mergeWords({ ...report, added: 3, missing: 4 })).toMatch(/cut off, so its last 4 entries are missing/);
+  expect(mergeWords(report)).toMatch(/no usable entries/);
+});
+
+test('a moment is written as a day and a time in the learner’s time zone', () => {
+  const now = { at: Date.UTC(2026, 2, 18, 8, 30), offset: 60 };
+  expect(momentWords(Date.UTC(2026, 2, 17, 23, 5), now)).toBe('today at 00:05');
+  expect(momentWords(Date.UTC(2026, 2, 17, 20, 5), now)).toBe('yesterday at 21:05');
+  expect(momentWords(Date.UTC(2025, 11, 3, 20), now)).toBe('3 December 2025 at 21:00');
+});
+
+test('whenever a backup is refused, the message gives the reason and says that nothing was changed', () => {
+  const faults: readonly BackupFault[] = [
+    { kind: 'not-a-backup', reason: 'its first line is empty' },
+    { kind: 'newer-backup', found: 3, known: 1 },
+    { kind: 'unreadable-file' },
+    { kind: 'quota' },
+    { kind: 'lost' },
+    { kind: 'denied' },
+    { kind: 'unknown', message: 'a strange thing' },
+    { kind: 'newer', found: 3, known: 1 },
+  ];
+  for (const fault of faults) expect(backupFaultWords(fault)).toMatch(/Nothing was changed/);
+  expect(backupFaultWords({ kind: 'blocked' })).toMatch(/another tab/);
+});

@@ -1,0 +1,87 @@
+import { expect, test } from 'vitest';
+import { failed, ok } from '#base/result.ts';
+import { createWriteQueue } from '#features/saving/write-queue.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
+import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
+import { valueOf } from '#tests/support/stores.ts';
+
+const lost: StorageFault = { kind: 'lost' };
+
+function openQueue(services: FakeServices = fakeServices()) {
+  const faults: (StorageFault | null)[] = [];
+  const queue = createWriteQueue(services, (fault) => faults.push(fault));
+  const keep = (concept: string) => queue.write([{ kind: 'conceptKept', concept }]);
+  return { services, queue, keep, faults };
+}
+const written = async ({ progress }: FakeServices) =>
+  (await valueOf(progress.events())).map((event) => 'concept' in event && event.concept);
+
+test('writes happen in the order in which they were requested', async () => {
+  const { services, keep } = openQueue();
+  expect(await Promise.all([keep('one'), keep('two'), keep('three')])).toEqual([true, true, true]);
+  expect(await written(services)).toEqual(['one', 'two', 'three']);
+});
+
+test('a failed write holds up all later ones, and all of them are written once when it works again', async () => {
+  const { services, queue, keep, faults } = openQueue();
+  services.breakStorage(lost);
+  expect(await keep('one')).toBe(false);
+  expect(await keep('two')).toBe(false);
+  expect(faults.at(-1)).toEqual(lost);
+  services.breakStorage(null);
+  await Promise.all([queue.flush(), queue.flush(), queue.flush()]);
+  expect([await written(services), faults.at(-1)]).toEqual([['one', 'two'], null]);
+});
+
+test('a write that is requested during another one comes after it', async () => {
+  const { services, queue, keep } = openQueue();
+  await queue.write([{ kind: 'conceptKept', concept: 'outer' }], () => void keep('inner'));
+  await queue.flush();
+  expect(await written(services)).toEqual(['outer', 'inner']);
+});
+
+test('an error in a request is thrown, but does not block the queue', async () => {
+  const { services, queue, keep } = openQueue();
+  let isMended = false;
+  const buggy = queue.add(() => (isMended ? Promise.resolve(ok(null)) : Promise.reject(new Error('a bug'))));
+  await expect(buggy).rejects.toThrow('a bug');
+  isMended = true;
+  await keep('next');
+  expect(await written(services)).toEqual(['next']);
+});
+
+test('the next screen writes what an earlier one could not, even after a reload', async () => {
+  const left = openQueue();
+  left.services.breakStorage(lost);
+  await left.keep('left behind');
+  left.services.breakStorage(null);
+  const next = openQueue(left.services.reloaded());
+  await next.keep('new');
+  expect([await written(next.services), next.faults.at(-1)]).toEqual([['left behind', 'new'], null]);
+});
+
+test('a write that is requested just as the last one ends is not forgotten', async () => {
+  const { services, queue, keep, faults } = openQueue();
+  const first = keep('first');
+  void first.then(() => keep('second'));
+  await first;
+  await expect.poll(() => written(services)).toEqual(['first', 'second']);
+  await queue.flush();
+  expect(faults.at(-1)).toBeNull();
+});
+
+test('if earlier writes still fail, the next screen says so, but can read its data', async () => {
+  const left = openQueue();
+  left.services.breakStorage(lost);
+  await left.keep('left behind');
+  const next = openQueue(left.services.reloaded());
+  await next.queue.leftoversWritten;
+  let isRead = false;
+  await next.queue.add(async () => {
+    isRead = true;
+    return ok(null);
+  });
+  expect([isRead, next.faults.at(-1)]).toEqual([true, lost]);
+  await next.queue.add(async () => failed({ kind: 'quota' }));
+  expect(next.faults.at(-1)).toEqual({ kind: 'quota' });
+});

@@ -1,0 +1,73 @@
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
+import { afterEach, expect, test, vi } from 'vitest';
+import { HotSpotQuestion } from '#figures/player/hot-spot-question.tsx';
+import { sampleFigure } from '../sample-figure.ts';
+
+afterEach(cleanup);
+
+const run = { nodes: sampleFigure.nodes, events: sampleFigure.events };
+const spots = [
+  { id: 'first', node: 'payments', at: 5, text: 'the first charge', why: 'It was asked for.' },
+  { id: 'second', node: 'payments', at: 19, text: 'the **second** charge', why: 'Nobody wanted it.', isRight: true },
+  { id: 'again', node: 'you', at: 14, text: 'sending again', why: 'That is what a client must do.' },
+];
+
+function show(chosen: string | null, isAnswered: boolean) {
+  const chose: string[] = [];
+  const { container } = render(
+    <HotSpotQuestion
+      run={run}
+      spots={spots}
+      title="The run"
+      legend="Point at what is wrong."
+      chosen={chosen}
+      onChoose={(id) => chose.push(id)}
+      isAnswered={isAnswered}
+    />,
+  );
+  return { chose, container };
+}
+
+test('every spot in the picture is also in the list, with the same number', () => {
+  const { container } = show(null, false);
+  expect(screen.getAllByRole('radio').map((radio) => radio.closest('label')?.textContent)).toEqual([
+    '1 the first charge',
+    '2 the second charge',
+    '3 sending again',
+  ]);
+  expect([...container.querySelectorAll('[data-spot]')].map((spot) => spot.textContent?.trim())).toEqual([
+    '1',
+    '2',
+    '3',
+  ]);
+});
+
+test('a picture that is taller than its frame is shown from its beginning', () => {
+  const heights = [
+    vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(100),
+    vi.spyOn(HTMLElement.prototype, 'scrollHeight', 'get').mockReturnValue(400),
+  ];
+  show(null, false);
+  expect(screen.getByRole('group', { name: 'The picture' }).scrollTop).toBe(0);
+  for (const height of heights) height.mockRestore();
+});
+
+test('a spot can be chosen in the list or in the picture', () => {
+  const { chose, container } = show(null, false);
+  fireEvent.click(screen.getByRole('radio', { name: /second charge/ }));
+  const spot = container.querySelector('[data-spot="again"] circle');
+  expect(spot).not.toBeNull();
+  if (spot) fireEvent.click(spot);
+  expect(chose).toEqual(['second', 'again']);
+});
+
+test('after the answer, every spot explains itself, and the picture no longer reacts to taps', () => {
+  const { chose, container } = show('first', true);
+  expect(screen.getByText('Nobody wanted it.')).toBeTruthy();
+  expect(container.querySelector('[data-spot="second"]')?.getAttribute('class')).toContain('spotRight');
+  expect(container.querySelector('[data-spot="first"]')?.getAttribute('class')).toContain('spotWrong');
+  const spot = container.querySelector('[data-spot="again"]');
+  if (spot) fireEvent.click(spot);
+  expect(chose).toEqual([]);
+});

@@ -1,0 +1,60 @@
+// @vitest-environment happy-dom
+import { act, cleanup, fireEvent, render, screen } from '@testing-library/preact';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { RunReplay } from '#figures/player/run-replay.tsx';
+import { sampleFigure } from '../sample-figure.ts';
+
+beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] }));
+afterEach(() => {
+  cleanup();
+  vi.useRealTimers();
+});
+
+const show = () =>
+  act(
+    () =>
+      void render(
+        <RunReplay
+          run={sampleFigure}
+          title="What happened"
+          isRight
+          answer="Twice"
+          outcome={<p>That is partial failure.</p>}
+          onward={null}
+        />,
+      ),
+  );
+const playOn = (steps: number) => {
+  for (let step = 0; step < steps; step++) void act(() => void vi.advanceTimersByTime(1100));
+};
+
+test('a replay starts as soon as it appears, and its pause button has the focus', () => {
+  void show();
+  expect(screen.getByRole('figure', { name: 'What happened' })).toBeTruthy();
+  expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Pause' }));
+  playOn(1);
+  expect(screen.getByRole('img', { name: /2 of 5 steps shown/ })).toBeTruthy();
+});
+
+test('the page scrolls to the run when it starts, and to the explanation when it ends', () => {
+  const scrolledTo: (string | null)[] = [];
+  const scroll = vi.spyOn(Element.prototype, 'scrollIntoView').mockImplementation(function (this: Element) {
+    scrolledTo.push(this.textContent);
+  });
+  void show();
+  expect(scrolledTo).toEqual([expect.stringMatching(/^You were right\. The answer is “Twice”\.What happened/)]);
+  playOn(4);
+  expect(scrolledTo.slice(1)).toEqual(['That is partial failure.']);
+  scroll.mockRestore();
+});
+
+test('the explanation appears when the run has ended, and stays there during a replay', () => {
+  void show();
+  playOn(3);
+  expect(screen.queryByText('That is partial failure.')).toBeNull();
+  playOn(1);
+  expect(screen.getByText('That is partial failure.')).toBeTruthy();
+  fireEvent.click(screen.getByRole('button', { name: 'Replay' }));
+  expect(screen.getByRole('img', { name: /0 of 5 steps shown/ })).toBeTruthy();
+  expect(screen.getByText('That is partial failure.')).toBeTruthy();
+});

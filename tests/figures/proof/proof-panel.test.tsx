@@ -1,0 +1,159 @@
+// @vitest-environment happy-dom
+import { act, cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { ProofPanel } from '#figures/proof/proof-panel.tsx';
+import type { SearchOutcome } from '#services/simulation/search-service.ts';
+import { ServicesContext } from '#services/services.ts';
+import { announce, LiveRegion } from '#ui/layout/live-region.tsx';
+import { fakeServices } from '#tests/support/fake-services.tsx';
+
+beforeEach(() => announce(''));
+afterEach(cleanup);
+
+function show() {
+  const services = fakeServices();
+  const { unmount } = render(
+    <ServicesContext.Provider value={services}>
+      <ProofPanel question={{ protocol: 'request-response', requests: [[], [20]] }} />
+      <LiveRegion />
+    </ServicesContext.Provider>,
+  );
+  const search = () => services.searches.asked.at(-1)!;
+  const end = async (outcome: SearchOutcome) => {
+    search().end(outcome);
+    await ended();
+  };
+  return { services, unmount, search, end };
+}
+
+const button = (name: string) => screen.getByRole('button', { name });
+const press = (name: string) => act(async () => void fireEvent.click(button(name)));
+const panel = () => within(screen.getByRole('group', { name: 'Every order' }));
+const isBusy = () => screen.getByRole('group', { name: 'Every order' }).getAttribute('aria-busy');
+const ended = () => waitFor(() => expect(isBusy()).toBe('false'));
+const text = () => screen.getByRole('group', { name: 'Every order' }).textContent;
+const spoken = () => screen.getByRole('status').textContent?.trim();
+
+const found: SearchOutcome = {
+  kind: 'found',
+  invariant: 'Charged at most once',
+  why: 'a payment of 20 was charged more than once',
+  moves: ['Customer pays 20', 'Customer’s request times out'],
+  script: ['Customer asks: pay 20', 'Customer’s retry timer fires'],
+  states: 23,
+};
+const holds: SearchOutcome = {
+  kind: 'holds',
+  hasFewerFaults: false,
+  invariants: ['Charged at most once'],
+  states: 2113,
+  depth: 17,
+  digest: '0123456789abcdef',
+  bounds: ['2 nodes', '1 crash', 'no other fault'],
+};
+
+test('the search starts only when the reader asks for it, with the figure’s own question and a limit that a phone can reach', async () => {
+  const { services, search } = show();
+  expect(services.searches.asked).toEqual([]);
+  await press('Can the customer be charged twice?');
+  expect(search().question).toEqual({ protocol: 'request-response', requests: [[], [20]], shown: [], limit: 50_000 });
+});
+
+test('a running search shows its progress, but announces only its start', async () => {
+  const { search } = show();
+  expect(isBusy()).toBe('false');
+  await press('Can the customer be charged twice?');
+  expect(isBusy()).toBe('true');
+  expect(spoken()).toBe('Searching every order.');
+  await act(async () => search().progress({ states: 12_400, edges: 40_000, depth: 7 }));
+  expect(text()).toContain('Searching: 12,400 worlds so far, 7 moves deep.');
+  expect(spoken()).toBe('Searching every order.');
+});
+
+test('the answer is a single sentence, and the size and the bounds of the search are folded away', async () => {
+  const { end } = show();
+  await press('Can the customer be charged twice?');
+  await end(holds);
+  const verdict = 'No, not in any of the orders that were tried.';
+  expect(panel().getByText(verdict)).toBeTruthy();
+  expect(spoken()).toBe(verdict);
+  const details = panel().getByText('What was searched').closest('details');
+  expect(details?.open).toBe(false);
+  expect(details?.textContent).toContain('all 2,113 worlds that can be reached, up to 17 moves deep');
+  expect(details?.textContent).toContain('2 nodes, 1 crash, no other fault');
+  expect(details?.textContent).toContain('“Charged at most once”');
+  expect(details?.textContent).toContain('0123456789abcdef');
+  expect(isBusy()).toBe('false');
+});
+
+test('if an invariant can break, the answer shows the moves that lead there, and names the missing rule', async () => {
+  const { end } = show();
+  await press('Can the customer be charged twice?');
+  await end({ ...found, missing: 'A retry carries nothing by which the server could know it.' });
+  expect(panel().getByText('Yes, and the shortest way takes 2 steps.')).toBeTruthy();
+  const steps = within(screen.getByRole('list', { name: 'The shortest way' })).getAllByRole('listitem');
+  expect(steps.map(({ textContent }) => textContent)).toEqual(['1Customer pays 20', '2Customer’s request times out']);
+  expect(text()).toContain('One rule is missing: A retry carries nothing by which the server could know it.');
+  expect(text()).toContain('This breaks “Charged at most once”: a payment of 20 was charged more than once.');
+});
+
+test('a stopped search has no result, and the focus returns to the button that started it', async () => {
+  const { search } = show();
+  await press('Can the customer be charged twice?');
+  await act(async () => search().progress({ states: 4000, edges: 9000, depth: 5 }));
+  button('Stop').focus();
+  await press('Stop');
+  await ended();
+  expect(search().signal.aborted).toBe(true);
+  expect(panel().getByText('Not settled: you stopped the search.')).toBeTruthy();
+  expect(screen.queryByRole('button', { name: 'Stop' })).toBeNull();
+  expect(document.activeElement).toBe(button('Can the customer be charged twice?'));
+});
+
+test('the focus stays on the button during the search, and pressing it again does not start a second one', async () => {
+  const { services, end } = show();
+  button('Can the customer be charged twice?').focus();
+  await press('Can the customer be charged twice?');
+  expect(button('Can the customer be charged twice?').getAttribute('aria-disabled')).toBe('true');
+  await press('Can the customer be charged twice?');
+  expect(services.searches.asked).toHaveLength(1);
+  await end(holds);
+  expect(document.activeElement).toBe(button('Can the customer be charged twice?'));
+  await press('Can the customer be charged twice?');
+  expect(services.searches.asked).toHaveLength(2);
+  expect(text()).not.toContain('No, not in any');
+});
+
+test.each<[SearchOutcome, string]>([
+  [{ kind: 'unknown', states: 50_000, limit: 50_000 }, 'Not settled: there are too many orders to try here.'],
+  [{ kind: 'failed', why: 'There is no protocol “x”.' }, 'There is no protocol “x”.'],
+  [{ ...found, moves: [] }, 'Yes, right from the start.'],
+  [{ ...found, moves: ['A crashes'] }, 'Yes, and the shortest way takes 1 step.'],
+  [
+    { ...holds, hasFewerFaults: true },
+    'Not settled: it never happens with fewer faults than in this run, but with all of them there are too many orders to try here.',
+  ],
+])('the outcome of a search is explained in words: %o', async (outcome, words) => {
+  const { end } = show();
+  await press('Can the customer be charged twice?');
+  await end(outcome);
+  expect(panel().getByText(words)).toBeTruthy();
+});
+
+test('a search stops when the reader leaves the page', async () => {
+  const { unmount, search } = show();
+  await press('Can the customer be charged twice?');
+  await act(async () => void unmount());
+  expect(search().signal.aborted).toBe(true);
+});
+
+test('if the code of the search cannot be loaded, the panel says so, and the reader can try again', async () => {
+  const { search, end } = show();
+  await press('Can the customer be charged twice?');
+  search().breakOff(new Error('no network'));
+  await ended();
+  expect(panel().getByText('The search broke off: Error: no network')).toBeTruthy();
+  await press('Can the customer be charged twice?');
+  await end(holds);
+  expect(text()).toContain('No, not in any');
+});

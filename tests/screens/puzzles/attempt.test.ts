@@ -1,0 +1,125 @@
+import { expect, test } from 'vitest';
+import type { ProvenRound } from '#content/compiled.ts';
+import { loadBoard } from '#puzzles/load-board.ts';
+import {
+  applyAction,
+  beginAttempt,
+  helpIn,
+  movesBeforeClaim,
+  sharedAttempt,
+  type Action,
+  type RoundInPlay,
+} from '#screens/puzzles/attempt.ts';
+import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
+
+const [silence, twice, withKey] = fixturePuzzle.rounds as [ProvenRound, ProvenRound, ProvenRound];
+
+async function inPlay(round: ProvenRound): Promise<RoundInPlay> {
+  const board = await loadBoard(round.system);
+  if (!board.ok) throw new Error(board.fault.reason);
+  return { round, board: board.value };
+}
+
+/** Plays a round from its beginning. */
+async function sit(round: ProvenRound) {
+  const roundInPlay = await inPlay(round);
+  return (...actions: readonly Action[]) =>
+    actions.reduce((attempt, action) => applyAction(roundInPlay, attempt, action), beginAttempt(roundInPlay));
+}
+
+const move = (index: number): Action => ({ kind: 'move', index });
+const readHint: Action = { kind: 'readHint' };
+const useHelp: Action = { kind: 'useHelp' };
+const goBack = (length: number): Action => ({ kind: 'goBack', length });
+/** Claims that the round is impossible, with one of its reasons. Only the first one of `withKey` is true. */
+const claim = (round: ProvenRound, place: number): Action => ({
+  kind: 'claim',
+  reason: round.reasons[place] ?? { text: 'a reason that the round does not have', why: 'It has only four.' },
+});
+/** The customer hears the answer. Then the player goes back, so that the request times out before it arrives. */
+const fiveMoves = [move(0), move(0), move(0), goBack(1), move(1), move(0)];
+
+test('the move that reaches the goal solves the round, and nothing changes it afterwards', async () => {
+  const play = await sit(silence);
+  expect(play(move(0), move(0))).toMatchObject({ isSolved: false });
+  const solved = play(move(0), move(0), move(1));
+  expect(solved).toMatchObject({ isSolved: true, reason: null });
+  const later = [move(0), goBack(0), readHint, useHelp, claim(silence, 1)] as const;
+  expect(play(move(0), move(0), move(1), ...later)).toEqual(solved);
+});
+
+test('the player can go back any number of moves, and return to the moves that they left', async () => {
+  const play = await sit(silence);
+  const back = play(move(0), move(0), { kind: 'goBack', length: 1 });
+  expect(back.play.replay.indexes).toEqual([0]);
+  expect(play(move(0), move(0), { kind: 'goBack', length: 0 }).play.replay.indexes).toEqual([]);
+  const followed = play(move(0), move(0), { kind: 'goBack', length: 0 }, { kind: 'follow', way: [0, 0] });
+  expect(followed.play.replay.indexes).toEqual([0, 0]);
+  expect(helpIn(followed)).toBe(0);
+});
+
+test('hints come one at a time, make no moves, and end with the second', async () => {
+  const play = await sit(silence);
+  expect(play(readHint)).toMatchObject({ hints: 1 });
+  const last = play(move(0), readHint, readHint, readHint);
+  expect(last).toMatchObject({ hints: 2 });
+  expect(helpIn(last)).toBe(2);
+  expect(last.play.replay.indexes).toEqual([0]);
+});
+
+test('before they say that a round is impossible, the player has to try five different moves', async () => {
+  const play = await sit(withKey);
+  const left = (...actions: readonly Action[]) => movesBeforeClaim(play(...actions));
+  expect(left()).toBe(5);
+  expect(left(move(0), move(0))).toBe(3);
+  expect(left(move(0), goBack(0), move(0), goBack(0), move(0))).toBe(4);
+  expect(left(move(0), move(0), goBack(1), move(1))).toBe(2);
+  expect(left(...fiveMoves)).toBe(0);
+  expect(left(...fiveMoves, goBack(0))).toBe(0);
+  expect(play(move(0), claim(withKey, 0))).toMatchObject({ isSolved: false, wrongClaims: 0 });
+});
+
+test('whoever has made a claim before leaving the round can make another one after coming back', async () => {
+  const kept = beginAttempt(await inPlay(withKey), { path: [], hints: 0, wrongClaims: 1 });
+  expect(movesBeforeClaim(kept)).toBe(0);
+});
+
+test('a claim solves the round only with the right reason', async () => {
+  const play = await sit(withKey);
+  const [right] = withKey.reasons;
+  expect(play(...fiveMoves, claim(withKey, 0))).toMatchObject({ isSolved: true, reason: right, wrongClaims: 0 });
+  expect(play(...fiveMoves, claim(withKey, 1))).toMatchObject({ isSolved: false, reason: null, wrongClaims: 1 });
+});
+
+test('a wrong claim is counted, and keeps the moves', async () => {
+  const play = await sit(twice);
+  const claimed = play(...fiveMoves, claim(twice, 0));
+  expect(claimed).toMatchObject({ isSolved: false, wrongClaims: 1, reason: null });
+  expect(claimed.play.replay.indexes).toEqual([0, 1, 0]);
+  expect(helpIn(claimed)).toBe(0);
+  expect(play(...fiveMoves, claim(twice, 0), claim(twice, 1)).wrongClaims).toBe(2);
+});
+
+test('asking whether the goal is in reach counts as help, and so does starting from a shared position', async () => {
+  const play = await sit(silence);
+  expect(helpIn(play())).toBe(0);
+  expect(helpIn(play(useHelp, readHint))).toBe(2);
+  const shared = sharedAttempt(await inPlay(silence), [0]);
+  expect(shared.play.replay.indexes).toEqual([0]);
+  expect(helpIn(shared)).toBe(1);
+});
+
+test('a shared solution starts at the beginning, which is no help', async () => {
+  for (const way of [[], [0, 0, 1]]) {
+    const shared = sharedAttempt(await inPlay(silence), way);
+    expect(shared.play).toMatchObject({ replay: { indexes: [] }, way: [] });
+    expect(helpIn(shared)).toBe(0);
+  }
+});
+
+test('an unfinished attempt continues with its moves, hints and claims', async () => {
+  const kept = beginAttempt(await inPlay(silence), { path: [0, 0], hints: 3, wrongClaims: 1 });
+  expect(kept).toMatchObject({ isSolved: false, hints: 2, otherHelp: 1, wrongClaims: 1 });
+  expect(helpIn(kept)).toBe(3);
+  expect(kept.play.replay.indexes).toEqual([0, 0]);
+});

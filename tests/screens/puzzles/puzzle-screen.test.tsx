@@ -1,0 +1,591 @@
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
+import { loadBoard } from '#puzzles/load-board.ts';
+import { sharedText, shareRun } from '#puzzles/share-link.ts';
+import { puzzleScreen } from '#screens/puzzles/puzzle-screen.tsx';
+import { replayAll } from '#simulator/replay.ts';
+import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
+import { contentWithPuzzle, fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
+import { valueOf } from '#tests/support/stores.ts';
+import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+
+let services: FakeServices;
+const openWith = (puzzle: ProvenPuzzle) => {
+  services = fakeServices(contentWithPuzzle(puzzle));
+};
+beforeEach(() => {
+  history.replaceState(null, '', '/puzzles/silent-shop/');
+  localStorage.clear();
+  shortcutsEnabled.value = true;
+  window.scrollTo = () => {};
+  Element.prototype.scrollIntoView = () => {};
+  openWith(fixturePuzzle);
+});
+afterEach(cleanup);
+
+const show = () => renderScreen(puzzleScreen, { puzzle: 'silent-shop' }, services);
+const button = (name: string | RegExp) => screen.getByRole('button', { name });
+const press = async (name: string | RegExp) => fireEvent.click(await screen.findByRole('button', { name }));
+const choose = async (name: string) => fireEvent.click(await screen.findByRole('radio', { name }));
+const events = async () => valueOf(services.progress.events());
+const lastEvent = async () => (await events()).at(-1);
+const moves = () => within(screen.getByRole('group', { name: 'Possible moves' })).queryAllByRole('button');
+const key = (name: string, target: Element | null = document.body) =>
+  fireEvent.keyDown(target ?? document.body, { key: name });
+const spoken = () => screen.getByRole('status').textContent;
+const goal = () => screen.getByRole('region', { name: 'The goal' }).textContent;
+const dialog = (name: string) => screen.findByRole('dialog', { name });
+
+const pay = 'Customer pays 20';
+const arrive = /^Customer’s request to pay 20 \(try 1\) reaches Shop/;
+
+/** Leaves out the practice, makes a prediction, and begins to play. */
+async function play(option = 'It can') {
+  await show();
+  await press('Skip this');
+  await choose(option);
+  await press('Think so');
+  await screen.findByRole('button', { name: /^Customer pays 20/ });
+}
+/** Plays the shortest solution of the first round. */
+async function solve() {
+  await press(/^Customer pays 20/);
+  await press(arrive);
+  await press(/^Customer’s request times out/);
+}
+/** Makes two moves that the stored solution makes in another order, so that only a search knows how to go on. */
+async function leaveTheWay() {
+  await press(/^Customer pays 20/);
+  await press(/^Customer’s request times out/);
+}
+async function openRound(place: number) {
+  await press('Story');
+  await press(new RegExp(`^Round ${place}`));
+}
+/** Tries five different moves, which solves neither the second nor the third round. */
+async function tryHard() {
+  await press(/^Customer pays 20/);
+  await press(arrive);
+  await press(/^Shop’s answer .* reaches Customer/);
+  await press('Undo');
+  await press('Undo');
+  await press(/^Customer’s request times out/);
+  await press(/\(try 1\) reaches Shop/);
+}
+/** Says for which reason the round is impossible. */
+async function claim(reason: string) {
+  await press('Impossible');
+  await choose(reason);
+  await press('It is impossible');
+}
+/** Opens a later round, and tries it. */
+async function playRound(place: number) {
+  await play();
+  await openRound(place);
+  await press('Play without a guess');
+  await tryHard();
+}
+
+test('a puzzle that does not exist has no page', async () => {
+  expect(await puzzleScreen.load({ puzzle: 'nowhere' }, services.content)).toBeUndefined();
+});
+
+describe('before the first move', () => {
+  test('whoever opens a puzzle for the first time gets one of two moves, which shows how the table works', async () => {
+    await show();
+    await press(/^Customer pays 20/);
+    expect(await screen.findByText(/delivered to the shop/)).toBeTruthy();
+    expect(screen.getByRole('button', { name: 'Skip this' })).toBeTruthy();
+    await press(arrive);
+    (await screen.findByRole('button', { name: 'To the puzzle' })).focus();
+    await press('To the puzzle');
+    expect(await screen.findByText('Can it be done?')).toBeTruthy();
+    await waitFor(() => expect(document.activeElement).toBe(screen.getByRole('region', { name: 'The goal' })));
+    expect(await events()).toEqual([]);
+    cleanup();
+    await show();
+    expect(await screen.findByText('Can it be done?')).toBeTruthy();
+  });
+
+  test('whoever has played another puzzle does not get it again', async () => {
+    const tried = { puzzle: 'another', round: 'one', rung: 'alone', hints: 0, wrongClaims: 0 } as const;
+    await services.progress.record([{ kind: 'puzzleAttempted', ...tried, path: [0] }], services.clock.now());
+    await show();
+    expect(await screen.findByText('Can it be done?')).toBeTruthy();
+    expect(screen.queryByRole('button', { name: 'Skip this' })).toBeNull();
+  });
+
+  test('the learner reads the story and sees the table, and predicts what will happen', async () => {
+    await show();
+    await press('Skip this');
+    expect(await screen.findByText('Can it be done?')).toBeTruthy();
+    expect(screen.getByText(/^You are the/).textContent).toBe('You are the network.');
+    expect(screen.getByText(/^Shop is up/)).toBeTruthy();
+    expect(screen.queryByRole('group', { name: 'Possible moves' })).toBeNull();
+    expect(screen.queryByRole('button', { name: 'Sure' })).toBeNull();
+    await choose('It can');
+    await press('Sure');
+    await waitFor(() => expect(moves()).toHaveLength(1));
+  });
+
+  test('a prediction is not required, and then none is kept', async () => {
+    await show();
+    await press('Skip this');
+    await press('Play without a guess');
+    await solve();
+    await screen.findByRole('heading', { name: /^Solved in 3 moves/ });
+    await waitFor(async () => expect((await events()).map(({ kind }) => kind)).toContain('puzzleSolved'));
+    expect((await events()).map(({ kind }) => kind)).not.toContain('puzzlePredicted');
+    expect(screen.queryByText('You saw it coming')).toBeNull();
+  });
+
+  test('if a button disappears when it is pressed, the focus moves to the goal', async () => {
+    await show();
+    await press('Skip this');
+    await choose('It can');
+    button('Sure').focus();
+    await press('Sure');
+    await waitFor(() => expect(document.activeElement).toBe(screen.getByRole('region', { name: 'The goal' })));
+  });
+});
+
+describe('while playing', () => {
+  test('a move ticks the parts of the goal that it reaches and is announced, and the focus stays where it is', async () => {
+    await play();
+    expect(goal()).toBe('Charge the customer and leave it in the dark.○ charged 0 times○ knows nothing');
+    moves()[0]?.focus();
+    await press(/^Customer pays 20/);
+    await waitFor(() => expect(spoken()).toBe(`${pay}.`));
+    expect(document.activeElement).toBe(moves()[0]);
+    await press(arrive);
+    await waitFor(() => expect(goal()).toContain('✓ charged 1 time, reached○ knows nothing'));
+    expect(document.activeElement).toBe(moves()[0]);
+    expect(spoken()).toBe('Customer’s request to pay 20 (try 1) reaches Shop. Reached: charged 1 time.');
+    expect(screen.getByText('2 moves')).toBeTruthy();
+  });
+
+  test('digits make moves, U takes one back, and H opens the hints', async () => {
+    await play();
+    key('1');
+    await screen.findByText('1 move');
+    key('1');
+    await screen.findByText('2 moves');
+    key('u');
+    await screen.findByText('1 move');
+    expect(spoken()).toBe('Back at 1 move.');
+    await press('Undo');
+    await screen.findByText('0 moves');
+    expect(button('Undo').getAttribute('aria-disabled')).toBe('true');
+    key('h');
+    expect(await dialog('Hints')).toBeTruthy();
+  });
+
+  test('if the player takes another way, the old one is kept, and they can also start again', async () => {
+    await play();
+    await press(/^Customer pays 20/);
+    await press(arrive);
+    await press('Undo');
+    await press(/^Customer’s request times out/);
+    await press(/2 moves$/);
+    const happened = within(await dialog('What has happened'));
+    expect(happened.getByText('Other ways you tried (1)')).toBeTruthy();
+    await press('Parts after move 1: 2 moves');
+    await waitFor(() => expect(goal()).toContain('✓ charged 1 time'));
+    await press(/2 moves$/);
+    await press('Start again');
+    await screen.findByText('0 moves');
+  });
+
+  test('the player can leave a round and continue it later', async () => {
+    await play();
+    await press(/^Customer pays 20/);
+    await press(arrive);
+    cleanup();
+    await waitFor(async () => expect(await lastEvent()).toMatchObject({ path: [0, 0] }));
+    await show();
+    expect(await screen.findByText('2 moves')).toBeTruthy();
+    expect(goal()).toContain('✓ charged 1 time');
+  });
+
+  test('a place from the time of the practice rounds is not continued, because it may belong to another round', async () => {
+    const tried = { puzzle: 'silent-shop', round: 'silence', hints: 0, wrongClaims: 0, path: [0, 0] } as const;
+    await services.progress.record([{ kind: 'puzzleAttempted', rung: 'lastMove', ...tried }], services.clock.now());
+    await show();
+    expect(await screen.findByText('0 moves')).toBeTruthy();
+  });
+
+  test('updates wait while the player is in the middle of a round', async () => {
+    await play();
+    expect(services.holds()).toBe(0);
+    await press(/^Customer pays 20/);
+    await waitFor(() => expect(services.holds()).toBe(1));
+    cleanup();
+    await waitFor(() => expect(services.holds()).toBe(0));
+  });
+
+  test('if nothing more can happen, the player is told where to go on', async () => {
+    const [silence, ...others] = fixturePuzzle.rounds;
+    if (!silence) throw new Error('the fixture has rounds');
+    const system = { ...silence.system, moves: ['request'] };
+    openWith({ ...fixturePuzzle, rounds: [{ ...silence, system }, ...others] });
+    await play();
+    await press(/^Customer pays 20/);
+    expect(await screen.findByText(/^The rules of this puzzle allow no further move\. Undo a move/)).toBeTruthy();
+  });
+
+  test('if nothing can be saved, the screen says so, and the player can go on', async () => {
+    services.breakStorage({ kind: 'denied' });
+    await play();
+    expect((await screen.findAllByText(/private window/)).length).toBeGreaterThan(0);
+    await solve();
+    expect(await screen.findByRole('heading', { name: /^Solved in 3 moves/ })).toBeTruthy();
+  });
+});
+
+describe('under Hint', () => {
+  const way = () => services.searches.ways.at(-1);
+  /** What the dialog says. Screen readers hear it too, so the same words stand in the live region. */
+  const says = async (words: string | RegExp) => within(await dialog('Hints')).findByText(words);
+
+  test('first comes a nudge and then the idea, and neither makes a move', async () => {
+    await play();
+    await press('Hint');
+    await press('Give me a nudge');
+    expect(await says('The question must arrive.')).toBeTruthy();
+    expect(spoken()).toBe('The question must arrive.');
+    expect(screen.queryByText('The customer does not wait for ever.')).toBeNull();
+    await press('Tell me the idea');
+    expect(await says('The customer does not wait for ever.')).toBeTruthy();
+    expect(button('You have read both hints').getAttribute('aria-disabled')).toBe('true');
+    expect(screen.getByText('0 moves')).toBeTruthy();
+  });
+
+  test('the player can ask whether the goal is still in reach, from where they are', async () => {
+    await play();
+    await leaveTheWay();
+    await press('Hint');
+    await press('Can I still get there?');
+    expect(way()?.question).toMatchObject({ made: [0, 1], goal: fixturePuzzle.rounds[0]?.goal });
+    way()?.end({ kind: 'open', next: 0, left: 1 });
+    expect(await says('Yes. The shortest way from here takes 1 more move.')).toBeTruthy();
+  });
+
+  test('if the goal is out of reach, the player can go back to the last position from which it was not', async () => {
+    await play();
+    await press(/^Customer pays 20/);
+    await press(/^Customer’s request times out/);
+    await press('Hint');
+    await press('Can I still get there?');
+    way()?.end({ kind: 'lost', openUntil: 1 });
+    expect(await says(/^No\. You could still reach it after move 1,/)).toBeTruthy();
+    await press('Go back to move 1');
+    expect(await screen.findByText('1 move')).toBeTruthy();
+    expect(screen.queryByRole('dialog', { name: 'Hints' })).toBeNull();
+  });
+
+  test('one move can be shown, and the player makes it', async () => {
+    await play();
+    await leaveTheWay();
+    await press('Hint');
+    await press('Show me one move');
+    way()?.end({ kind: 'open', next: 0, left: 1 });
+    await waitFor(() => expect(spoken()).toMatch(/^A good next move: Customer’s request to pay 20 \(try 1\) reaches/));
+    expect(button(/^A good next move: Customer’s request/)).toBeTruthy();
+    expect(screen.queryByRole('dialog', { name: 'Hints' })).toBeNull();
+    expect(screen.getByText('2 moves')).toBeTruthy();
+    const deliver = screen.getByText('Deliver');
+    expect(deliver.dataset['shown']).toBe('true');
+    fireEvent.click(deliver);
+    expect(await screen.findByRole('heading', { name: /^Solved in 3 moves, with help/ })).toBeTruthy();
+  });
+
+  test.each([
+    ['Give me a nudge', null, 1],
+    ['Can I still get there?', { kind: 'open', next: 0, left: 3 }, 1],
+    ['Can I still get there?', { kind: 'lost', openUntil: 0 }, 1],
+    ['Can I still get there?', { kind: 'unknown' }, 0],
+    ['Can I still get there?', { kind: 'stopped' }, 0],
+    ['Show me one move', { kind: 'lost', openUntil: 0 }, 1],
+    ['Show me one move', { kind: 'stopped' }, 0],
+  ] as const)('“%s” with the answer %o counts as %i hints', async (name, answer, hints) => {
+    await play();
+    await leaveTheWay();
+    await press('Hint');
+    await press(name);
+    if (answer) {
+      way()?.end(answer);
+      await says(/^(Yes|No|There are too many ways)/);
+    }
+    await press('Close');
+    await press('Undo');
+    await press('Undo');
+    await solve();
+    await waitFor(async () => expect(await lastEvent()).toMatchObject({ kind: 'puzzleSolved', hints }));
+    expect(await lastEvent()).toMatchObject({ isClean: hints === 0 });
+  });
+
+  test('an impossible round has hints like every other, and says that the goal is out of reach only to those who ask', async () => {
+    await play();
+    await openRound(3);
+    await press('Play without a guess');
+    await press('Hint');
+    expect(button('Give me a nudge')).toBeTruthy();
+    await press('Show me one move');
+    expect(await says('No. It was out of reach before the first move that you made.')).toBeTruthy();
+    expect(services.searches.ways).toEqual([]);
+    await press('Close');
+    await tryHard();
+    await claim('The shop knows the key again.');
+    await waitFor(async () =>
+      expect(await lastEvent()).toMatchObject({ kind: 'puzzleSolved', hints: 1, isClean: false }),
+    );
+  });
+
+  test('on the shortest way, the answer is known without a search', async () => {
+    await play();
+    await press(/^Customer pays 20/);
+    await press('Hint');
+    await press('Can I still get there?');
+    expect(await says('Yes. The shortest way from here takes 2 more moves.')).toBeTruthy();
+    await press('Show me one move');
+    expect(await screen.findByRole('button', { name: /^A good next move: / })).toBeTruthy();
+    await press(arrive);
+    await waitFor(() => expect(goal()).toContain('✓ charged 1 time'));
+    expect(screen.queryByRole('button', { name: /^A good next move: / })).toBeNull();
+    expect(services.searches.ways).toEqual([]);
+  });
+
+  test('a search that cannot be loaded says so, and can be tried again', async () => {
+    await play();
+    await leaveTheWay();
+    await press('Hint');
+    await press('Can I still get there?');
+    way()?.breakOff(new Error('offline'));
+    expect(await says(/^The search broke off/)).toBeTruthy();
+    expect(button('Can I still get there?').getAttribute('aria-disabled')).toBeNull();
+  });
+});
+
+describe('whoever says that a round is impossible', () => {
+  const [, twice, withKey] = fixturePuzzle.rounds;
+  const textsOf = (round: ProvenRound | undefined) => round?.reasons.map(({ text }) => text) ?? [];
+  const says = async (words: string) => within(await dialog('Why is it impossible?')).findByText(words);
+  const offered = () => screen.getAllByRole('radio').map((radio) => radio.closest('label')?.textContent);
+
+  test('first has to try five moves, and reads how many are left', async () => {
+    await play();
+    expect(screen.getByText('Impossible? First try 5 moves.')).toBeTruthy();
+    expect(screen.queryByRole('button', { name: 'Impossible' })).toBeNull();
+    await press(/^Customer pays 20/);
+    expect(await screen.findByText('Impossible? First try 4 more moves.')).toBeTruthy();
+    await openRound(3);
+    await press('Play without a guess');
+    expect(await screen.findByText('Impossible? First try 5 moves.')).toBeTruthy();
+    await tryHard();
+    expect(await screen.findByRole('button', { name: 'Impossible' })).toBeTruthy();
+  });
+
+  test('then chooses one of the reasons that belong to the round', async () => {
+    await playRound(2);
+    await press('Impossible');
+    expect(offered()).toEqual(textsOf(twice));
+    expect(button('It is impossible').getAttribute('aria-disabled')).toBe('true');
+    expect(screen.getByText(/your solution no longer counts as clean/)).toBeTruthy();
+    await press('Close');
+    await openRound(3);
+    await press('Play without a guess');
+    await tryHard();
+    await press('Impossible');
+    expect(offered()).toEqual(textsOf(withKey));
+  });
+
+  test('and is wrong sees a move that matters, and goes on playing with the same moves', async () => {
+    await playRound(2);
+    await claim('The shop remembers the key.');
+    const refutation = within(await dialog('It can be done'));
+    expect(refutation.getByText(/^This move matters on one of the shortest ways: Customer’s request/)).toBeTruthy();
+    expect(refutation.getByText('The shop has forgotten the key.')).toBeTruthy();
+    expect(refutation.getByText(/your solution no longer counts as clean/)).toBeTruthy();
+    expect(screen.queryAllByRole('radio')).toEqual([]);
+    await press('Play on');
+    await screen.findByText('3 moves');
+    await waitFor(async () => expect(await lastEvent()).toMatchObject({ kind: 'puzzleAttempted', wrongClaims: 1 }));
+    await press(/\(try 2\) reaches Shop/);
+    expect(
+      await screen.findByRole('heading', { name: 'Solved in 4 moves, after a wrong claim. No way is shorter.' }),
+    ).toBeTruthy();
+    await waitFor(async () => expect(await lastEvent()).toMatchObject({ kind: 'puzzleSolved', isClean: false }));
+  });
+
+  test('and is right watches how this device repeats the proof', async () => {
+    await playRound(3);
+    await claim('The shop knows the key again.');
+    expect(await screen.findByRole('heading', { name: 'Right, it cannot be done.' })).toBeTruthy();
+    expect(screen.getByText('The shop knows the key again.')).toBeTruthy();
+    expect(screen.getByText(/^A search tried every move.*21 positions, up to 7 moves from the start/)).toBeTruthy();
+    expect(screen.getByText('The limits of the search: 2 nodes, 1 request.')).toBeTruthy();
+    expect(screen.getByText(/never corrupts a message/)).toBeTruthy();
+    const [proof] = services.searches.proofs;
+    proof?.progress({ states: 12, edges: 9, depth: 3 });
+    expect(await screen.findByText(/12 positions so far, up to 3 moves from the start/)).toBeTruthy();
+    proof?.end({ kind: 'impossible', states: 21, depth: 7, digest: '2c77b311f5792bcb', bounds: ['2 nodes'] });
+    const shown = within(screen.getByRole('region', { name: 'The proof' }));
+    const verdict = await shown.findByText(/^Your device has tried all 21 positions/);
+    expect(verdict.textContent).not.toContain('other positions');
+    await waitFor(async () =>
+      expect(await lastEvent()).toMatchObject({ kind: 'puzzleSolved', by: 'claim', moves: 0, isClean: true }),
+    );
+  });
+
+  test('and gives another reason has to think again, and the solution no longer counts as clean', async () => {
+    await playRound(3);
+    await claim('The customer never asks twice.');
+    expect(await says('It is impossible, but for another reason.')).toBeTruthy();
+    expect(await says('The customer asks again.')).toBeTruthy();
+    expect(offered()).toEqual(textsOf(withKey).filter((text) => text !== 'The customer never asks twice.'));
+    await press('Close');
+    await claim('The shop knows the key again.');
+    await waitFor(async () =>
+      expect(await lastEvent()).toMatchObject({ kind: 'puzzleSolved', wrongClaims: 1, isClean: false }),
+    );
+  });
+
+  test('and finds other positions than those that were written down is told so', async () => {
+    await playRound(3);
+    await claim('The shop knows the key again.');
+    await screen.findByRole('button', { name: 'Stop' });
+    services.searches.proofs[0]?.end({ kind: 'impossible', states: 21, depth: 7, digest: '0', bounds: [] });
+    expect(await screen.findByText(/But these are other positions than those of the proof above/)).toBeTruthy();
+  });
+
+  test('can stop the proof, which then has no result', async () => {
+    await playRound(3);
+    await claim('The shop knows the key again.');
+    await press('Stop');
+    await waitFor(() => expect(spoken()).toMatch(/^You stopped the search after/));
+    expect(screen.queryByText(/^Your device has tried all/)).toBeNull();
+  });
+});
+
+describe('at the end', () => {
+  test('the solution is explained, and the prediction, the proof and the new cards are shown', async () => {
+    await play('It cannot');
+    await solve();
+    const heading = await screen.findByRole('heading', { name: 'Solved in 3 moves. No way is shorter.' });
+    await waitFor(() => expect(document.activeElement).toBe(heading));
+    expect(screen.getByText('You have now solved 1 of the 3 rounds of this puzzle.')).toBeTruthy();
+    expect(screen.getByText('It stops listening.')).toBeTruthy();
+    expect(screen.getByText('Whoever delivers in time tells all.')).toBeTruthy();
+    expect(screen.getByText('You expected something else')).toBeTruthy();
+    expect(screen.getByText(/After 6 positions it reached the goal in 3 moves, so no way is shorter/)).toBeTruthy();
+    expect(screen.getByText('Silence has three meanings.')).toBeTruthy();
+    expect(await screen.findByText('A card joins your reviews')).toBeTruthy();
+    await press(/^Next round/);
+    expect(await screen.findByText('Now no try carries a key.')).toBeTruthy();
+    expect(goal()).toContain('Charge the customer twice.');
+  });
+
+  test('a longer way can be compared with a shortest one', async () => {
+    openWith({ ...fixturePuzzle, rounds: fixturePuzzle.rounds.slice(1) });
+    await play();
+    await press(/^Customer pays 20/);
+    await press(arrive);
+    await press(/^Customer’s request times out/);
+    await press(/^Shop’s answer .* reaches Customer/);
+    await press(/\(try 2\) reaches Shop/);
+    expect(await screen.findByRole('heading', { name: 'Solved in 5 moves. The shortest way takes 4.' })).toBeTruthy();
+    expect(button('Your way').getAttribute('aria-pressed')).toBe('true');
+    await press('A shortest way');
+    await waitFor(() => expect(button('A shortest way').getAttribute('aria-pressed')).toBe('true'));
+  });
+
+  test('the log contains the prediction, the attempt and the solution, with the help that the player used', async () => {
+    await play();
+    await press('Hint');
+    await press('Give me a nudge');
+    await press('Close');
+    await solve();
+    await waitFor(async () => expect((await lastEvent())?.kind).toBe('puzzleSolved'));
+    expect(await events()).toMatchObject([
+      { kind: 'puzzlePredicted', round: 'silence', choice: 'yes', isRight: true, confidence: 'think' },
+      { kind: 'puzzleAttempted', round: 'silence', rung: 'alone', path: [0] },
+      {
+        kind: 'puzzleSolved',
+        rung: 'alone',
+        moves: 3,
+        by: 'moves',
+        hints: 1,
+        isClean: false,
+        cards: ['water-is-between'],
+      },
+    ]);
+  });
+
+  test('after a wrong prediction, its card comes back tomorrow', async () => {
+    await play('It cannot');
+    await waitFor(async () => {
+      const row = await valueOf(services.progress.row('card', 'water-is-between'));
+      expect(row).toMatchObject({ firstOfDay: [false], reps: 1 });
+    });
+  });
+});
+
+describe('a link to a position', () => {
+  test('opens it, which counts as help, and is then removed from the address', async () => {
+    const [round] = fixturePuzzle.rounds;
+    const board = round && (await loadBoard(round.system));
+    if (!round || !board?.ok) throw new Error('the fixture has a board');
+    const { system } = board.value;
+    const shared = shareRun(system, { puzzle: 'silent-shop', round: 'silence' }, replayAll(system, [0, 0]).replay);
+    history.replaceState(null, '', `/puzzles/silent-shop/#${sharedText(shared)}`);
+    await show();
+    expect(await screen.findByText('2 moves')).toBeTruthy();
+    expect(goal()).toContain('✓ charged 1 time');
+    expect(location.hash).toBe('');
+    await press(/^Customer’s request times out/);
+    await waitFor(async () => expect(await lastEvent()).toMatchObject({ kind: 'puzzleSolved', hints: 1 }));
+  });
+
+  test('made at the end leads to the start of the round, which does not count as help', async () => {
+    await play();
+    await solve();
+    await press('Copy a link to this round');
+    const link = await screen.findByText(/#silent-shop\.silence\.\.[0-9a-f]{8}$/);
+    cleanup();
+    history.replaceState(null, '', `/puzzles/silent-shop/#${link.textContent?.split('#')[1]}`);
+    await show();
+    expect(await screen.findByText('0 moves')).toBeTruthy();
+    expect(
+      within(await dialog('The silent shop')).getByText('Charge the customer and leave it in the dark.'),
+    ).toBeTruthy();
+    await press('Close');
+    await solve();
+    await waitFor(async () => expect(await lastEvent()).toMatchObject({ kind: 'puzzleSolved', hints: 0 }));
+  });
+
+  test.each([
+    ['silent-shop.silence.0-0.00000000', /^This puzzle has changed since the link was made/],
+    ['silent-shop.silence.0-9.12345678', /^This puzzle has changed since the link was made/],
+    ['silent-shop.nowhere.0.12345678', /^This link does not lead to a position/],
+    ['gibberish', /^This link does not lead to a position/],
+  ])('says what is wrong with it, and the puzzle starts from the beginning: %s', async (hash, words) => {
+    history.replaceState(null, '', `/puzzles/silent-shop/#${hash}`);
+    await show();
+    expect(await screen.findByText(words)).toBeTruthy();
+    await press('Skip this');
+    expect(await screen.findByText('Can it be done?')).toBeTruthy();
+  });
+
+  test('is copied and shown', async () => {
+    const written = vi.fn(() => Promise.resolve());
+    Object.defineProperty(navigator, 'clipboard', { configurable: true, value: { writeText: written } });
+    await play();
+    await press(/^Customer pays 20/);
+    await press(/1 move$/);
+    await press('Copy a link to this position');
+    const link = await screen.findByText(/\/puzzles\/silent-shop\/#silent-shop\.silence\.0\.[0-9a-f]{8}$/);
+    expect(written).toHaveBeenCalledWith(link.textContent);
+  });
+});

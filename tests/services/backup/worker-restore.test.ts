@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import { ok } from '#base/result.ts';
+import { createBackupService } from '#services/backup/log-backup.ts';
+import { restoreInWorker, type RestoreWorker } from '#services/backup/worker-restore.ts';
+import { createMemoryStore } from '#tests/support/memory-store.ts';
+import { countingTokens, valueOf } from '#tests/support/stores.ts';
+import type { RestoreReply, RestoreRequest } from '#workers/restore.ts';
+
+const request: RestoreRequest = { file: 'a backup', database: 'quorum', channel: 'quorum' };
+const report = { added: 3, addedIds: ['a', 'b', 'c'], alreadyInLog: 0, ofUnknownKind: 0, leftOut: [], missing: 0 };
+const clock = { now: () => ({ at: 1e12, offset: 0 }) };
+
+/** A worker that answers with these messages, or that fails. */
+function workerSaying(replies: readonly RestoreReply[] | 'error') {
+  const listeners = new Map<string, (event: { readonly data: RestoreReply }) => void>();
+  const worker = {
+    asked: [] as RestoreRequest[],
+    isTerminated: false,
+    addEventListener: (type: string, listener: (event: { readonly data: RestoreReply }) => void) => {
+      listeners.set(type, listener);
+    },
+    postMessage: (asked: RestoreRequest) => {
+      worker.asked.push(asked);
+      queueMicrotask(() => {
+        if (replies === 'error') listeners.get('error')?.({ data: { kind: 'progress', fraction: 0 } });
+        else for (const data of replies) listeners.get('message')?.({ data });
+      });
+    },
+    terminate: () => {
+      worker.isTerminated = true;
+    },
+  };
+  return worker as RestoreWorker & typeof worker;
+}
+
+test('a worker restores the backup, reports how far it is, and is terminated at the end', async () => {
+  const worker = workerSaying([
+    { kind: 'progress', fraction: 0.5 },
+    { kind: 'restored', restored: ok(report) },
+  ]);
+  const heard: number[] = [];
+  const restored = await restoreInWorker(
+    request,
+    (fraction) => heard.push(fraction),
+    () => worker,
+  );
+  expect(restored).toEqual(ok(report));
+  expect(heard).toEqual([0.5]);
+  expect(worker.asked).toEqual([request]);
+  expect(worker.isTerminated).toBe(true);
+});
+
+test('if there is no worker, or if it fails, the page restores the backup itself', async () => {
+  expect(await restoreInWorker(request, () => {}, null)).toBeNull();
+  const broken = workerSaying('error');
+  const source = createMemoryStore(countingTokens());
+  await valueOf(source.record([{ kind: 'conceptKept', concept: 'lease' }], { at: 1e12, offset: 0 }));
+  const { text } = await valueOf(createBackupService({ progress: source, clock }).exportBackup());
+  const progress = createMemoryStore(() => 'other');
+  const backup = createBackupService({
+    progress,
+    clock,
+    restoreInWorker: (file, onProgress) => restoreInWorker({ ...request, file }, onProgress, () => broken),
+  });
+  expect(await valueOf(backup.restore(text))).toMatchObject({ added: 1 });
+  expect(broken.isTerminated).toBe(true);
+  expect(await valueOf(progress.rows('concept'))).toHaveLength(1);
+});

@@ -1,0 +1,79 @@
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { EventBody } from '#progress/event.ts';
+import { grades } from '#scheduling/memory.ts';
+import { cardGraded, memoryOf, previewGrades } from '#services/study/grading.ts';
+import { fakeServices } from '#tests/support/fake-services.tsx';
+import { valueOf } from '#tests/support/stores.ts';
+
+const steps = fc.array(
+  fc.record({
+    days: fc.constantFrom(0, 0, 1, 2, 9, 60, 400),
+    /** Setting the clock back by less than a day does not change the order of the log, nor the promised day. */
+    hours: fc.constantFrom(0, 5, 14, -20),
+    card: fc.constantFrom('fog', 'tide', 'wind'),
+    grade: fc.constantFrom(...grades),
+    major: fc.constantFrom(1, 1, 1, 2),
+    also: fc.constantFrom<EventBody | null>(
+      null,
+      null,
+      null,
+      { kind: 'cardReset', card: 'fog' },
+      { kind: 'settingChanged', name: 'retention', value: 0.85 },
+    ),
+  }),
+  { minLength: 1, maxLength: 12 },
+);
+
+test('a card is due on the day that the button promised, whatever happened before', async () => {
+  await fc.assert(
+    fc.asyncProperty(steps, async (history) => {
+      const services = fakeServices();
+      for (const { days, hours, card, grade, major, also } of history) {
+        services.pass({ days, ms: hours * 3_600_000 });
+        if (also) await services.progress.record([also], services.clock.now());
+        const preview = await valueOf(previewGrades(services, card, major));
+        if (preview.row && preview.row.major > major) continue;
+        await valueOf(services.progress.record([cardGraded(preview, grade, 'review', 3000)], services.clock.now()));
+        const row = await valueOf(services.progress.row('card', card));
+        expect(row?.dueDay).toBe(preview.dueDays[grade]);
+      }
+    }),
+    { numRuns: 60 },
+  );
+});
+
+test('a better grade never brings a card back earlier', async () => {
+  await fc.assert(
+    fc.asyncProperty(steps, async (history) => {
+      const services = fakeServices();
+      for (const { days, card, grade, major } of history) {
+        services.pass({ days });
+        const preview = await valueOf(previewGrades(services, card, major));
+        const { again, hard, good, easy } = preview.dueDays;
+        expect(again).toBe(preview.today + 1);
+        expect(hard).toBeGreaterThan(preview.today);
+        expect(good).toBeGreaterThanOrEqual(hard);
+        expect(easy).toBeGreaterThan(good);
+        await services.progress.record([cardGraded(preview, grade, 'review', 3000)], services.clock.now());
+      }
+    }),
+    { numRuns: 30 },
+  );
+});
+
+test('a card with a new major revision counts as new', async () => {
+  const services = fakeServices();
+  const first = await valueOf(previewGrades(services, 'fog', 1));
+  await services.progress.record([cardGraded(first, 'easy', 'review', 3000)], services.clock.now());
+  services.pass({ days: 30 });
+  const row = await valueOf(services.progress.row('card', 'fog'));
+  expect(memoryOf('fog', 1, row).memory).not.toBeNull();
+  expect(memoryOf('fog', 2, row)).toEqual({ card: 'fog', memory: null, lastDay: null, latestDay: null, reps: 0 });
+});
+
+test('if the card cannot be read, there is a fault and no promised day', async () => {
+  const services = fakeServices();
+  services.breakStorage({ kind: 'lost' });
+  expect(await previewGrades(services, 'fog', 1)).toEqual({ ok: false, fault: { kind: 'lost' } });
+});

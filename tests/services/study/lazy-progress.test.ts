@@ -1,0 +1,89 @@
+import { expect, test } from 'vitest';
+import type { EventBody } from '#progress/event.ts';
+import { lazyProgress } from '#services/study/lazy-progress.ts';
+import type { ProgressStore } from '#services/study/progress-service.ts';
+import { createMemoryStore } from '#tests/support/memory-store.ts';
+import { countingTokens, faultOf, valueOf } from '#tests/support/stores.ts';
+
+const time = { at: Date.UTC(2026, 10, 22), offset: 0 };
+const kept: EventBody = { kind: 'conceptKept', concept: 'crossing' };
+/** Waits until all settled promises have called their listeners. */
+const settle = () => new Promise((resolve) => setImmediate(resolve));
+
+/** A lazy store whose loading the test can let succeed or fail. */
+function lazily() {
+  const store = createMemoryStore(countingTokens());
+  const loads: { resolve: (store: ProgressStore) => void; reject: (error: Error) => void }[] = [];
+  const progress = lazyProgress(() => new Promise((resolve, reject) => loads.push({ resolve, reject })));
+  return {
+    progress,
+    store,
+    loads: () => loads.length,
+    come: () => loads.at(-1)?.resolve(store),
+    fail: () => loads.at(-1)?.reject(new Error('no such chunk')),
+  };
+}
+
+test('the store is loaded at the first call, and only once for all calls', async () => {
+  const { progress, loads, come } = lazily();
+  expect(loads()).toBe(0);
+  const both = Promise.all([valueOf(progress.record([kept], time)), valueOf(progress.rows('card'))]);
+  come();
+  expect((await both)[0]).toHaveLength(1);
+  expect(loads()).toBe(1);
+  expect((await valueOf(progress.summary())).events).toBe(1);
+  expect(await valueOf(progress.row('concept', 'crossing'))).toEqual({ concept: 'crossing', isKept: true });
+  expect(await valueOf(progress.events())).toHaveLength(1);
+  expect(await valueOf(progress.dueCards(99_999, 9))).toEqual([]);
+  expect(await valueOf(progress.dueCounts(1, 2))).toEqual(new Map());
+  expect(await valueOf(progress.merge([]))).toMatchObject({ added: 0 });
+  await valueOf(progress.deleteEverything());
+  expect((await valueOf(progress.summary())).events).toBe(0);
+});
+
+test('a listener that subscribes before the store is loaded is told of its changes', async () => {
+  const { progress, come } = lazily();
+  const heard: string[] = [];
+  const stop = progress.subscribe((kinds) => heard.push(...kinds));
+  come();
+  await progress.record([kept], time);
+  expect(heard).toEqual(['concept']);
+  stop();
+  await progress.record([kept], time);
+  expect(heard).toEqual(['concept']);
+});
+
+test('a listener that unsubscribes before the store is loaded is told nothing', async () => {
+  const { progress, come } = lazily();
+  const heard: string[] = [];
+  progress.subscribe((kinds) => heard.push(...kinds))();
+  come();
+  await progress.record([kept], time);
+  await settle();
+  expect(heard).toEqual([]);
+});
+
+test('if the store cannot be loaded, the call fails, and the next call loads it again and keeps all listeners', async () => {
+  const { progress, loads, come, fail } = lazily();
+  const heard: string[] = [];
+  progress.subscribe((kinds) => heard.push(...kinds));
+  const first = faultOf(progress.record([kept], time));
+  fail();
+  expect(await first).toEqual({ kind: 'unknown', message: 'Error: no such chunk' });
+  await settle();
+  const second = valueOf(progress.record([kept], time));
+  expect(loads()).toBe(2);
+  come();
+  await second;
+  expect(heard).toEqual(['concept']);
+});
+
+test('closing a store that was never loaded does nothing', async () => {
+  const { progress, fail } = lazily();
+  progress.close();
+  const summary = progress.summary();
+  progress.close();
+  fail();
+  expect((await summary).ok).toBe(false);
+  await settle();
+});

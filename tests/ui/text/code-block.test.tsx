@@ -1,0 +1,35 @@
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { CodeBlock, commentIn } from '#ui/text/code-block.tsx';
+
+afterEach(cleanup);
+
+describe('a comment', () => {
+  test.each([
+    ['-- Read the report.', '--', '-- Read the report.'],
+    ['UPDATE report; -- and commit', '--', '-- and commit'],
+    ['    Commit() // If it fails, start over.', '//', '// If it fails, start over.'],
+    ['curl https://example.com', '//', ''],
+    ["SELECT '-- no comment'", '--', ''],
+    ['etcdctl lock report#7', '#', ''],
+    ["# Don't wait.", '#', "# Don't wait."],
+    ['{ "size": 3 }', undefined, ''],
+  ])('in `%s`, where %s begins one, is “%s”', (line, marker, expected) => {
+    expect(commentIn(line, marker)).toBe(expected);
+  });
+});
+
+test('code shows its language and each of its lines, and copies them as they were written', () => {
+  const writeText = vi.fn(() => Promise.resolve());
+  vi.stubGlobal('navigator', { clipboard: { writeText } });
+  const lines = ['if ok {', '    commit() // done', '', '}'];
+  render(<CodeBlock language="go" lines={lines} caption="Commit it" />);
+  const block = screen.getByRole('figure');
+  expect(block.querySelector('figcaption')?.textContent).toMatch(/^GoCommit it/);
+  const shown = [...block.querySelectorAll('code > span')].map((line) => line.textContent);
+  expect(shown).toEqual(['if ok {', '    commit() // done', '\n', '}']);
+  fireEvent.click(screen.getByRole('button', { name: 'Copy this code' }));
+  expect(writeText).toHaveBeenCalledWith(lines.join('\n'));
+  vi.unstubAllGlobals();
+});

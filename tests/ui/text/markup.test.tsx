@@ -1,0 +1,111 @@
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
+import { afterEach, expect, test } from 'vitest';
+import type { MarkupNode } from '#content/markup.ts';
+import { hiddenBlank, Markup } from '#ui/text/markup.tsx';
+import { MarkupContext, type MarkupReferences } from '#ui/text/markup-context.ts';
+import { SourceList } from '#ui/text/source-list.tsx';
+import { Term } from '#ui/text/term.tsx';
+
+afterEach(cleanup);
+
+const references: MarkupReferences = {
+  concept: (id, words) =>
+    id === 'lease' ? (
+      <Term meaning="A lock that runs out." href="/concepts/lease/">
+        {words}
+      </Term>
+    ) : (
+      <a href={`/concepts/${id}/`}>{words}</a>
+    ),
+  numberOf: (source) => (source === 'raft' ? 2 : undefined),
+};
+
+function show(...nodes: MarkupNode[]) {
+  return render(
+    <MarkupContext.Provider value={references}>
+      <p>
+        <Markup nodes={nodes} />
+      </p>
+    </MarkupContext.Provider>,
+  );
+}
+
+const words = (text: string): readonly MarkupNode[] => [{ kind: 'text', text }];
+
+test('the page decides how a concept is shown, and otherwise it is plain text', () => {
+  const concept: MarkupNode = { kind: 'concept', concept: 'quorum', children: words('a quorum') };
+  show(concept);
+  expect(screen.getByRole('link', { name: 'a quorum' }).getAttribute('href')).toBe('/concepts/quorum/');
+  cleanup();
+  const { container } = render(<Markup nodes={[concept]} />);
+  expect(container.innerHTML).toBe('a quorum');
+});
+
+test('a key term shows its meaning in place, with a link to more', () => {
+  show({ kind: 'concept', concept: 'lease', children: words('lease') });
+  const term = screen.getByRole('button', { name: 'lease' });
+  expect(term.getAttribute('aria-expanded')).toBe('false');
+  expect(screen.queryByRole('note')).toBeNull();
+  fireEvent.click(term);
+  expect(term.getAttribute('aria-expanded')).toBe('true');
+  expect(screen.getByRole('note').textContent).toBe('A lock that runs out. More about it');
+  expect(document.activeElement).not.toBe(screen.getByRole('link'));
+});
+
+test('Escape closes the meaning, and the focus returns to the term', () => {
+  show({ kind: 'concept', concept: 'lease', children: words('lease') });
+  const term = screen.getByRole('button', { name: 'lease' });
+  fireEvent.click(term);
+  const more = screen.getByRole('link', { name: 'More about it' });
+  more.focus();
+  fireEvent.keyDown(more, { key: 'Enter' });
+  expect(screen.getByRole('note')).toBeTruthy();
+  fireEvent.keyDown(more, { key: 'Escape' });
+  expect(screen.queryByRole('note')).toBeNull();
+  expect(document.activeElement).toBe(term);
+});
+
+test('a citation is a number that links to its source, and is left out if the source is not listed', () => {
+  const { container } = show({ kind: 'citation', source: 'raft' }, { kind: 'citation', source: 'other' });
+  expect(screen.getByRole('link', { name: 'Source 2' }).getAttribute('href')).toBe('#source-raft');
+  expect(container.textContent).toBe('2');
+});
+
+test('there is no space between a word and its citation, but there is one between two citations', () => {
+  const citation = { kind: 'citation', source: 'raft' } as const;
+  const { container } = show(
+    { kind: 'text', text: 'A majority ' },
+    citation,
+    { kind: 'text', text: ' ' },
+    citation,
+    { kind: 'text', text: ' agrees ' },
+    citation,
+  );
+  expect(container.textContent).toBe('A majority2 2 agrees2');
+});
+
+test('the list of sources has the anchors for citations, but not the notes of the authors', () => {
+  const source = {
+    id: 'raft',
+    title: 'Raft',
+    author: 'Ongaro',
+    year: 2014,
+    kind: 'paper',
+    checked: '2025-01-01',
+    provenance: 'secondary',
+    note: 'Only its abstract was read.',
+  } as const;
+  render(<SourceList sources={[{ ...source, id: 'paxos' }, source]} />);
+  const item = screen.getAllByRole('listitem')[1];
+  expect(item?.id).toBe('source-raft');
+  expect(item?.textContent).toBe('2Ongaro, Raft, 2014');
+});
+
+test('a gap shows its words, or hides them until the learner has answered', () => {
+  const gap: MarkupNode = { kind: 'blank', text: 'fencing token' };
+  const { container, rerender } = render(<Markup nodes={[gap]} />);
+  expect(container.textContent).toBe('fencing token');
+  rerender(<Markup nodes={[gap]} blank={hiddenBlank} />);
+  expect(container.textContent).toBe('blank');
+});

@@ -1,0 +1,27 @@
+import { join } from 'node:path';
+import preact from '@preact/preset-vite';
+import { build } from 'vite';
+
+/**
+ * Builds one of the pages of the benchmarks, which are folders beside this file, in the same way as the app. Returns
+ * the folder with the build.
+ */
+export async function builtPage(root: string, folder: string, page: 'floor' | 'page'): Promise<string> {
+  const outDir = join(folder, page);
+  await build({
+    configFile: false,
+    root: join(root, 'tools/bench', page),
+    base: '/',
+    logLevel: 'error',
+    plugins: [preact({ reactAliasesEnabled: false })],
+    build: {
+      outDir,
+      emptyOutDir: true,
+      target: 'es2022',
+      modulePreload: { polyfill: false },
+      reportCompressedSize: false,
+    },
+    worker: { format: 'es' },
+  });
+  return outDir;
+}

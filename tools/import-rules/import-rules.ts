@@ -1,0 +1,132 @@
+/**
+ * Which folder may import which, and which packages. This is the only place where these rules are written:
+ * `npm run rules` copies them into the configuration of the linter and into docs/architecture.md.
+ */
+import type packageJson from '../../package.json';
+
+interface Folder {
+  /** What the folder is responsible for, as docs/architecture.md says it. */
+  readonly owns: string;
+  /** The other folders whose code it may import. */
+  readonly imports: readonly string[];
+  /** The folders of which it may import types, but no code. */
+  readonly importsTypes?: readonly string[];
+}
+
+/** They compile without DOM types and may use neither a clock nor chance, so the same input gives the same result. */
+export const pureFolders: readonly string[] = [
+  'base',
+  'content',
+  'scheduling',
+  'assessment',
+  'progress',
+  'simulator',
+  'protocols',
+  'puzzles',
+  'drills',
+  'lab',
+  'text-search',
+];
+
+/** The folders of `src`, and `authoring`. No other folder may import `authoring`, `build`, `tests` or `tools`. */
+export const folders: Readonly<Record<string, Folder>> = {
+  base: {
+    owns: 'results, assertions, seeded random numbers',
+    imports: [],
+  },
+  content: {
+    owns: 'the schemas of the content, its markup, and the compiled form that pages load',
+    imports: ['base'],
+  },
+  scheduling: {
+    owns: 'FSRS, study days, due dates, the queue, a review session, how long a memory lasts, and when a concept is _durable_',
+    imports: ['base'],
+  },
+  assessment: {
+    owns: 'marking each kind of question, drawing a check from its bank, its result, calibration',
+    imports: ['content', 'base'],
+  },
+  progress: {
+    owns: 'events, their order, merging, the reducers of each projection',
+    imports: ['scheduling', 'assessment', 'content', 'base'],
+  },
+  simulator: {
+    owns: 'worlds of nodes, packets and clients; the one transition function; search, replay, the timed schedule; consistency checkers',
+    imports: ['base'],
+  },
+  protocols: {
+    owns: 'each protocol of the course as a reducer, with the rules that can be switched off; the catalog',
+    imports: ['simulator', 'base'],
+  },
+  puzzles: {
+    owns: 'boards to play on, goals, judging, the way on from a position, share links, proofs',
+    imports: ['protocols', 'content', 'simulator', 'base'],
+  },
+  drills: {
+    owns: 'questions that are made from a seed, with a computed answer and explanation',
+    imports: ['protocols', 'simulator', 'assessment', 'content', 'base'],
+  },
+  lab: {
+    owns: 'the settings of the lab, the runs that follow from them, and what a run shows',
+    imports: ['protocols', 'content', 'simulator', 'base'],
+  },
+  'text-search': {
+    owns: 'finding and ranking the texts that answer a query',
+    imports: ['content', 'base'],
+  },
+  storage: {
+    owns: 'IndexedDB: its schema, one transaction for each action, merging, rebuilding projections',
+    imports: ['progress', 'scheduling', 'assessment', 'content', 'base'],
+  },
+  workers: {
+    owns: 'entry points of the programs that run off the main thread',
+    imports: ['storage', ...pureFolders],
+  },
+  services: {
+    owns: 'everything that screens may ask of the outside world: content, clock, backup, device, updates, navigation',
+    imports: ['storage', 'workers', ...pureFolders],
+  },
+  ui: {
+    owns: 'widgets that know nothing of the course, the space-time diagram, charts, styles',
+    imports: ['base'],
+    importsTypes: pureFolders,
+  },
+  figures: {
+    owns: 'a simulated run on the screen: the prediction, the player, the list of steps',
+    imports: ['ui', 'services', ...pureFolders],
+  },
+  features: {
+    owns: 'the parts that several screens share, such as a question, a card, a backup or a printed page',
+    imports: ['figures', 'ui', 'services', ...pureFolders],
+  },
+  screens: {
+    owns: 'one folder for each route or group of routes: view, model, styles',
+    imports: ['features', 'figures', 'ui', 'services', ...pureFolders],
+  },
+  app: {
+    owns: 'routes, the frame around every screen, wiring, start, prerendering',
+    imports: ['screens', 'features', 'figures', 'ui', 'services', 'storage', 'workers', ...pureFolders],
+  },
+  'service-worker': {
+    owns: 'a separate program that keeps the app on the device',
+    imports: [],
+  },
+  authoring: {
+    owns: 'what only authors of the course need: parsing, checking and compiling `content/`, and proving the puzzles',
+    imports: ['figures', 'services', ...pureFolders],
+  },
+};
+
+const drawing = ['ui', 'services', 'figures', 'features', 'screens', 'app'];
+
+/** The folders that may import each package. The type makes sure that no dependency is forgotten. */
+export const packages: Readonly<Record<keyof typeof packageJson.dependencies, readonly string[]>> = {
+  preact: drawing,
+  '@preact/signals': drawing,
+  'preact-iso': ['app'],
+  idb: ['storage'],
+  zod: ['content', 'storage', 'authoring'],
+  'ts-fsrs': ['scheduling'],
+  'workbox-precaching': ['service-worker'],
+  'workbox-window': ['services'],
+};

@@ -1,0 +1,158 @@
+import type { Page } from '@playwright/test';
+import { drawCheck } from '#assessment/check-draw.ts';
+import type { CheckBank } from '#content/compiled.ts';
+import type { Item } from '#content/item.ts';
+import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
+import { kinds } from '#tests/assessment/sample-items.ts';
+import { asUsual, choose, press, type Scene } from './scene.ts';
+
+const check = 'check/5.1/';
+
+/** Ten items, beginning with one of this kind. */
+function beginningWith(kind: Item['kind'], { items, objectives }: CheckBank): readonly Item[] {
+  const drawn = drawCheck(items, objectives, 2);
+  const first = items.find((item) => item.kind === kind);
+  return first ? [first, ...drawn.filter((item) => item !== first)].slice(0, drawn.length) : drawn;
+}
+
+const itemScenes = kinds.flatMap((kind): readonly Scene[] => [
+  {
+    name: `check-${kind}`,
+    path: check,
+    study: async (learner, { bank }) => {
+      await learner.takeCheck(bank, { items: beginningWith(kind, bank), answered: 0 });
+    },
+    act: (page) => press(page, 'Continue'),
+    shows: /how sure (you are|are you)/i,
+  },
+  {
+    name: `check-${kind}-missed`,
+    path: check,
+    study: async (learner, { bank }) => {
+      const items = beginningWith(kind, bank);
+      await learner.takeCheck(bank, { items, answered: 1, missed: [0] });
+      return `#${items[0]?.id}`;
+    },
+    shows: 'Show me where',
+  },
+]);
+
+const finished =
+  (missed: readonly number[]): NonNullable<Scene['study']> =>
+  async (learner, { bank }) => {
+    const items = drawCheck(bank.items, bank.objectives, 3);
+    return `#${await learner.takeCheck(bank, { items, answered: items.length, missed })}`;
+  };
+
+/** Grades cards until this text appears, and declines the drills on the way. */
+export async function answerUntil(page: Page, words: string): Promise<void> {
+  const done = page.getByText(words);
+  const decline = page.getByRole('button', { name: 'Show the card instead' });
+  const show = page.getByRole('button', { name: 'Show answer' });
+  for (;;) {
+    await done.or(show).or(decline).first().waitFor();
+    if (await done.isVisible()) return;
+    if (await decline.isVisible()) await decline.click();
+    await show.click();
+    await page.waitForTimeout(SHORTEST_READING_MS);
+    await page.locator('button:not([aria-disabled])', { hasText: 'Easy' }).click();
+  }
+}
+
+const answerAll = (page: Page) => answerUntil(page, 'Done for today');
+
+async function answerDrill(page: Page): Promise<void> {
+  await choose(page, 0);
+  await press(page, 'Answer');
+}
+
+/** Two days ago, the learner knew a card of each family on the first try. */
+export const knewDrilledCards: NonNullable<Scene['study']> = async (learner, { bank }) => {
+  learner.goTo(2);
+  for (const card of bank.drills.map(({ cards }) => cards[0])) {
+    await learner.record({ kind: 'cardReset', card });
+    await learner.grade(card, bank.cardMajors[card] ?? 1, 'review', 'good');
+  }
+};
+
+const drills = 'practise/drills/compare-vectors/';
+const standsIn = 'in place of a card you know';
+
+export const practiceScenes: readonly Scene[] = [
+  { name: 'practise', path: 'practise/', study: asUsual, shows: 'Review' },
+  { name: 'practise-first', path: 'practise/', shows: 'Nothing is due' },
+  { name: 'drill-start', path: drills, shows: 'Start' },
+  { name: 'drill-open', path: drills, act: (page) => press(page, 'Start'), shows: 'Level 1 of 3' },
+  {
+    name: 'drill-pause',
+    path: drills,
+    act: async (page) => {
+      await press(page, 'Start');
+      for (let answered = 0; answered < 5; answered++) {
+        await answerDrill(page);
+        await press(page, 'Next');
+      }
+    },
+    shows: 'of 5 right',
+  },
+  {
+    name: 'review-drill',
+    path: 'review/',
+    study: knewDrilledCards,
+    act: (page) => answerUntil(page, standsIn),
+    shows: standsIn,
+  },
+  { name: 'review-front', path: 'review/', study: asUsual, shows: 'Show answer' },
+  {
+    name: 'review-back',
+    path: 'review/',
+    study: asUsual,
+    act: (page) => press(page, 'Show answer'),
+    shows: 'Where it is taught',
+  },
+  {
+    name: 'review-card-menu',
+    path: 'review/',
+    study: asUsual,
+    act: (page) => page.getByText('Card options', { exact: true }).click(),
+    shows: 'Put away',
+  },
+  {
+    name: 'review-reword',
+    path: 'review/',
+    study: asUsual,
+    act: async (page) => {
+      await page.getByText('Card options', { exact: true }).click();
+      await press(page, 'Reword');
+    },
+    shows: 'In your words',
+  },
+  { name: 'review-done', path: 'review/', study: asUsual, act: answerAll, shows: 'Done for today' },
+  {
+    name: 'review-ahead',
+    path: 'review/',
+    study: asUsual,
+    act: async (page) => {
+      await answerAll(page);
+      await press(page, 'Practise ahead (not graded)');
+    },
+    shows: 'Practising ahead',
+  },
+  { name: 'review-nothing-due', path: 'review/', shows: 'Nothing is due' },
+  { name: 'check-start-first', path: check, shows: 'Start' },
+  { name: 'check-start', path: check, study: asUsual, shows: 'Your attempts' },
+  ...itemScenes,
+  {
+    name: 'check-right',
+    path: check,
+    study: async (learner, { bank }) => {
+      const items = beginningWith('single', bank);
+      await learner.takeCheck(bank, { items, answered: 1 });
+      return `#${items[0]?.id}`;
+    },
+    shows: 'Show me where',
+  },
+  { name: 'check-perfect', path: check, study: finished([]), shows: 'A perfect score' },
+  { name: 'check-passed', path: check, study: finished([2]), shows: '9 of 10' },
+  { name: 'check-not-passed', path: check, study: finished([0, 2, 5, 7]), shows: '6 of 10' },
+];

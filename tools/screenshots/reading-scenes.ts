@@ -1,0 +1,130 @@
+import type { Page } from '@playwright/test';
+import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
+import { asUsual, choose, playToEnd, press, type Scene } from './scene.ts';
+
+const section = 'when-the-network-splits';
+const path = `learn/5.1/${section}/`;
+/** The learner has read the section up to a step: the guess, one of four screens, the recall prompts or the end. */
+const at =
+  (step: number): NonNullable<Scene['study']> =>
+  async (learner, { module }) =>
+    learner.read(module, section, step);
+
+async function predict(page: Page): Promise<void> {
+  await choose(page, 0);
+  await press(page, 'Run it');
+  await playToEnd(page);
+  await press(page, 'Play the second run');
+  await playToEnd(page);
+}
+
+async function recallAll(page: Page): Promise<void> {
+  const end = page.getByText('Ask this about your system');
+  const show = page.getByRole('button', { name: 'Show answer' });
+  for (;;) {
+    await end.or(show).first().waitFor();
+    if (await end.isVisible()) return;
+    await show.click();
+    await page.waitForTimeout(SHORTEST_READING_MS);
+    const prompt = await page.getByText(/^From memory/).textContent();
+    await press(page, 'Got it');
+    await end
+      .or(page.getByText(/^From memory/).filter({ hasNotText: prompt ?? '' }))
+      .first()
+      .waitFor();
+  }
+}
+
+export const readingScenes: readonly Scene[] = [
+  { name: 'today-first-visit', path: '', shows: 'Were you charged?' },
+  {
+    name: 'today-first-visit-answered',
+    path: '',
+    act: async (page) => {
+      await choose(page, 0);
+      await press(page, 'See what happened');
+      await playToEnd(page);
+    },
+    shows: 'Start with 5.1',
+  },
+  { name: 'today', path: '', study: asUsual, shows: 'What you remember' },
+  { name: 'today-reviewed', path: '', study: (learner) => learner.review(), shows: 'Coming up' },
+  {
+    name: 'today-after-failed-check',
+    path: '',
+    study: async (learner, { module, bank }) => {
+      learner.goTo(1);
+      for (const id of module.module.sections.slice(4)) await learner.read(module, id);
+      await learner.takeCheck(bank, { items: bank.items.slice(0, 10), answered: 10, missed: [1, 3, 5, 8] });
+    },
+    shows: 'to brush up on',
+  },
+  {
+    name: 'today-after-pause',
+    path: '',
+    study: asUsual,
+    act: async (page) => {
+      await page.clock.setFixedTime(new Date('2026-04-07T09:30:00+02:00'));
+      await page.reload();
+    },
+    shows: 'Just five cards',
+  },
+  { name: 'learn-first-visit', path: 'learn/', shows: 'START HERE' },
+  { name: 'learn', path: 'learn/', study: asUsual, shows: '4 of 7' },
+  { name: 'module', path: 'learn/5.1/', study: asUsual, shows: 'Read: No clock to agree on' },
+  { name: 'module-not-begun', path: 'learn/5.2/', study: asUsual, shows: 'Read: Agreeing on one value' },
+  { name: 'reader-guess', path, shows: 'Guess first' },
+  { name: 'reader-guessed', path, act: (page) => choose(page, 0), shows: 'Read on to find out.' },
+  { name: 'reader-screen', path, study: at(1), shows: 'Both sides are alive' },
+  { name: 'reader-figure', path, study: at(2), shows: 'your prediction' },
+  { name: 'reader-figure-played', path, study: at(2), act: predict, shows: /^(You were right|Not quite)/ },
+  {
+    name: 'reader-figure-as-text',
+    path,
+    study: at(2),
+    act: async (page) => {
+      await predict(page);
+      await press(page, 'As text');
+    },
+    shows: /^(You were right|Not quite)/,
+  },
+  {
+    name: 'reader-figure-proof',
+    path,
+    study: at(2),
+    act: async (page) => {
+      await predict(page);
+      await press(page, 'Can a read return an out-of-date value?');
+    },
+    shows: /^No, not in any/,
+  },
+  {
+    name: 'reader-models',
+    path: 'learn/5.3/orders-a-reader-may-see/#models-and-promises',
+    shows: 'Below sequential consistency',
+  },
+  { name: 'records', path: 'learn/records/', shows: 'PostgreSQL' },
+  { name: 'record', path: 'learn/records/cut-leader/', shows: 'Try it yourself' },
+  { name: 'reader-incident', path, study: at(4), shows: 'The rest of the time' },
+  {
+    name: 'reader-table',
+    path: 'learn/5.1/how-far-is-a-network-call/',
+    study: asUsual,
+    act: (page) => press(page, 'Next'),
+    shows: 'The same call, far away',
+  },
+  { name: 'reader-recall', path, study: at(5), shows: 'From memory' },
+  { name: 'reader-recall-shown', path, study: at(5), act: (page) => press(page, 'Show answer'), shows: 'Got it' },
+  { name: 'reader-end', path, study: at(5), act: recallAll, shows: 'Ask this about your system' },
+  {
+    name: 'reader-end-of-module',
+    path,
+    study: async (learner, course) => {
+      for (const id of course.module.module.sections.slice(4))
+        if (id !== section) await learner.read(course.module, id);
+      await at(5)(learner, course);
+    },
+    act: recallAll,
+    shows: 'All of module 5.1',
+  },
+];
