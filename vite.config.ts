@@ -1,18 +1,14 @@
 import preact from '@preact/preset-vite';
-import { defineConfig } from 'vitest/config';
+import { defineConfig } from 'vite';
 import { buildId } from './build/build-id.ts';
 import { content } from './build/content-plugin.ts';
 import { preview } from './build/preview-plugin.ts';
 import { cssNames } from './build/css-names.ts';
-import { chunkGroups, sharedChunks } from './build/shared-chunks.ts';
+import { chunkGroups, chunks } from './build/chunk-groups.ts';
 import { sharedWorkers } from './build/shared-workers.ts';
 import { site } from './build/site-plugin.ts';
-import { pureFolders } from './tools/import-rules/import-rules.ts';
 
 const root = import.meta.dirname;
-
-/** These tests change nothing outside their own file, so all of them can run without a fresh environment for each. */
-const pureTests = [...pureFolders, 'authoring'].map((folder) => `tests/${folder}/**/*.test.ts`);
 
 /** Where the app is served from: `/`, or a folder of a host, as in `BASE_PATH=/quorum/`. */
 const base = process.env['BASE_PATH'] || '/';
@@ -36,59 +32,14 @@ export default defineConfig(({ command }) => {
         resolveDependencies: (_file, dependencies, { hostType }) => (hostType === 'html' ? dependencies : []),
       },
       rolldownOptions: {
-        output: { codeSplitting: { groups: command === 'build' ? chunkGroups(root, sharedChunks) : [] } },
+        // The catalog imports each protocol on demand, although they share a chunk and some import each other.
+        checks: { ineffectiveDynamicImport: false, bundlerTimings: false },
+        output: { codeSplitting: { groups: command === 'build' ? chunkGroups(root, chunks) : [] } },
       },
       assetsInlineLimit: 0,
       reportCompressedSize: false,
     },
     // A worker needs nearly all of its code at once, so it gets a single file.
     worker: { format: 'es', rolldownOptions: { output: { codeSplitting: false } } },
-    test: {
-      // Both of a small machine's cores: nothing else runs meanwhile.
-      maxWorkers: '100%',
-      projects: [
-        {
-          extends: true,
-          test: {
-            name: 'source',
-            // A machine may be busy: nothing here is about how fast it is.
-            testTimeout: 60_000,
-            setupFiles: 'tests/support/every-test.ts',
-            include: ['tests/**/*.test.{ts,tsx}'],
-            exclude: [...pureTests, 'tests/site/**', 'tests/e2e/**', 'tests/long/**'],
-          },
-        },
-        {
-          extends: true,
-          test: {
-            name: 'pure',
-            isolate: false,
-            testTimeout: 60_000,
-            setupFiles: 'tests/support/every-test.ts',
-            include: pureTests,
-          },
-        },
-        {
-          extends: true,
-          // Run by `npm run test:long`.
-          test: {
-            name: 'long',
-            testTimeout: 600_000,
-            include: ['tests/long/**/*.test.ts', 'tests/drills/families/*.test.ts'],
-            env: { DRILL_SEEDS: '10000' },
-          },
-        },
-        {
-          extends: true,
-          // Measures what a learner is sent, which is built first where it is missing or stale.
-          test: {
-            name: 'site',
-            testTimeout: 60_000,
-            include: ['tests/site/**/*.test.ts'],
-            globalSetup: 'tests/support/built-site.ts',
-          },
-        },
-      ],
-    },
   };
 });

@@ -7,10 +7,14 @@ const sources = ['index.html', 'vite.config.ts', 'package-lock.json', 'authoring
 
 /** A hash of the sources, so that the same sources always give the same build. The variable `BUILD_ID` overrides it. */
 export function buildId(root: string): string {
-  if (process.env['BUILD_ID']) return process.env['BUILD_ID'];
+  return process.env['BUILD_ID'] || hashOfFiles(root, sources).slice(0, 8);
+}
+
+/** A hash of the names and bytes of these files, and of all files in these folders. */
+export function hashOfFiles(root: string, paths: readonly string[]): string {
   const digest = createHash('sha256');
-  for (const source of sources) addTo(digest, root, source);
-  return digest.digest('hex').slice(0, 8);
+  for (const path of paths) addTo(digest, root, path);
+  return digest.digest('hex');
 }
 
 function addTo(digest: ReturnType<typeof createHash>, root: string, path: string): void {

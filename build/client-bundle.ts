@@ -57,7 +57,7 @@ export function takeClientBundle(bundle: Rolldown.OutputBundle, root: string): C
   );
   const bySource = new Map([...chunks.values()].map((chunk) => [chunk.facadeModuleId, chunk.fileName]));
   // The program of a worker is an entry chunk too, so we look for the one that belongs to the page.
-  const entry = [...chunks.values()].find((chunk) => chunk.facadeModuleId === `${root}/index.html`);
+  const entry = [...chunks.values()].find((chunk) => chunk.isEntry && chunk.name === 'index');
   if (!entry) throw new Error('the build made no entry chunk');
   const eager = withImports(chunks, entry.fileName);
 

@@ -1,7 +1,7 @@
 import { join, sep } from 'node:path';
 import type { Plugin, ViteDevServer } from 'vite';
-import { buildContent, type BuiltContent } from '#authoring/build-content.ts';
 import { issueReport } from '#authoring/issue.ts';
+import { compiledContent, type CompiledContent } from './compiled-content.ts';
 
 const virtualId = 'virtual:content';
 const resolvedId = `\0${virtualId}`;
@@ -15,9 +15,8 @@ export function content(): Plugin {
   let root = process.cwd();
   let base = '/';
   let isDraft = false;
-  let isTest = false;
-  let built: BuiltContent | undefined;
-  const current = () => (built ??= buildContent(root));
+  let built: CompiledContent | undefined;
+  const current = () => (built ??= compiledContent(root));
   return {
     name: 'quorum-content',
 
@@ -25,12 +24,9 @@ export function content(): Plugin {
       root = config.root;
       base = config.base;
       isDraft = config.command === 'serve' || config.mode === 'draft';
-      isTest = config.mode === 'test';
     },
 
     buildStart() {
-      // The content has tests of its own, so there is no need to warn before every other test.
-      if (isTest) return;
       const { issues, files } = current();
       if (issues.length === 0) return;
       if (isDraft && files.length > 0) this.warn(issueReport(issues));
@@ -70,7 +66,7 @@ export function content(): Plugin {
   };
 }
 
-function reload(server: ViteDevServer, { issues }: BuiltContent): void {
+function reload(server: ViteDevServer, { issues }: CompiledContent): void {
   if (issues.length > 0) server.config.logger.warn(issueReport(issues), { timestamp: true });
   for (const environment of Object.values(server.environments)) {
     const module = environment.moduleGraph.getModuleById(resolvedId);

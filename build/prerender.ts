@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Renderer from '#app/render.tsx';
 import type { ClientBundle } from './client-bundle.ts';
-import type { DiskContent } from '#authoring/content-from-disk.ts';
+import type { DiskContent } from './content-from-disk.ts';
 import { stylesheetOf } from './critical-css.ts';
 import { frame, pageHtml } from './page-html.ts';
 

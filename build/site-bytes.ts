@@ -14,6 +14,7 @@ export interface SiteBytes {
   readonly files: readonly string[];
   readonly pages: readonly string[];
   readonly chunks: readonly Weight[];
+  readonly bootScript: Weight;
   readonly serviceWorker: Weight;
   /** The app and the core course, which the service worker downloads first. */
   readonly precache: readonly Weight[];
@@ -76,6 +77,7 @@ export function siteBytes(dist: string): SiteBytes {
     files,
     pages: files.filter((file) => file.endsWith('.html')),
     chunks: files.filter((file) => /^assets\/.*\.js$/.test(file)).map(weigh),
+    bootScript: weigh('boot.js'),
     serviceWorker: weigh('sw.js'),
     precache: kept.filter((weight) => !isOptional(weight)),
     optional: kept.filter(isOptional),

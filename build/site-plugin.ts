@@ -3,7 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { minifySync, type Plugin, type ResolvedConfig } from 'vite';
 import { takeClientBundle, type ClientBundle } from './client-bundle.ts';
-import { contentFromDisk } from '#authoring/content-from-disk.ts';
+import { contentFromDisk } from './content-from-disk.ts';
 import { drawIcon, icons } from './icons.ts';
 import { prerender } from './prerender.ts';
 import { writeServiceWorker } from './service-worker.ts';

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { importCircles, importsIn } from './import-graph.ts';
+import { importCircles, importsIn } from '#build/import-graph.ts';
 
 test.each(['src', 'authoring'])('no file of %s imports itself through others, not even for a type', (folder) => {
   expect(importCircles(importsIn('.', folder))).toEqual([]);

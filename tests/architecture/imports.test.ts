@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { filesWithRules, pathOf } from '#tools/import-rules/files-with-rules.ts';
-import { importsIn } from './import-graph.ts';
+import { importsIn } from '#build/import-graph.ts';
 import { folders, packages } from '#tools/import-rules/import-rules.ts';
 
 const imports = Object.keys(folders).flatMap((folder) => importsIn('.', pathOf(folder)));

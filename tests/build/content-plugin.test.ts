@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { build, createServer, type InlineConfig, type Rolldown } from 'vite';
 import { afterAll, beforeEach, expect, test } from 'vitest';
-import { contentFromDisk } from '#authoring/content-from-disk.ts';
+import { contentFromDisk } from '#build/content-from-disk.ts';
 import { content } from '#build/content-plugin.ts';
 import { filesOf, paths, soundFixture, type Fixture } from '#tests/authoring/fixture.ts';
 

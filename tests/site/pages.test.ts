@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { pagePaths } from '#app/render.tsx';
-import { contentFromDisk } from '#authoring/content-from-disk.ts';
+import { contentFromDisk } from '#build/content-from-disk.ts';
 import { siteBytes } from '#build/site-bytes.ts';
 import { dist, root } from '#tests/support/built-site.ts';
 

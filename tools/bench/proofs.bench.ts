@@ -1,6 +1,6 @@
 import { chromium, type Page } from '@playwright/test';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
-import { contentFromDisk } from '#authoring/content-from-disk.ts';
+import { contentFromDisk } from '#build/content-from-disk.ts';
 import { launchOptions, openApp } from '#tests/support/browser.ts';
 import { dist } from '#tests/support/built-site.ts';
 import { type Bench, hosted } from './bench-run.ts';

@@ -1,4 +1,4 @@
-import { contentFromDisk } from '#authoring/content-from-disk.ts';
+import { contentFromDisk } from '#build/content-from-disk.ts';
 import { systemClock } from '#services/device/clock.ts';
 import { createLearner } from '#tests/support/learner.ts';
 

@@ -1,5 +1,5 @@
 import { drawCheck } from '#assessment/check-draw.ts';
-import { contentFromDisk } from '#authoring/content-from-disk.ts';
+import { contentFromDisk } from '#build/content-from-disk.ts';
 import { createLearner, type Learner } from '#tests/support/learner.ts';
 import type { Course, Scene } from './scene.ts';
 

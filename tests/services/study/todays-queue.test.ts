@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { contentFromDisk } from '#authoring/content-from-disk.ts';
+import { contentFromDisk } from '#build/content-from-disk.ts';
 import type { EventBody } from '#progress/event.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';

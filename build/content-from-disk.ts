@@ -1,6 +1,7 @@
 import { namedContent, type ContentService } from '#services/content/content-service.ts';
-import { buildContent, type CompiledFile } from './build-content.ts';
-import { issueReport } from './issue.ts';
+import type { CompiledFile } from '#authoring/build-content.ts';
+import { issueReport } from '#authoring/issue.ts';
+import { compiledContent } from './compiled-content.ts';
 
 /** The compiled course for code that renders pages in Node, where nothing can be fetched. */
 export interface DiskContent {
@@ -16,9 +17,9 @@ export interface ContentVisit {
   readonly urls: () => readonly string[];
 }
 
-/** Compiles the content directly from its sources. Throws if they cannot be parsed. */
+/** Reads the compiled content. Throws if its sources cannot be parsed. */
 export function contentFromDisk(root: string): DiskContent {
-  const { files, issues } = buildContent(root);
+  const { files, issues } = compiledContent(root);
   if (files.length === 0) throw new Error(issueReport(issues));
   const byName = new Map(files.map((file) => [file.name, file]));
   const visit = (): ContentVisit => {

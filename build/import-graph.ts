@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseSync } from 'vite';
-import packageJson from '../../package.json' with { type: 'json' };
+import packageJson from '../package.json' with { type: 'json' };
 
 export interface Import {
   /** The file that imports, as a path from the root, for example `src/app/app.tsx`. */
@@ -10,6 +10,8 @@ export interface Import {
   readonly to: string;
   /** Whether only types are imported, so that nothing of the import is left at run time. */
   readonly isType: boolean;
+  /** Whether it is an `import()`, which loads its file only when it runs. */
+  readonly isDynamic: boolean;
 }
 
 /** Reads every import of the TypeScript files in a folder of `root`: static and dynamic ones, and those of types. */
@@ -20,11 +22,29 @@ export function importsIn(root: string, folder: string): readonly Import[] {
     .flatMap((file) => importsOf(root, `${folder}/${file.replaceAll('\\', '/')}`));
 }
 
+/** A TypeScript file and all files of the project whose code it can load, directly or through others. */
+export function filesLoadedWith(root: string, entry: string, through: 'static' | 'all'): readonly string[] {
+  const files = new Set([entry]);
+  for (const file of files) {
+    if (!/\.tsx?$/.test(file)) continue;
+    for (const { to, isType, isDynamic } of importsOf(root, file)) {
+      const isLoaded = !isType && (through === 'all' || !isDynamic);
+      if (isLoaded && /^(src|authoring|build)\//.test(to)) files.add(to);
+    }
+  }
+  return [...files].toSorted();
+}
+
 function importsOf(root: string, from: string): readonly Import[] {
   const text = readFileSync(join(root, from), 'utf8');
   const { module, errors } = parseSync(from, text);
   if (errors.length > 0) throw new Error(`${from} cannot be parsed: ${errors[0]?.message}`);
-  const found = (specifier: string, isType: boolean) => ({ from, to: target(from, specifier), isType });
+  const found = (specifier: string, isType: boolean, isDynamic = false) => ({
+    from,
+    to: target(from, specifier),
+    isType,
+    isDynamic,
+  });
   return [
     ...module.staticImports.map(({ moduleRequest, entries }) =>
       found(moduleRequest.value, entries.length > 0 && entries.every((entry) => entry.isType)),
@@ -34,12 +54,12 @@ function importsOf(root: string, from: string): readonly Import[] {
     ),
     // Without the quotation marks.
     ...module.dynamicImports.map(({ moduleRequest }) =>
-      found(text.slice(moduleRequest.start + 1, moduleRequest.end - 1), false),
+      found(text.slice(moduleRequest.start + 1, moduleRequest.end - 1), false, true),
     ),
   ];
 }
 
-/** Turns `#ui/icon.tsx` into `src/ui/styles/icon.tsx`, as `package.json` says. The names of packages stay as they are. */
+/** Turns `#ui/styles/icon.tsx` into `src/ui/styles/icon.tsx`, as `package.json` says. The names of packages stay as they are. */
 function target(from: string, specifier: string): string {
   if (specifier.startsWith('.')) return join(from, '..', specifier).replaceAll('\\', '/');
   const [, folder = '', file = ''] = /^(#[^/]+)\/(.+)$/.exec(specifier) ?? [];
