@@ -30,28 +30,11 @@ export interface LocalDate {
   readonly day: number;
 }
 
-const DAYS_PER_ERA = 146_097;
-const DAYS_FROM_MARCH_0000_TO_1970 = 719_468;
-
-/**
- * The calendar date of a study day, proleptic Gregorian. Years are counted from March, so that the leap day is the
- * last of its year (Howard Hinnant, "chrono-Compatible Low-Level Date Algorithms", `civil_from_days`).
- */
+/** The calendar date of a study day. Counting in UTC keeps the device's time zone out of it. */
 export function localDateOf(studyDay: StudyDay): LocalDate {
-  const days = studyDay + DAYS_FROM_MARCH_0000_TO_1970;
-  const era = Math.floor(days / DAYS_PER_ERA);
-  const dayOfEra = days - era * DAYS_PER_ERA;
-  const yearOfEra = Math.floor(
-    (dayOfEra - Math.floor(dayOfEra / 1460) + Math.floor(dayOfEra / 36_524) - Math.floor(dayOfEra / 146_096)) / 365,
-  );
-  const dayOfYear = dayOfEra - (365 * yearOfEra + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100));
-  const monthFromMarch = Math.floor((5 * dayOfYear + 2) / 153);
-  const month = monthFromMarch < 10 ? monthFromMarch + 3 : monthFromMarch - 9;
-  return {
-    year: yearOfEra + era * 400 + (month <= 2 ? 1 : 0),
-    month,
-    day: dayOfYear - Math.floor((153 * monthFromMarch + 2) / 5) + 1,
-  };
+  // oxlint-disable-next-line no-restricted-globals -- This converts a given day and does not read the clock.
+  const date = new Date(studyDay * DAY_MS);
+  return { year: date.getUTCFullYear(), month: date.getUTCMonth() + 1, day: date.getUTCDate() };
 }
 
 /**

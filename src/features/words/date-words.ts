@@ -1,29 +1,24 @@
-import { localDateOf, weekdayOf, type StudyDay } from '#scheduling/study-day.ts';
+import { DAY_MS, localDateOf, type StudyDay } from '#scheduling/study-day.ts';
 
-const months = [
-  'January',
-  'February',
-  'March',
-  'April',
-  'May',
-  'June',
-  'July',
-  'August',
-  'September',
-  'October',
-  'November',
-  'December',
-];
-const weekdays = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];
+/** Names a part of a day's date. The formatter is slow to create, so it is made on first use and then kept. */
+function namer(options: Intl.DateTimeFormatOptions): (day: StudyDay) => string {
+  let formatter: Intl.DateTimeFormat | undefined;
+  return (day) => {
+    // A device with a wrong clock can store a day that no date stands for, and the formatter would throw.
+    if (Number.isNaN(localDateOf(day).year)) return '';
+    formatter ??= new Intl.DateTimeFormat('en', { ...options, timeZone: 'UTC' });
+    return formatter.format(day * DAY_MS);
+  };
+}
 
 /** "Tuesday" */
-export const weekdayName = (day: StudyDay): string => weekdays[weekdayOf(day)] ?? '';
+export const weekdayName = namer({ weekday: 'long' });
 
 /** "Tuesday 3 June" */
 export const dayWords = (day: StudyDay): string => `${weekdayName(day)} ${dayAndMonth(day)}`;
 
 /** "June" */
-export const monthName = (day: StudyDay): string => months[localDateOf(day).month - 1] ?? '';
+export const monthName = namer({ month: 'long' });
 
 /** "today", "yesterday" or "3 June", and with the year if it is not the current one. */
 export function dateWords(day: StudyDay, today: StudyDay): string {
@@ -37,9 +32,6 @@ export function dateWords(day: StudyDay, today: StudyDay): string {
 export const datedWords = (day: StudyDay): string => `${dayAndMonth(day)} ${localDateOf(day).year}`;
 
 /** "3 June 2025" of "2025-06-03" */
-export function isoDateWords(date: string): string {
-  const [year, month, day] = date.split('-').map(Number);
-  return `${day} ${months[(month ?? 0) - 1]} ${year}`;
-}
+export const isoDateWords = (date: string): string => datedWords(Date.parse(date) / DAY_MS);
 
 const dayAndMonth = (day: StudyDay): string => `${localDateOf(day).day} ${monthName(day)}`;
