@@ -41,10 +41,9 @@ function requirePackages() {
   const mark = join(root, 'node_modules', '.cache', 'installed-lock');
   if (existsSync(mark) && readFileSync(mark, 'utf8') === lock) return;
   console.log('Installing the packages…');
-  // `npm ci` would refuse this lock file, because it leaves out the optional packages of other platforms.
-  const status = run('npm', ['install', '--no-save', '--no-audit', '--no-fund']);
+  const status = run('npm', ['ci', '--no-audit', '--no-fund']);
   if (status !== 0) {
-    console.error('npm install failed: the packages could not be installed. Is the network there?');
+    console.error('npm ci failed: the packages could not be installed. Is the network there?');
     process.exit(status);
   }
   mkdirSync(dirname(mark), { recursive: true });

@@ -129,4 +129,6 @@ export const packages: Readonly<Record<keyof typeof packageJson.dependencies, re
   'ts-fsrs': ['scheduling'],
   'workbox-precaching': ['service-worker'],
   'workbox-window': ['services'],
+  // Draws the QR code of the `quorum` command.
+  uqr: [],
 };
