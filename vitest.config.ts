@@ -1,14 +1,37 @@
 // Vitest has a configuration of its own, because `vite.config.ts` loads the whole content pipeline before it starts.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { cssNames } from './build/css-names.ts';
-import { pureFolders } from './tools/import-rules/import-rules.ts';
 
-/** These tests change nothing outside their own file, so all of them can run without a fresh environment for each. */
-const pureTests = [...pureFolders, 'authoring'].map((folder) => `tests/${folder}/**/*.test.ts`);
+const root = import.meta.dirname;
+
+/** These stand beside the code that they test, but they search or simulate for many seconds each. */
+const slowTests = [
+  'tests/authoring/prove/move-names.test.ts',
+  'tests/docs/how-to.test.ts',
+  'tests/protocols/every/liveness.test.ts',
+  'tests/protocols/every/proofs.test.ts',
+  'tests/puzzles/truths.test.ts',
+  'tests/services/ninety-days.test.ts',
+];
+
+const quickTests = readdirSync(join(root, 'tests'), { recursive: true, encoding: 'utf8' })
+  .map((file) => `tests/${file.replaceAll('\\', '/')}`)
+  .filter((file) => /\.test\.tsx?$/.test(file) && !/^tests\/(site|long)\//.test(file) && !slowTests.includes(file));
+
+/**
+ * Loading the app's modules again for each file takes longer than most tests. So only a file that has a page or changes
+ * something global gets a fresh environment, and all others share one.
+ */
+const needsOwnEnvironment = (file: string): boolean =>
+  /@vitest-environment|\bvi\.(stub|useFakeTimers|spyOn|resetModules)|process\.env|globalThis|fake-indexeddb\/auto|chooseStorageNames/.test(
+    readFileSync(join(root, file), 'utf8'),
+  );
 
 export default defineConfig({
   define: { 'import.meta.env.BUILD_ID': JSON.stringify('development') },
-  css: { modules: { generateScopedName: cssNames(import.meta.dirname, true) } },
+  css: { modules: { generateScopedName: cssNames(root, true) } },
   test: {
     // Both of a small machine's cores: nothing else runs meanwhile.
     maxWorkers: '100%',
@@ -21,13 +44,17 @@ export default defineConfig({
         test: {
           name: 'source',
           setupFiles: 'tests/support/every-test.ts',
-          include: ['tests/**/*.test.{ts,tsx}'],
-          exclude: [...pureTests, 'tests/site/**', 'tests/e2e/**', 'tests/long/**'],
+          include: quickTests.filter(needsOwnEnvironment),
         },
       },
       {
         extends: true,
-        test: { name: 'pure', isolate: false, setupFiles: 'tests/support/every-test.ts', include: pureTests },
+        test: {
+          name: 'pure',
+          isolate: false,
+          setupFiles: 'tests/support/every-test.ts',
+          include: quickTests.filter((file) => !needsOwnEnvironment(file)),
+        },
       },
       {
         extends: true,
@@ -35,7 +62,8 @@ export default defineConfig({
         test: {
           name: 'long',
           testTimeout: 600_000,
-          include: ['tests/long/**/*.test.ts', 'tests/drills/families/*.test.ts'],
+          setupFiles: 'tests/support/every-test.ts',
+          include: [...slowTests, 'tests/long/**/*.test.ts', 'tests/drills/families/*.test.ts'],
           env: { DRILL_SEEDS: '10000' },
         },
       },

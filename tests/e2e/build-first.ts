@@ -1,4 +1,4 @@
-import { ensureBuilds } from './support/builds.ts';
+import { ensureDist } from '#tests/support/built-site.ts';
 
 // oxlint-disable-next-line no-default-export -- Playwright asks for one
-export default ensureBuilds;
+export default ensureDist;

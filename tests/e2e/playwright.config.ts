@@ -7,6 +7,11 @@ const isRoot = process.getuid?.() === 0;
 export default defineConfig({
   testDir: '.',
   testMatch: '**/*.spec.ts',
+  // `npm test` runs the learning loop, and `npm run test:long` the rest.
+  projects: [
+    { name: 'loop', testMatch: 'learning-loop.spec.ts' },
+    { name: 'rest', testIgnore: 'learning-loop.spec.ts' },
+  ],
   outputDir: '../../node_modules/.cache/playwright',
   // Each worker starts its own server on its own port, and a small machine can handle two of them.
   workers: 2,

@@ -5,6 +5,7 @@ import endToEnd from '../e2e/playwright.config.ts';
 export default defineConfig({
   ...endToEnd,
   testDir: '.',
+  projects: [{ name: 'long' }],
   globalSetup: '../e2e/build-first.ts',
   // Other work may run at the same time, and can hold up a page for much longer than in the short tests.
   expect: { timeout: 120_000 },

@@ -1,6 +1,5 @@
 /** Builds the app for tests: into `dist` if that build is missing or out of date, and into other folders on request. */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { buildId } from '#build/build-id.ts';
@@ -19,31 +18,25 @@ export interface BuildOptions {
 }
 
 /** Builds the app into `outDir` in a separate process. */
-export async function buildSite({
-  outDir,
-  base = '/',
-  id = buildId(root),
-  hasNewerDatabase = false,
-}: BuildOptions): Promise<void> {
+export function buildSite({ outDir, base = '/', id = buildId(root), hasNewerDatabase = false }: BuildOptions): void {
   const vite = join(root, 'node_modules/vite/bin/vite.js');
   const config = hasNewerDatabase ? ['--config', join(root, 'tests/support/newer-database.config.ts')] : [];
   const options = ['--outDir', outDir, '--emptyOutDir', '--logLevel', 'warn', ...config];
-  const build = spawn(process.execPath, [vite, 'build', ...options], {
+  const { status } = spawnSync(process.execPath, [vite, 'build', ...options], {
     cwd: root,
     stdio: ['ignore', 2, 2],
     env: { ...process.env, NODE_ENV: 'production', BASE_PATH: base, BUILD_ID: id },
   });
-  const [code] = (await once(build, 'exit')) as [number | null];
-  if (code !== 0) throw new Error(`The build into ${outDir} failed.`);
+  if (status !== 0) throw new Error(`The build into ${outDir} failed.`);
 }
 
 /** Builds into `dist`, unless the build there was made from the current sources. */
-export async function ensureDist(): Promise<void> {
+export function ensureDist(): void {
   const id = buildId(root);
   const version = join(dist, 'version.json');
   const wanted = JSON.stringify({ id, base: '/', mode: 'production' });
   const isFresh = existsSync(join(dist, 'sw.js')) && existsSync(version) && readFileSync(version, 'utf8') === wanted;
-  if (!isFresh) await buildSite({ outDir: dist, id });
+  if (!isFresh) buildSite({ outDir: dist, id });
 }
 
 /** Vitest calls this once before the tests that read `dist`. */

@@ -56,7 +56,7 @@ export async function main(root: string): Promise<number> {
     console.error(`There is no bench ${unknown.join(', ')}; there are ${Object.keys(benches).join(', ')}.`);
     return 1;
   }
-  await ensureDist();
+  ensureDist();
   const folder = join(root, 'node_modules/.cache/quorum-bench');
   await removeProfiles(folder);
   mkdirSync(folder, { recursive: true });

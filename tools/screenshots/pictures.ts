@@ -26,7 +26,7 @@ const scenes: readonly Scene[] = [...readingScenes, ...practiceScenes, ...tableS
 export async function main(root: string): Promise<number> {
   const words = process.argv.slice(3);
   const beginnings = words.filter((word) => !word.startsWith('-'));
-  await ensureDist();
+  ensureDist();
   // Serves a copy, because one of the scenes replaces the site by a newer version.
   const site = join(root, 'node_modules/.cache/quorum-pictures');
   rmSync(site, { recursive: true, force: true });

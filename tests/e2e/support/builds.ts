@@ -1,53 +1,57 @@
 /** The builds that the tests serve: this version and a newer one, each at the root of a host and in a folder. */
-import { cpSync, existsSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildId } from '#build/build-id.ts';
-import { buildSite, dist, root } from '#tests/support/built-site.ts';
+import { buildSite, dist, root, type BuildOptions } from '#tests/support/built-site.ts';
 
 export interface Build {
   readonly outDir: string;
   /** Starts and ends with a slash. */
   readonly base: string;
   readonly id: string;
-  readonly hasNewerDatabase?: boolean;
 }
 
 const others = join(root, 'node_modules/.cache/quorum-e2e');
 const id = buildId(root);
 
 export const thisVersion: Build = { outDir: dist, base: '/', id };
-export const nextVersion: Build = { outDir: join(others, 'next'), base: '/', id: `${id}-next` };
+export const nextVersion: Build = builtOnDemand('next', { base: '/', id: `${id}-next` }, thisVersion);
 /** A release with a newer database, so that older versions can no longer write to it. */
-export const newerDatabase: Build = {
-  outDir: join(others, 'newer-database'),
-  base: '/',
-  id: `${id}-newer`,
-  hasNewerDatabase: true,
-};
-export const thisVersionBelow: Build = { outDir: join(others, 'below'), base: '/quorum/', id };
-export const nextVersionBelow: Build = { outDir: join(others, 'below-next'), base: '/quorum/', id: `${id}-next` };
-
-const all = [thisVersion, nextVersion, newerDatabase, thisVersionBelow, nextVersionBelow];
+export const newerDatabase: Build = builtOnDemand('newer', { base: '/', id: `${id}-newer`, hasNewerDatabase: true });
+export const thisVersionBelow: Build = builtOnDemand('below', { base: '/quorum/', id });
+export const nextVersionBelow: Build = builtOnDemand(
+  'below-next',
+  { base: '/quorum/', id: `${id}-next` },
+  thisVersionBelow,
+);
 
 /**
- * Builds everything that is missing or out of date. All builds run at once, because one keeps only one processor busy.
+ * Most tests need only this version, so another build is made when a test first asks for its folder. All tests of the
+ * same sources then share it. `replaces` is the build that a browser has to tell it from.
  */
-export async function ensureBuilds(): Promise<void> {
-  await Promise.all(all.filter((build) => !isFresh(build)).map(buildSite));
-  for (const [now, next] of [
-    [thisVersion, nextVersion],
-    [thisVersionBelow, nextVersionBelow],
-  ] as const) {
+function builtOnDemand(name: string, options: Omit<Build, 'outDir'> & Partial<BuildOptions>, replaces?: Build): Build {
+  const outDir = join(others, `${id}-${name}`);
+  const build = (): void => {
+    mkdirSync(others, { recursive: true });
+    for (const old of readdirSync(others).filter((folder) => !folder.startsWith(id)))
+      rmSync(join(others, old), { recursive: true, force: true });
+    // Two workers may build at the same time, so the folder gets its name only when it is complete.
+    const draft = `${outDir}-${process.pid}`;
+    buildSite({ ...options, outDir: draft });
     // A browser recognizes a new version only if the service worker has changed.
-    if (fileOf(now, 'sw.js') === fileOf(next, 'sw.js'))
+    if (replaces && fileOf(replaces, 'sw.js') === fileOf({ ...options, outDir: draft }, 'sw.js'))
       throw new Error('The next version differs from this one in nothing.');
-  }
-}
-
-function isFresh({ outDir, base, id: wanted }: Build): boolean {
-  const version = join(outDir, 'version.json');
-  if (!existsSync(join(outDir, 'sw.js')) || !existsSync(version)) return false;
-  return readFileSync(version, 'utf8') === JSON.stringify({ id: wanted, base, mode: 'production' });
+    if (existsSync(outDir)) rmSync(draft, { recursive: true });
+    else renameSync(draft, outDir);
+  };
+  return {
+    base: options.base,
+    id: options.id,
+    get outDir() {
+      if (!existsSync(outDir)) build();
+      return outDir;
+    },
+  };
 }
 
 const fileOf = ({ outDir }: Build, name: string): string => readFileSync(join(outDir, name), 'utf8');
