@@ -16,6 +16,7 @@ export const dayProjection: Projection<'day'> = {
     sectionsRead: 0,
     checksFinished: 0,
     puzzlesSolved: 0,
+    questions: 0,
     reviewMs: 0,
   }),
   on: {
@@ -23,10 +24,16 @@ export const dayProjection: Projection<'day'> = {
     checkAnswered: (row, { outcome }) => (outcome === null ? row : withGrade(row, outcome, 0)),
     puzzlePredicted: (row, { outcome }) => (outcome === null ? row : withGrade(row, outcome, 0)),
     puzzleSolved: (row) => ({ ...row, puzzlesSolved: row.puzzlesSolved + 1 }),
+    questionAnswered: withQuestion,
+    drillAnswered: withQuestion,
     sectionRead: (row) => ({ ...row, sectionsRead: row.sectionsRead + 1 }),
     checkFinished: (row) => ({ ...row, checksFinished: row.checksFinished + 1 }),
   },
 };
+
+function withQuestion(row: DayRow): DayRow {
+  return { ...row, questions: row.questions + 1 };
+}
 
 /** Every field is written out for speed, because a replay makes such a row for each grade. */
 function withGrade(row: DayRow, { memoryBefore }: GradeOutcome, spentMs: number): DayRow {
@@ -37,6 +44,7 @@ function withGrade(row: DayRow, { memoryBefore }: GradeOutcome, spentMs: number)
     sectionsRead: row.sectionsRead,
     checksFinished: row.checksFinished,
     puzzlesSolved: row.puzzlesSolved,
+    questions: row.questions,
     reviewMs: row.reviewMs + spentMs,
   };
 }

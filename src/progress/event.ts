@@ -77,6 +77,8 @@ export type EventBody =
   /** Saves the learner's place in a section. `screen` is the open screen, counted from 0. */
   | { readonly kind: 'sectionReached'; readonly section: string; readonly module: string; readonly screen: number }
   | { readonly kind: 'sectionRead'; readonly section: string; readonly module: string }
+  /** The learner skips a section as already known, or takes that back. */
+  | { readonly kind: 'sectionMarked'; readonly section: string; readonly module: string; readonly isKnown: boolean }
   /**
    * A guess before reading or a prediction before a run, which is never scored. `prompt` is `<section>#<block>` or
    * `hook`.
@@ -107,6 +109,16 @@ export type EventBody =
       readonly of: number;
       readonly passed: boolean;
     }
+  /** An answer to a question of a check's bank, given outside a check. If it is wrong, the question comes back. */
+  | {
+      readonly kind: 'questionAnswered';
+      readonly item: string;
+      readonly module: string;
+      readonly card: string;
+      readonly isRight: boolean;
+    }
+  /** An answer on the page of a family of drills. */
+  | { readonly kind: 'drillAnswered'; readonly family: string; readonly level: number; readonly isRight: boolean }
   /** What the player expected to happen in a round, before the first move. */
   | ({
       readonly kind: 'puzzlePredicted';

@@ -4,6 +4,7 @@ import { calibrationProjection, checkProjection } from './check-projection.ts';
 import { dayProjection } from './day-projection.ts';
 import { designReviewProjection } from './design-review-projection.ts';
 import type { ProgressEvent } from './event.ts';
+import { practiceProjection } from './practice-projection.ts';
 import type { Projection } from './projection.ts';
 import { puzzleProjection } from './puzzle-projection.ts';
 import { conceptProjection, promptProjection, sectionProjection } from './reading-projections.ts';
@@ -16,6 +17,7 @@ const projections: { readonly [Kind in SubjectKind]: Projection<Kind> } = {
   prompt: promptProjection,
   concept: conceptProjection,
   check: checkProjection,
+  practice: practiceProjection,
   day: dayProjection,
   puzzle: puzzleProjection,
   calibration: calibrationProjection,

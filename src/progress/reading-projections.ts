@@ -4,7 +4,12 @@ export const sectionProjection: Projection<'section'> = {
   initial: (section) => ({ section, module: '', screen: 0, isRead: false, lastAt: 0 }),
   on: {
     sectionReached: (row, { module, screen, at }) => ({ ...row, module, screen, lastAt: at }),
-    sectionRead: (row, { module, at }) => ({ ...row, module, isRead: true, lastAt: at }),
+    sectionRead: ({ section, screen }, { module, at }) => ({ section, module, screen, isRead: true, lastAt: at }),
+    sectionMarked: (row, { module, isKnown, at }) => {
+      if (row.isRead && !row.isSkipped) return row;
+      const { section, screen } = row;
+      return { section, module, screen, isRead: isKnown, ...(isKnown && { isSkipped: true }), lastAt: at };
+    },
   },
 };
 

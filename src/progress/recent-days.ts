@@ -1,5 +1,6 @@
 import type { StudyDay } from '#scheduling/study-day.ts';
 import type { DayRow } from './rows.ts';
+import { minutesOf } from './usual-minutes.ts';
 
 export interface RecentDay {
   readonly day: StudyDay;
@@ -9,14 +10,12 @@ export interface RecentDay {
 
 const MOST_DAYS = 30;
 
-const isStudied = (row: DayRow): boolean => row.graded + row.sectionsRead + row.checksFinished + row.puzzlesSolved > 0;
-
 /**
  * The last thirty days up to today. They begin with the first day of study if that is later, because an empty day
  * before it would look like a missed one.
  */
 export function recentDays(rows: readonly DayRow[], today: StudyDay): readonly RecentDay[] {
-  const studied = new Map(rows.filter((row) => isStudied(row) && row.day <= today).map((row) => [row.day, row]));
+  const studied = new Map(rows.filter((row) => minutesOf(row) > 0 && row.day <= today).map((row) => [row.day, row]));
   const first = Math.max(today - MOST_DAYS + 1, Math.min(today, ...studied.keys()));
   return Array.from({ length: today - first + 1 }, (_, index) => {
     const day = first + index;

@@ -32,7 +32,10 @@ export interface SectionRow {
   readonly module: string;
   /** The screen that was open last, from 0. */
   readonly screen: number;
+  /** Whether the learner is done with the section, by reading it or by marking it as known. */
   readonly isRead: boolean;
+  /** Present if it is only marked as known. */
+  readonly isSkipped?: true;
   /** UTC ms of the last visit. */
   readonly lastAt: number;
 }
@@ -67,8 +70,22 @@ export interface DayRow {
   readonly sectionsRead: number;
   readonly checksFinished: number;
   readonly puzzlesSolved: number;
+  /** Drills and other questions that were answered outside checks and reviews. */
+  readonly questions: number;
   /** Time spent on cards, with at most one minute counted for each grade. */
   readonly reviewMs: number;
+}
+
+export interface MissedQuestion extends Pick<EventOf<'questionAnswered'>, 'item' | 'module' | 'card'> {
+  /** The last study day on which it was missed. */
+  readonly day: StudyDay;
+}
+
+export interface PracticeRow {
+  /** Oldest first. */
+  readonly missed: readonly MissedQuestion[];
+  /** The last two answers in each family, oldest first. */
+  readonly drills: readonly Pick<EventOf<'drillAnswered'>, 'family' | 'level' | 'isRight'>[];
 }
 
 /** How often the learner was right at each level of confidence, over all answers in checks. */
@@ -106,8 +123,8 @@ export interface DesignReviewRow extends Pick<EventOf<'designReviewSaved'>, 'rev
 export type SettingsRow = Settings;
 
 /**
- * The type of row for each kind of subject. A subject is `<kind>:<key>`. `calibration` and `settings` have one row
- * each, with the key `all`.
+ * The type of row for each kind of subject. A subject is `<kind>:<key>`. `practice`, `calibration` and `settings` have
+ * one row each, with the key `all`.
  */
 export interface Rows {
   card: CardRow;
@@ -115,6 +132,7 @@ export interface Rows {
   prompt: PromptRow;
   concept: ConceptRow;
   check: CheckRow;
+  practice: PracticeRow;
   day: DayRow;
   puzzle: PuzzleRow;
   calibration: CalibrationRow;

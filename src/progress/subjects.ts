@@ -19,15 +19,18 @@ const subjects: SubjectsOfKind = {
   cardReworded: ({ card }) => [`card:${card}`],
   sectionReached: ({ section }) => [`section:${section}`],
   sectionRead: (event) => [`section:${event.section}`, dayOf(event)],
+  sectionMarked: ({ section }) => [`section:${section}`],
   promptAnswered: ({ prompt }) => [`prompt:${prompt}`],
   conceptKept: ({ concept }) => [`concept:${concept}`],
   conceptDropped: ({ concept }) => [`concept:${concept}`],
   checkStarted: ({ attempt }) => [`check:${attempt}`],
   checkAnswered: (event) => {
-    const answered: Subject[] = [`check:${event.attempt}`, 'calibration:all'];
+    const answered: Subject[] = [`check:${event.attempt}`, 'calibration:all', 'practice:all'];
     return event.outcome === null ? answered : [...answered, `card:${event.card}`, dayOf(event)];
   },
   checkFinished: (event) => [`check:${event.attempt}`, dayOf(event)],
+  questionAnswered: (event) => ['practice:all', dayOf(event)],
+  drillAnswered: (event) => ['practice:all', dayOf(event)],
   puzzlePredicted: (event) => {
     const own: Subject = `puzzle:${event.puzzle}`;
     return event.outcome === null ? [own] : [own, `card:${event.card}`, dayOf(event)];

@@ -3,13 +3,16 @@ import type { StudyDay } from '#scheduling/study-day.ts';
 import type { DayRow } from './rows.ts';
 
 const CARDS_PER_MINUTE = 3;
+const QUESTIONS_PER_MINUTE = 2;
 /** The log does not say how long a section, a check or a puzzle took. */
 const MINUTES_PER_TASK = 5;
 const FEWEST_DAYS = 3;
 const MOST_DAYS = 7;
 
-export const minutesOf = ({ graded, sectionsRead, checksFinished, puzzlesSolved }: DayRow): number =>
-  graded / CARDS_PER_MINUTE + (sectionsRead + checksFinished + puzzlesSolved) * MINUTES_PER_TASK;
+export const minutesOf = ({ graded, questions, sectionsRead, checksFinished, puzzlesSolved }: DayRow): number =>
+  graded / CARDS_PER_MINUTE +
+  questions / QUESTIONS_PER_MINUTE +
+  (sectionsRead + checksFinished + puzzlesSolved) * MINUTES_PER_TASK;
 
 /** The median of the last days of study before today, or `null` while they are too few to show a habit. */
 export function usualMinutes(days: readonly DayRow[], today: StudyDay): number | null {

@@ -91,6 +91,7 @@ const schemas = acceptingEveryEvent({
   cardReworded: event('cardReworded', { ...card, prompt: text, answer: text }),
   sectionReached: event('sectionReached', { ...section, screen: count }),
   sectionRead: event('sectionRead', section),
+  sectionMarked: event('sectionMarked', { ...section, isKnown: z.boolean() }),
   promptAnswered: event('promptAnswered', { prompt: shortText, choice: shortText, isRight: z.boolean() }),
   conceptKept: event('conceptKept', { concept: shortText }),
   conceptDropped: event('conceptDropped', { concept: shortText }),
@@ -108,6 +109,8 @@ const schemas = acceptingEveryEvent({
     outcome: z.nullable(z.looseObject(outcome)),
   }),
   checkFinished: event('checkFinished', { ...attempt, right: count, of: count, passed: z.boolean() }),
+  questionAnswered: event('questionAnswered', { ...card, item: shortText, module: shortText, isRight: z.boolean() }),
+  drillAnswered: event('drillAnswered', { family: shortText, level: count, isRight: z.boolean() }),
   puzzlePredicted: event('puzzlePredicted', {
     ...card,
     ...revision,

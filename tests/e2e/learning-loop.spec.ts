@@ -87,7 +87,7 @@ async function secondDay(context: BrowserContext, page: Page): Promise<void> {
   await expect(openCard(page)).toBeVisible();
   expect(await reviewAll(page, 'Good')).toBe(offered);
   await page.getByRole('link', { name: 'Go to Today' }).click();
-  await expect(page.getByText('You studied on 2 of the last 2 days', { exact: true })).toBeVisible();
+  await expect(page.getByText('You have studied every day for 2 days', { exact: true })).toBeVisible();
 }
 
 /** Reads the number of cards from "7 cards · 3 min" on Today. */
@@ -126,7 +126,7 @@ async function thirdDay(context: BrowserContext, page: Page, missedCard: string)
 
 async function everythingIsThere(page: Page): Promise<void> {
   await open(page, '');
-  await expect(page.getByText('You studied on 3 of the last 3 days', { exact: true })).toBeVisible();
+  await expect(page.getByText('You have studied every day for 3 days', { exact: true })).toBeVisible();
   await page.getByRole('link', { name: 'Continue' }).click();
   await expect(place(page)).toHaveAccessibleName(/^Step 3 of /);
   await open(page, 'check/5.1/');

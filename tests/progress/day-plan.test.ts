@@ -43,6 +43,7 @@ const studied = (daysAgo: number, minutes: number): DayRow => ({
   sectionsRead: 0,
   checksFinished: 0,
   puzzlesSolved: 0,
+  questions: 0,
   reviewMs: 0,
 });
 const usually = (minutes: number) => [studied(1, minutes), studied(2, 60), studied(3, minutes)];

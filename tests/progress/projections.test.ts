@@ -136,6 +136,7 @@ test('a day counts everything that was done on it, and at most one minute for ea
     sectionsRead: 1,
     checksFinished: 1,
     puzzlesSolved: 0,
+    questions: 0,
     reviewMs: 64_000,
   });
 });
@@ -188,4 +189,33 @@ test('an event that could not be restored from a backup may not enter the log', 
   expect(unfitReason({ kind: 'cardReworded', card: 'lease', prompt: 'x'.repeat(100_000), answer: '' })).toBe(
     'cardReworded is longer than 100000 characters',
   );
+});
+
+test('a section that is marked as known can be unmarked, but a section that was read stays read', () => {
+  const place = { section: 'leases', module: '5.2' };
+  const marked = (isKnown: boolean): EventBody => ({ kind: 'sectionMarked', ...place, isKnown });
+  const read: EventBody = { kind: 'sectionRead', ...place };
+  expect(rowAfter('section', 'leases', marked(true))).toMatchObject({ isRead: true, isSkipped: true });
+  expect(rowAfter('section', 'leases', marked(true), marked(false))?.isRead).toBe(false);
+  const readLater = rowAfter('section', 'leases', marked(true), read, marked(false));
+  expect([readLater?.isRead, readLater?.isSkipped]).toEqual([true, undefined]);
+});
+
+test('a missed question is remembered until it is answered correctly on a later day', () => {
+  const retried: EventBody = { kind: 'questionAnswered', item: 'a', module: '5.1', card: 'lease', isRight: true };
+  const missedAfter = (laterMs: number) => {
+    const miss = eventAfter([], 'a', answered('a', false, 'think'), NOON_MS);
+    const log = [miss, eventAfter([miss], 'a', retried, NOON_MS + laterMs)];
+    return (replay(log, fsrs).get('practice:all') as Rows['practice']).missed;
+  };
+  expect(missedAfter(1000)).toEqual([{ item: 'a', module: '5.1', card: 'lease', day: DAY }]);
+  expect(missedAfter(86_400_000)).toEqual([]);
+});
+
+test('drills count as practice, and each family keeps its last two answers', () => {
+  const drill = (family: string, level: number): EventBody => ({ kind: 'drillAnswered', family, level, isRight: true });
+  const answers = [drill('a', 1), drill('b', 1), drill('a', 1), drill('a', 2)];
+  const kept = rowAfter('practice', 'all', ...answers)?.drills.map(({ family, level }) => family + level);
+  expect(kept).toEqual(['b1', 'a1', 'a2']);
+  expect(rowAfter('day', String(DAY), ...answers)?.questions).toBe(4);
 });

@@ -10,6 +10,7 @@ const row = (day: number, graded = 1): DayRow => ({
   sectionsRead: 0,
   checksFinished: 0,
   puzzlesSolved: 0,
+  questions: 0,
   reviewMs: 0,
 });
 const days = (...rows: readonly DayRow[]) => recentDays(rows, TODAY).map(({ day, row: done }) => [day - TODAY, !!done]);

@@ -194,6 +194,9 @@ function bodyOf({ action, pick, card, grade, major, offset }: Step, log: readonl
       return pickFrom<EventBody>([
         { kind: 'sectionReached', section: 'leases', module: '5.2', screen: pick % 5 },
         { kind: 'sectionRead', section: 'leases', module: '5.2' },
+        { kind: 'sectionMarked', section: 'leases', module: '5.2', isKnown: isRight },
+        { kind: 'questionAnswered', item: `item-${pick % 3}`, module: '5.2', card, isRight },
+        { kind: 'drillAnswered', family: 'leases', level: 1 + (pick % 3), isRight },
         { kind: 'promptAnswered', prompt: 'leases#guess', choice: `option-${pick}`, isRight },
       ]);
     case 'other':

@@ -34,15 +34,16 @@ function recentDaysWords(days: readonly RecentDay[]): string {
   const studied = days.filter(({ row }) => row !== null).length;
   if (days.length === 1) return studied === 0 ? 'No study days yet' : 'Your first day';
   // Today is not over yet, so it must not look like the only day that was missed.
-  if (days.at(-1)?.row === null && studied === days.length - 1)
-    return studied === 1 ? 'You studied yesterday' : `You studied on each of the last ${studied} days`;
-  return `You studied on ${studied} of the last ${days.length} days`;
+  if (studied === days.length - (days.at(-1)?.row === null ? 1 : 0))
+    return studied === 1 ? 'You studied yesterday' : `You have studied every day for ${studied} days`;
+  return `You have studied on ${studied} of the last ${days.length} days`;
 }
 
 /** "12 cards, 1 section". Empty if nothing was studied. */
-export function studyWords({ graded, sectionsRead, checksFinished, puzzlesSolved }: DayRow): string {
+export function studyWords({ graded, questions, sectionsRead, checksFinished, puzzlesSolved }: DayRow): string {
   const parts = [
     graded > 0 && counted(graded, 'card'),
+    questions > 0 && counted(questions, 'question'),
     sectionsRead > 0 && counted(sectionsRead, 'section'),
     checksFinished > 0 && counted(checksFinished, 'check'),
     puzzlesSolved > 0 && counted(puzzlesSolved, 'puzzle'),

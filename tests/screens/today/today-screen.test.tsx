@@ -148,7 +148,7 @@ test('the days since the first one show when the learner studied, and which day 
   services.pass({ days: 2 });
   await record(read);
   await show();
-  expect(await screen.findByText('You studied on 2 of the last 3 days')).toBeTruthy();
+  expect(await screen.findByText('You have studied on 2 of the last 3 days')).toBeTruthy();
   expect(screen.getAllByTitle(/November/).map(({ title }) => title)).toEqual([
     'Sunday 22 November: 1 section',
     'Monday 23 November',
