@@ -111,6 +111,10 @@ export const folders: Readonly<Record<string, Folder>> = {
     owns: 'a separate program that keeps the app on the device',
     imports: [],
   },
+  fallbacks: {
+    owns: 'a separate program that adds the built-ins which older browsers lack',
+    imports: [],
+  },
   authoring: {
     owns: 'what only authors of the course need: parsing, checking and compiling `content/`, and proving the puzzles',
     imports: ['figures', 'services', ...pureFolders],
@@ -124,6 +128,8 @@ export const packages: Readonly<Record<keyof typeof packageJson.dependencies, re
   preact: drawing,
   '@preact/signals': drawing,
   'preact-iso': ['app'],
+  'core-js': ['fallbacks'],
+  fflate: ['fallbacks'],
   idb: ['storage'],
   zod: ['content', 'storage', 'authoring'],
   'ts-fsrs': ['scheduling'],

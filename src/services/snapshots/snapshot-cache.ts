@@ -3,6 +3,7 @@
  * copies shows is in the address of each copy, so that none has to be decompressed for the list.
  */
 import { storageName } from '#services/device/storage-names.ts';
+import { gunzip, gzip } from '#storage/gzip.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** The part of a `Cache` that copies need. */
@@ -20,14 +21,16 @@ export async function listSnapshots(cache: SnapshotCache): Promise<readonly Snap
 
 /** Rejects if the device has no room. */
 export async function writeSnapshot(cache: SnapshotCache, snapshot: Snapshot, text: string): Promise<void> {
-  await cache.put(addressOf(snapshot), new Response(await compress(text)));
+  const packed = await gzip(new Blob([text]));
+  await cache.put(addressOf(snapshot), new Response(packed, { headers: { 'content-type': GZIP } }));
 }
 
 /** Resolves with `undefined` if the copy is gone. */
 export async function readSnapshot(cache: SnapshotCache, snapshot: Snapshot): Promise<string | undefined> {
   const response = await cache.match(addressOf(snapshot));
+  // Earlier versions kept plain text in browsers that could not compress.
   if (!response?.body || response.headers.get('content-type') !== GZIP) return response?.text();
-  return new Response(response.body.pipeThrough(new DecompressionStream('gzip'))).text();
+  return (await gunzip(await response.blob())).text();
 }
 
 export async function deleteSnapshots(cache: SnapshotCache, snapshots: readonly Snapshot[]): Promise<void> {
@@ -42,12 +45,4 @@ function addressOf({ at, reason, device, events, digest }: Snapshot): string {
 function snapshotAt(parameters: URLSearchParams): Snapshot {
   const { at, events, ...texts } = Object.fromEntries(parameters);
   return { ...texts, at: Number(at), events: Number(events) } as Snapshot;
-}
-
-/** Browsers from before 2023 cannot compress, so there a copy takes up about ten times the space. */
-async function compress(text: string): Promise<Blob> {
-  const plain = new Blob([text], { type: 'text/plain' });
-  if (typeof CompressionStream === 'undefined') return plain;
-  const gzip = plain.stream().pipeThrough(new CompressionStream('gzip'));
-  return new Blob([await new Response(gzip).arrayBuffer()], { type: GZIP });
 }

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import type { EventBody } from '#progress/event.ts';
 import { createBackupService } from '#services/backup/log-backup.ts';
 import { createSnapshotService } from '#services/snapshots/log-snapshots.ts';
@@ -31,7 +31,6 @@ let one: ReturnType<typeof device>;
 beforeEach(() => {
   one = device();
 });
-afterEach(() => vi.unstubAllGlobals());
 const record = (concept: string) => valueOf(one.progress.record([keep(concept)], now));
 
 test('a copy has the text of a backup, and says when and why it was made', async () => {
@@ -44,12 +43,10 @@ test('a copy has the text of a backup, and says when and why it was made', async
   expect(copy && (await one.snapshots.read(copy))).toBe(text);
 });
 
-test('a browser that cannot compress stores the copy uncompressed', async () => {
-  await record('lease');
-  vi.stubGlobal('CompressionStream', undefined);
-  await one.snapshots.take('restore');
+test('a copy that an earlier version kept uncompressed can still be read', async () => {
+  await one.cache.put('/snapshot?at=1&reason=weekly&device=a&events=1&digest=b', new Response('plain text'));
   const [copy] = await one.snapshots.list();
-  expect(copy && (await one.snapshots.read(copy))).toBe((await valueOf(one.backup.exportBackup())).text);
+  expect(copy && (await one.snapshots.read(copy))).toBe('plain text');
 });
 
 test('an empty log is not copied', async () => {
