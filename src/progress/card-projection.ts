@@ -4,6 +4,7 @@
  */
 import { dueDay, isPossiblePromise, lastSeenDay, memoryDigest, nextMemory } from '#scheduling/card-schedule.ts';
 import { daysKnownAfter } from '#scheduling/days-known.ts';
+import { gapAfter } from '#scheduling/last-gap.ts';
 import { lengthsExceededAfter } from '#scheduling/memory-lengths.ts';
 import type { Memory } from '#scheduling/memory.ts';
 import { isImpossible } from '#scheduling/next-day.ts';
@@ -24,6 +25,7 @@ const forgotten = {
   dueDay: null,
   lastDay: null,
   latestDay: null,
+  lastGap: undefined,
   introducedDay: null,
   reps: 0,
   firstOfDay: [],
@@ -99,6 +101,7 @@ function graded(
     dueDay: isPromiseKept ? outcome.dueDay : dueDay(memory, before, day, outcome.grade, outcome.retention),
     lastDay,
     latestDay: Math.max(day, before.latestDay ?? day),
+    lastGap: gapAfter(before, seenDay, day),
     introducedDay: before.introducedDay ?? day,
     reps: before.reps + 1,
     firstOfDay: isNewDay ? [...before.firstOfDay, isSuccess].slice(-FIRST_GRADES_KEPT) : before.firstOfDay,

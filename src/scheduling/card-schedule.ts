@@ -6,6 +6,7 @@
 import { unreachable } from '#base/assert.ts';
 import { hashText } from '#base/random.ts';
 import { type DayRange, fuzzedDay, fuzzRange, LONGEST_INTERVAL_DAYS } from './fuzz.ts';
+import { isInGap, type Gap } from './last-gap.ts';
 import type { Grade, Memory, MemoryState } from './memory.ts';
 import { isImpossible } from './next-day.ts';
 import type { StudyDay } from './study-day.ts';
@@ -23,6 +24,7 @@ export interface CardMemory {
   readonly latestDay: StudyDay | null;
   /** How many grades it has had. */
   readonly reps: number;
+  readonly lastGap?: Gap | undefined;
 }
 
 type Success = Exclude<Grade, 'again'>;
@@ -32,10 +34,14 @@ type Load = ReadonlyMap<StudyDay, number>;
 
 /**
  * The card's memory after a grade on `day`. If the card was already graded on that day, or if the clock was set back,
- * no time counts as passed.
+ * no time counts as passed. If the clock has returned from a jump ahead, the card loses what the jump had earned it.
  */
 export function nextMemory(memory: Memory, before: CardMemory, day: StudyDay, grade: Grade): MemoryState {
-  return memory.next(before.memory, elapsedDays(before, day), grade);
+  const next = memory.next(before.memory, elapsedDays(before, day), grade);
+  const { lastGap, lastDay } = before;
+  if (!lastGap || !isImpossible(lastDay, day) || !isInGap(lastGap, day)) return next;
+  const withoutJump = memory.next(lastGap.memory, day - lastGap.from, grade);
+  return withoutJump.stability < next.stability ? withoutJump : next;
 }
 
 /**
@@ -76,7 +82,7 @@ export function dueDay(
 
 /**
  * Whether a grade on `day` can have promised this due day, given the memory after the grade. The limit is more generous
- * than fuzz and load balancing need. It rejects due days that are wrong because the clock jumped between the promise
+ * than fuzz and load balancing need. It rejects due days that are wrong because the day changed between the promise
  * and the grade, or because a file was forged.
  */
 export function isPossiblePromise(
@@ -86,7 +92,10 @@ export function isPossiblePromise(
   promised: StudyDay,
   retention: number,
 ): boolean {
-  return promised - day <= Math.min(2 * idealIntervalDays(memory, after, retention) + 7, LONGEST_INTERVAL_DAYS);
+  return (
+    promised > day &&
+    promised - day <= Math.min(2 * idealIntervalDays(memory, after, retention) + 7, LONGEST_INTERVAL_DAYS)
+  );
 }
 
 /**

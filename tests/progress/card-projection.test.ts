@@ -235,3 +235,30 @@ test('no row depends on the time zone of the device that replays it', () => {
   if (home === undefined) delete process.env['TZ'];
   else process.env['TZ'] = home;
 });
+
+/** The row after a Good on each of these days, counted from the first of March by the clock of the device. */
+function afterGoodOn(...days: readonly number[]): CardRow {
+  const events: LogEvent[] = [];
+  for (const at of days.map((day) => NOON_MS + day * DAY_MS))
+    events.push(...eventsAfter(events, 'a', gradeOf(events, card, 'good', at), at));
+  return rowOf(events);
+}
+
+test.each([[[365]], [[365, 366, 370]], [[30]], [[9]]])(
+  'an interval that was earned on days %j of a wrong clock ends with the first grade after the clock is corrected',
+  (falseDays) => {
+    const row = afterGoodOn(0, 2, ...falseDays, 3);
+    expect(row.memory).toEqual(afterGoodOn(0, 2, 3).memory);
+    expect(row.dueDay).toBeLessThan(FIRST_DAY + 30);
+  },
+);
+
+test('a clock that falls back to before the last pause takes nothing from a memory', () => {
+  const earned = afterGoodOn(0, 2, 14, 60).memory?.stability ?? Infinity;
+  expect(afterGoodOn(0, 2, 14, 60, -300).memory?.stability).toBeGreaterThanOrEqual(earned);
+});
+
+test('a due day that had passed when the grade was given is computed anew', () => {
+  const late = eventAfter([], 'a', gradeOf([], card, 'good', NOON_MS), NOON_MS + 3 * DAY_MS);
+  expect(rowOf([late]).dueDay).toBe(FIRST_DAY + 5);
+});

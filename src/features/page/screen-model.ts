@@ -2,6 +2,7 @@
 import { signal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { SubjectKind } from '#progress/rows.ts';
+import { onTimePassed } from '#services/device/time-passed.ts';
 import { useServices, type Services } from '#services/services.ts';
 
 /** Creates the signal of a model, and a function that replaces some of its fields. */
@@ -14,8 +15,9 @@ export function stateOf<State extends object>(initial: State) {
 }
 
 /**
- * Loads, and loads again after each change of the log, or only after those that concern one of `kinds`. Returns a
- * function that stops this.
+ * Loads, and loads again after each change of the log, or only after those that concern one of `kinds`. It also loads
+ * again when the learner returns to the app and when the study day changes, so `load` must read the clock anew and
+ * leave alone what the learner is typing. Returns a function that stops this.
  */
 export function keepLoading(
   progress: Services['progress'],
@@ -23,9 +25,14 @@ export function keepLoading(
   kinds?: readonly SubjectKind[],
 ): () => void {
   void load();
-  return progress.subscribe((changed) => {
+  const stopTime = onTimePassed(() => void load());
+  const stopLog = progress.subscribe((changed) => {
     if (kinds === undefined || kinds.some((kind) => changed.has(kind))) void load();
   });
+  return () => {
+    stopTime();
+    stopLog();
+  };
 }
 
 /** Creates the model of a screen, and lets it watch the log for as long as the screen is open. */

@@ -10,7 +10,7 @@ let openedReview: ReviewModel | undefined;
 /** The review that was paused on this page of the browser's history, or a new one. */
 export function openReview(services: Services): ReviewModel {
   // The paused review has its cards already, and loading them again would begin a new review.
-  if (openedReview && history.state?.isReviewLeft) return { ...openedReview, load: async () => {} };
+  if (openedReview && history.state?.isReviewLeft) return { ...openedReview, load: openedReview.followDay };
   return (openedReview = createReviewModel(services));
 }
 

@@ -16,7 +16,7 @@ import {
   type Session,
 } from '#scheduling/session.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
-import { cardGraded, previewGrades, type GradePreview } from '#services/study/grading.ts';
+import { cardGraded, previewAt, previewGrades, type GradePreview } from '#services/study/grading.ts';
 import type { Services } from '#services/services.ts';
 import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
 import type { StorageFault } from '#services/study/progress-service.ts';
@@ -109,8 +109,9 @@ export function createReviewModel(services: Services) {
     }
     const rows = await progress.rows('card');
     const { queue } = state.value;
+    const today = studyDayOf(clock.now());
     if (rows.ok && queue)
-      set({ queue: { ...queue, rows: new Map(rows.value.map((row) => [row.card, row])) }, isWriting: false });
+      set({ queue: { ...queue, today, rows: new Map(rows.value.map((row) => [row.card, row])) }, isWriting: false });
     return rows;
   };
 
@@ -153,21 +154,31 @@ export function createReviewModel(services: Services) {
     return moveOn(removeCard(session, openCard.id), [body(openCard.id)], () => [...undos, undo]);
   };
 
+  /** With `mostCards`, the review ends after the first cards of the day's queue. */
+  const load = (mostCards?: number) =>
+    writeQueue.add(async () => {
+      const queue = await todaysQueue(services);
+      if (!queue.ok) return queue;
+      const session = startSession(queue.value.entries.slice(0, mostCards), queue.value.leftMs);
+      const counts = sessionCounts(session);
+      set({ queue: queue.value, rowsAtStart: queue.value.rows, mostCards, session, counts, undos: [] });
+      askedCards.clear();
+      ask(session);
+      if (currentCard(session)) void writeQueue.add(readNext).then(() => prepareDrills(queue.value));
+      return queue;
+    });
+
   return {
     state,
     card,
+    load,
 
-    /** With `mostCards`, the review ends after the first cards of the day's queue. */
-    load: (mostCards?: number) =>
-      writeQueue.add(async () => {
-        const queue = await todaysQueue(services);
-        if (!queue.ok) return queue;
-        const session = startSession(queue.value.entries.slice(0, mostCards), queue.value.leftMs);
-        set({ queue: queue.value, rowsAtStart: queue.value.rows, mostCards, session, counts: sessionCounts(session) });
-        ask(session);
-        if (currentCard(session)) void writeQueue.add(readNext).then(() => prepareDrills(queue.value));
-        return queue;
-      }),
+    /** On a new study day, an open card stays and gets new due days, and a finished review makes way for today's. */
+    followDay: async () => {
+      const { queue, preview, drill, isWriting, mostCards } = state.value;
+      if (!queue || isWriting || (preview ?? queue).today === studyDayOf(clock.now())) return;
+      await (card.peek() || drill ? writeQueue.add(readNext) : load(mostCards));
+    },
 
     show: () => {
       if (!card.peek()) return;
@@ -180,7 +191,7 @@ export function createReviewModel(services: Services) {
       const nowMs = pageAgeMs();
       const isAnswered = drill ? drill.card === preview?.card : isShown && !isDoubleTap(answerShownAtMs, nowMs);
       if (!preview || !isAnswered || !canAnswer()) return;
-      const body = cardGraded(preview, grade, 'review', Math.round(nowMs - cardShownAtMs));
+      const body = cardGraded(previewAt(preview, clock.now()), grade, 'review', Math.round(nowMs - cardShownAtMs));
       await moveOn(
         gradeCurrent(session, grade, body.elapsedMs),
         [body],

@@ -4,6 +4,7 @@ import { majorOf } from '#content/revision.ts';
 import { grades, type Grade } from '#scheduling/memory.ts';
 import type { Session } from '#scheduling/session.ts';
 import { describeDue } from '#scheduling/study-day.ts';
+import { onTimePassed } from '#services/device/time-passed.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Deferred } from '#ui/layout/deferred.tsx';
@@ -45,6 +46,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
   const model = useMemo(() => openReview(services), []);
   // The address /review/#5 asks for just five cards.
   useEffect(() => void model.load(Number(location.hash.slice(1)) || undefined), []);
+  useEffect(() => onTimePassed(() => void model.followDay()), []);
   const { queue, session, counts, fault, isWriting, undos, drill, preview } = model.state.value;
   const card = drill ? queue?.cards.get(drill.card) : model.card.value;
   const isOpen = card !== undefined;

@@ -6,7 +6,7 @@ import { type CardMemory, dueDay, memoryDigest } from '#scheduling/card-schedule
 import { fsrs } from '#scheduling/fsrs.ts';
 import { grades, type Grade } from '#scheduling/memory.ts';
 import { correctedRetention } from '#scheduling/own-forgetting.ts';
-import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
+import { studyDayOf, type Instant, type StudyDay } from '#scheduling/study-day.ts';
 import type { StorageFault } from './progress-service.ts';
 import type { Services } from '../services.ts';
 import { readSettings } from './settings.ts';
@@ -52,10 +52,19 @@ export async function previewGrades(
   if (!row.ok) return row;
   if (!dueCounts.ok) return dueCounts;
   const retention = correctedRetention(settings.retention, forgetting);
-  const before = memoryOf(card, major, row.value);
-  const days = grades.map((grade) => [grade, dueDay(fsrs, before, today, grade, retention, dueCounts.value)] as const);
-  const dueDays = Object.fromEntries(days) as Record<Grade, StudyDay>;
-  return { ok: true, value: { card, major, row: row.value, today, retention, dueDays } };
+  return { ok: true, value: withDueDays({ card, major, row: row.value, today, retention }, dueCounts.value) };
+}
+
+/** The preview for a grade that is given at `time`, because a card can stay open for days. */
+export function previewAt(preview: GradePreview, time: Instant): GradePreview {
+  const today = studyDayOf(time);
+  return today === preview.today ? preview : withDueDays({ ...preview, today });
+}
+
+function withDueDays(facts: Omit<GradePreview, 'dueDays'>, dueCounts?: ReadonlyMap<StudyDay, number>): GradePreview {
+  const before = memoryOf(facts.card, facts.major, facts.row);
+  const days = grades.map((grade) => [grade, dueDay(fsrs, before, facts.today, grade, facts.retention, dueCounts)]);
+  return { ...facts, dueDays: Object.fromEntries(days) as Record<Grade, StudyDay> };
 }
 
 /** The event for a grade, with the due day that its button showed. */

@@ -271,3 +271,32 @@ test('a buried or suspended card leaves the session, and undo brings it back', a
   expect(waiting(model)).toEqual([first, second]);
   expect(waiting(await opened(services))).toEqual([first, second]);
 });
+
+test.each([1, 3])('a card that stayed open for %i days counts its interval from the tap', async (days) => {
+  const { services, model } = await reviewOf(1);
+  const promised = model.state.value.preview?.dueDays.good ?? NaN;
+  services.pass({ days });
+  await answer(model, 'good');
+  expect((await rows(services)).get('watch-1')?.dueDay).toBe(promised + days);
+});
+
+test('on a new day, the open card stays and its buttons count from that day', async () => {
+  const { services, model } = await reviewOf(2);
+  const card = open(model);
+  model.show();
+  services.pass({ days: 3 });
+  await model.followDay();
+  expect(open(model)).toBe(card);
+  expect(model.state.value).toMatchObject({ isShown: true, preview: { today: studyDayOf(services.clock.now()) } });
+});
+
+test('a finished review stays for its day, and then makes way for the cards that have become due', async () => {
+  const { services, model } = await reviewOf(1);
+  await answer(model, 'hard');
+  await model.followDay();
+  expect(open(model)).toBeUndefined();
+  services.pass({ days: 3 });
+  await model.followDay();
+  expect(open(model)).toBe('watch-1');
+  expect(model.state.value.undos).toEqual([]);
+});

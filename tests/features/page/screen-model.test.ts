@@ -1,0 +1,42 @@
+// @vitest-environment happy-dom
+import { afterEach, expect, test, vi } from 'vitest';
+import { keepLoading } from '#features/page/screen-model.ts';
+import { fakeServices } from '#tests/support/fake-services.tsx';
+
+const HOUR_MS = 3_600_000;
+
+function openAtEightInTheEvening() {
+  vi.useFakeTimers({ now: new Date(2027, 2, 1, 20) });
+  const load = vi.fn(async () => {});
+  const stop = keepLoading(fakeServices().progress, load, ['settings']);
+  load.mockClear();
+  return { load, stop };
+}
+
+afterEach(() => void vi.useRealTimers());
+
+test('an open screen loads again at four in the morning, and not before', () => {
+  const { load, stop } = openAtEightInTheEvening();
+  vi.advanceTimersByTime(8 * HOUR_MS - 1);
+  expect(load).not.toHaveBeenCalled();
+  vi.advanceTimersByTime(1);
+  expect(load).toHaveBeenCalledOnce();
+  stop();
+});
+
+test.each([2, -2])('an open screen notices that the clock has jumped by %i days, as after sleep', (days) => {
+  const { load, stop } = openAtEightInTheEvening();
+  vi.setSystemTime(Date.now() + days * 24 * HOUR_MS);
+  vi.advanceTimersByTime(30_000);
+  expect(load).toHaveBeenCalledOnce();
+  stop();
+});
+
+test('a screen loads again when the learner returns to it, unless it was closed', () => {
+  const { load, stop } = openAtEightInTheEvening();
+  document.dispatchEvent(new Event('visibilitychange'));
+  stop();
+  document.dispatchEvent(new Event('visibilitychange'));
+  vi.advanceTimersByTime(24 * HOUR_MS);
+  expect(load).toHaveBeenCalledOnce();
+});
