@@ -4,10 +4,11 @@
  * course is ready to publish.
  */
 import { createHash } from 'node:crypto';
+import { blocksOf } from '#content/minutes.ts';
 import { families } from '#drills/catalog.ts';
 import { contentPath } from '#services/content/fetched-content.ts';
 import { compile } from './compile/compile.ts';
-import type { Course } from './course.ts';
+import { allSections, type Course } from './course.ts';
 import type { ContentIssue } from './issue.ts';
 import { lintCourse } from './lint/lint-course.ts';
 import { parse } from './parse/parse.ts';
@@ -20,6 +21,8 @@ export interface BuiltContent {
   readonly course?: Course;
   readonly files: readonly CompiledFile[];
   readonly issues: readonly ContentIssue[];
+  /** Whether the course needs any of the code about distributed systems: protocols, puzzles, drills or recorded runs. */
+  readonly usesLab: boolean;
 }
 
 /** One file of the compiled content, as it is served. */
@@ -32,19 +35,22 @@ export interface CompiledFile {
   readonly json: string;
 }
 
-/** Drills are code, but they name the cards and paragraphs of this track, so they would not fit any other. */
-const TRACK_WITH_DRILLS = 'content/distributed-systems/track.json';
-
 /** Compiles even a course with issues, as far as that is possible, so that an author can look at a draft. */
 export function buildContent(root: string): BuiltContent {
-  const written = readContent(root);
-  const hasDrills = written.some(({ path }) => path === TRACK_WITH_DRILLS);
-  const parsed = parse(written, runSimulation, hasDrills ? families : []);
-  if (!parsed.ok) return { files: [], issues: parsed.fault };
+  const parsed = parse(readContent(root), runSimulation, families);
+  if (!parsed.ok) return { files: [], issues: parsed.fault, usesLab: true };
   const course = parsed.value;
   const issues = [...lintCourse(course), ...puzzleIssues(course)];
   const files = [...compile(course)].map(([name, value]) => compiledFile(name, value));
-  return { course, files, issues };
+  return { course, files, issues, usesLab: usesLab(course) };
+}
+
+function usesLab(course: Course): boolean {
+  const { puzzles, whatIfs, drills, records, referencePages } = course;
+  if ([puzzles, whatIfs, drills, records, referencePages].some((list) => list.length > 0)) return true;
+  const hasMap = allSections(course).some(({ value }) => blocksOf(value).some(({ kind }) => kind === 'models'));
+  // A simulated run can stand in a figure, a question, a card or the first question of the track.
+  return hasMap || JSON.stringify(course).includes('"simulation":{');
 }
 
 function compiledFile(name: string, value: object): CompiledFile {

@@ -33,7 +33,7 @@ export interface Course {
   readonly questions: readonly Located<Question>[];
   readonly workedExamples: readonly Located<WorkedExample>[];
   readonly whatIfs: readonly Located<WhatIf>[];
-  /** The families of drills, which are written in code and not in the files of the track. */
+  /** The families of drills, in the order of `drills.json`, each with the title that its code gives it. */
   readonly drills: readonly Located<FamilySummary>[];
   /** Sorted by number. */
   readonly puzzles: readonly Located<Puzzle>[];

@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { cardsFile } from '#content/card.ts';
+import { drillsFile } from '#content/drills.ts';
 import { checkFile } from '#content/item.ts';
 import { puzzle } from '#content/puzzle.ts';
 import { recordFile } from '#content/record.ts';
@@ -18,6 +19,7 @@ const written = {
   check: checkFile,
   concepts: conceptsFile,
   questions: questionsFile,
+  drills: drillsFile,
   puzzle,
   record: recordFile,
   'reference-page': referencePage,

@@ -5,23 +5,25 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { buildContent, type BuiltContent } from '#authoring/build-content.ts';
-import { hashOfFiles } from './build-id.ts';
+import { hashWithCourse } from './build-id.ts';
 import { filesLoadedWith } from './import-graph.ts';
 
-export type CompiledContent = Pick<BuiltContent, 'files' | 'issues'>;
+export type CompiledContent = Pick<BuiltContent, 'files' | 'issues' | 'usesLab'>;
 
 const compiler = 'authoring/build-content.ts';
 
 export function compiledContent(root: string): CompiledContent {
   // A folder that holds nothing but content, as in some tests, has no code from which to tell that the result is old.
   if (!existsSync(join(root, compiler))) return buildContent(root);
-  const hash = hashOfFiles(root, ['content', 'package-lock.json', ...filesLoadedWith(root, compiler, 'all')]);
+  const hash = hashWithCourse(root, ['package-lock.json', ...filesLoadedWith(root, compiler, 'all')]);
   const file = join(root, 'node_modules/.cache/quorum-content', `${hash}.json`);
   if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8')) as CompiledContent;
-  const { files, issues } = buildContent(root);
+  const { files, issues, usesLab } = buildContent(root);
+  // Issues name the paths of files, which the hash does not cover.
+  if (issues.length > 0) return { files, issues, usesLab };
   mkdirSync(dirname(file), { recursive: true });
   // Another build may read the file at any moment, so it gets its name only when it is complete.
-  writeFileSync(`${file}.${process.pid}`, JSON.stringify({ files, issues }));
+  writeFileSync(`${file}.${process.pid}`, JSON.stringify({ files, issues, usesLab }));
   renameSync(`${file}.${process.pid}`, file);
-  return { files, issues };
+  return { files, issues, usesLab };
 }

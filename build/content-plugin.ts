@@ -1,5 +1,6 @@
-import { join, sep } from 'node:path';
+import { resolve, sep } from 'node:path';
 import type { Plugin, ViteDevServer } from 'vite';
+import { courseFolder } from '#authoring/course-folder.ts';
 import { issueReport } from '#authoring/issue.ts';
 import { compiledContent, type CompiledContent } from './compiled-content.ts';
 
@@ -20,8 +21,14 @@ export function content(): Plugin {
   return {
     name: 'quorum-content',
 
+    // While an author works, the course may get its first puzzle at any moment, so only a build leaves the lab out.
+    config(config, { command }) {
+      root = resolve(config.root ?? root);
+      const isWithoutLab = command === 'build' && !current().usesLab;
+      return { define: { 'import.meta.env.WITHOUT_LAB': JSON.stringify(isWithoutLab) } };
+    },
+
     configResolved(config) {
-      root = config.root;
       base = config.base;
       isDraft = config.command === 'serve' || config.mode === 'draft';
     },
@@ -48,12 +55,13 @@ export function content(): Plugin {
     },
 
     configureServer(server) {
+      const folder = courseFolder(root);
       const rebuild = (path: string) => {
-        if (!path.startsWith(join(root, 'content') + sep)) return;
+        if (!path.startsWith(folder + sep)) return;
         built = undefined;
         reload(server, current());
       };
-      server.watcher.add(join(root, 'content'));
+      server.watcher.add(folder);
       server.watcher.on('all', (_, path) => rebuild(path));
       server.middlewares.use((request, response, next) => {
         const path = (request.url ?? '').split('?')[0] ?? '';

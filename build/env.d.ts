@@ -2,4 +2,6 @@
 interface ImportMetaEnv {
   /** Identifies the version by a hash of the sources it was built from. */
   readonly BUILD_ID: string;
+  /** True if the course uses no protocol, puzzle, drill or recorded run. Code behind this flag is then not shipped. */
+  readonly WITHOUT_LAB?: boolean;
 }

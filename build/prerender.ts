@@ -6,6 +6,7 @@ import type { ClientBundle } from './client-bundle.ts';
 import type { DiskContent } from './content-from-disk.ts';
 import { stylesheetOf } from './critical-css.ts';
 import { frame, pageHtml } from './page-html.ts';
+import { courseDescription } from './web-manifest.ts';
 
 export interface Site {
   readonly client: ClientBundle;
@@ -32,11 +33,12 @@ export async function prerender({ client, renderer, content, base, outDir }: Sit
     writeFileSync(join(outDir, file), html);
   };
 
+  const description = courseDescription(await content.visit().content.track());
   const paths = await pagePaths(content.visit().content);
   // Render one page at a time, because the renderer keeps the current address in a global variable.
   for (const path of paths) {
     const visit = content.visit();
-    const { html, title, description, chunks } = await render(path, visit.content);
+    const { html, title, chunks } = await render(path, visit.content);
     const modules = new Set(chunks.flatMap(client.chunksOf));
     const page = pageHtml(framed, {
       title,
@@ -48,7 +50,6 @@ export async function prerender({ client, renderer, content, base, outDir }: Sit
     write(`${path.slice(1)}index.html`, page);
   }
 
-  const description = 'A self-paced course on distributed systems that fits in a phone and works with the network off.';
   const shell = pageHtml(framed, { title: 'Quorum', description, modules: [], data: [], body: null });
   write('shell.html', shell);
   write('404.html', shell);

@@ -2,12 +2,13 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { minifySync, type Plugin, type ResolvedConfig } from 'vite';
+import { courseFolder } from '#authoring/course-folder.ts';
 import { takeClientBundle, type ClientBundle } from './client-bundle.ts';
 import { contentFromDisk } from './content-from-disk.ts';
 import { drawIcon, icons } from './icons.ts';
 import { prerender } from './prerender.ts';
 import { writeServiceWorker } from './service-worker.ts';
-import { webManifest } from './web-manifest.ts';
+import { screenshotsOf, webManifest } from './web-manifest.ts';
 
 export function site(id: string): Plugin {
   let config: ResolvedConfig;
@@ -57,13 +58,16 @@ export function site(id: string): Plugin {
 
     generateBundle: {
       order: 'post',
-      handler(_, bundle) {
+      async handler(_, bundle) {
         if (this.environment.name !== 'client') return;
         client = takeClientBundle(bundle, config.root);
         for (const icon of icons) {
           this.emitFile({ type: 'asset', fileName: icon.file, source: drawIcon(config.publicDir, icon) });
         }
-        const manifest = webManifest(config.base, config.publicDir);
+        const folder = courseFolder(config.root);
+        for (const { file, png } of screenshotsOf(folder))
+          this.emitFile({ type: 'asset', fileName: file, source: png });
+        const manifest = webManifest(config.base, folder, await contentFromDisk(config.root).visit().content.track());
         this.emitFile({ type: 'asset', fileName: 'manifest.webmanifest', source: JSON.stringify(manifest) });
         // Lets us look up what a folder or a deployed site was built from.
         const version = { id, base: config.base, mode: config.mode };

@@ -1,16 +1,21 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { TrackIndex } from '#content/compiled.ts';
 import { icons } from './icons.ts';
 
-const screenshotFolder = 'screenshots';
+type Named = Pick<TrackIndex, 'subject' | 'appName'>;
 
-/** The web app manifest. Every URL in it begins with the base path. */
-export function webManifest(base: string, publicDir: string) {
+export const courseDescription = ({ subject }: Named): string =>
+  `A self-paced course on ${subject} that fits in a phone and works with the network off.`;
+
+/** The web app manifest of the course in `folder`. Every URL in it begins with the base path. */
+export function webManifest(base: string, folder: string, track: Named) {
+  const { appName = 'Quorum' } = track;
   return {
     id: base,
-    name: 'Quorum',
-    short_name: 'Quorum',
-    description: 'A self-paced course on distributed systems that fits in a phone and works with the network off.',
+    name: appName,
+    short_name: appName,
+    description: courseDescription(track),
     lang: 'en',
     dir: 'ltr',
     start_url: base,
@@ -38,32 +43,28 @@ export function webManifest(base: string, publicDir: string) {
       enctype: 'multipart/form-data',
       params: { files: [{ name: 'file', accept: ['text/plain', '.txt'] }] },
     },
-    screenshots: screenshots(base, publicDir),
+    screenshots: screenshotsOf(folder).map(({ file, png, form_factor, label }) => ({
+      src: base + file,
+      sizes: pngSize(png),
+      type: 'image/png',
+      form_factor,
+      label,
+    })),
   };
 }
 
 const screenshotsTaken = [
-  { name: 'phone.png', form_factor: 'narrow', label: 'A run, step by step' },
-  { name: 'wide.png', form_factor: 'wide', label: 'A section with its figure beside it' },
+  { file: 'screenshots/phone.png', form_factor: 'narrow', label: 'A run, step by step' },
+  { file: 'screenshots/wide.png', form_factor: 'wide', label: 'A section with its figure beside it' },
 ] as const;
 
-/** The screenshots that exist. `npm run screens -- --publish` takes them anew. */
-function screenshots(base: string, publicDir: string) {
-  const folder = join(publicDir, screenshotFolder);
-  const taken = screenshotsTaken.filter(({ name }) => existsSync(join(folder, name)));
-  return taken.map(({ name, form_factor, label }) => {
-    const { width, height } = pngSize(readFileSync(join(folder, name)));
-    return {
-      src: `${base}${screenshotFolder}/${name}`,
-      sizes: `${width}x${height}`,
-      type: 'image/png',
-      form_factor,
-      label,
-    };
-  });
-}
+/** The screenshots that the course has in its folder. `npm run screens -- --publish` takes them anew. */
+export const screenshotsOf = (folder: string) =>
+  screenshotsTaken
+    .filter(({ file }) => existsSync(join(folder, file)))
+    .map((taken) => ({ ...taken, png: readFileSync(join(folder, taken.file)) }));
 
 /**
  * A PNG begins with an 8-byte signature, followed by 4 bytes each for the length and type of IHDR, width and height.
  */
-const pngSize = (png: Buffer) => ({ width: png.readUInt32BE(16), height: png.readUInt32BE(20) });
+const pngSize = (png: Buffer): string => `${png.readUInt32BE(16)}x${png.readUInt32BE(20)}`;

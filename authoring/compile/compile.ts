@@ -51,7 +51,12 @@ export function compile(authored: Course): CompiledFiles {
   const summaries = course.modules.map((module) => summaryOf(module, course, sectionOf));
   const files = new Map<string, object>();
   files.set('track', trackIndex(course, summaries));
-  files.set('front', { track: written(course.track), sources: course.sources.map(written) } satisfies TrackFront);
+  files.set('front', {
+    track: written(course.track),
+    questions: course.questions.length,
+    records: course.records.length,
+    sources: course.sources.map(written),
+  } satisfies TrackFront);
   course.modules.forEach((module, index) => {
     const summary = summaries[index];
     if (summary !== undefined) files.set(`module-${summary.id}`, moduleContent(module, summary, course));
@@ -111,7 +116,8 @@ function summaryOf(module: CourseModule, course: Course, sectionOf: SectionOf): 
 function trackIndex(course: Course, modules: readonly ModuleSummary[]): TrackIndex {
   const keyConcepts = course.concepts.filter((concept) => concept.value.isKey);
   return {
-    ...pick(course.track.value, 'id', 'title', 'subtitle', 'hook'),
+    ...pick(course.track.value, 'id', 'title', 'subtitle', 'hook', 'appName', 'reportTo'),
+    subject: course.track.value.subject ?? course.track.value.title,
     minutes: modules.reduce((sum, module) => sum + module.minutes, 0),
     modules,
     keyConcepts: keyConcepts.map(({ value }) => pick(value, 'id', 'name', 'module')),
@@ -261,12 +267,14 @@ function questionPages(course: Course): QuestionPages {
     questions.flatMap((question) => [...question.links.map((link) => link.to), ...question.concepts]),
   );
   const workedExamples = course.workedExamples.map(written);
+  const intro = course.track.value.questionsIntro ?? 'Questions to ask about your own work.';
   return {
+    intro,
     questions,
     workedExamples,
-    meanings: meaningsIn(workedExamples, course),
+    meanings: meaningsIn([intro, workedExamples], course),
     titles: Object.fromEntries([...titles].filter(([to]) => linked.has(to))),
-    sources: citedBy([questions, workedExamples], course),
+    sources: citedBy([intro, questions, workedExamples], course),
   };
 }
 

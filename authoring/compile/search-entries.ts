@@ -19,12 +19,12 @@ const page = (path: string, title: string, about: string, words: string): Search
 const pages: readonly SearchEntry[] = [
   page('/learn/', 'The track', 'The whole course on one page.', 'learn path modules books papers start'),
   page('/review/', 'Review', 'The cards that are due today.', 'cards flashcards due practise practice recall'),
-  page('/concepts/', 'Concepts', 'The ten key concepts and the glossary.', 'glossary terms words definitions'),
-  page('/questions/', 'Questions to ask', 'Six questions for any design.', 'six questions design'),
+  page('/concepts/', 'Concepts', 'The key concepts and the glossary.', 'glossary terms words definitions'),
+  page('/questions/', 'Questions to ask', 'Questions for any design.', 'questions design'),
   page(
     '/questions/review/',
     'Design review',
-    'Apply the six questions to your own system.',
+    'Apply the questions to your own system.',
     'own system answers export markdown',
   ),
   page('/you/', 'You', 'Your progress.', 'progress memory forecast checks'),

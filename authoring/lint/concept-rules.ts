@@ -4,7 +4,7 @@ import { cardsPerKeyConcept, cardsPerKeyConceptOfOutline } from './amounts.ts';
 import type { Rule } from './known.ts';
 
 /**
- * Each concept is one of the ten key concepts or belongs to one of them, and each key concept has enough cards to be
+ * Each concept is one of the key concepts or belongs to one of them, and each key concept has enough cards to be
  * learnt.
  */
 export const conceptsCanBeLearnt: Rule = (course) =>

@@ -13,7 +13,7 @@ export const examplesAnswerEveryQuestion: Rule = ({ workedExamples, questions })
     const { system, answers } = example.value;
     const answered = answers.map(({ question }) => question).join(' ');
     return [
-      ...issueIf(answered !== asked, example, 'answers', 'it answers each of the six questions once, in their order'),
+      ...issueIf(answered !== asked, example, 'answers', 'it answers each of the questions once, in their order'),
       ...answers.flatMap(({ text }, index) => {
         const words = countWords(text);
         const isLengthWrong = !isWithin(words, wordsOfAnswer);

@@ -5,10 +5,13 @@ export interface ContentFile {
   /** The path from the root of the repository, with slashes, as in `content/<track>/track.json`. */
   readonly path: string;
   readonly text: string;
+  /** Why the bytes of the file could not be read as text. */
+  readonly fault?: string;
 }
 
 /** Parses a file as JSON. If that fails, the issue names the line with the error. */
 export function parseJson(file: ContentFile): Result<unknown, ContentIssue> {
+  if (file.fault !== undefined) return failed({ file: file.path, path: '', reason: file.fault });
   try {
     return ok(JSON.parse(file.text));
   } catch (error) {

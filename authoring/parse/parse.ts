@@ -6,8 +6,9 @@ import type * as z from 'zod';
 import { failed, ok, type Result } from '#base/result.ts';
 import { cardsFile } from '#content/card.ts';
 import { itemsOf, sectionsOf, type Course, type CourseModule } from '../course.ts';
-import { type ContentIssue, type Located, issueAt, partAt } from '../issue.ts';
+import { type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
 import { jsonPath } from '../json-path.ts';
+import { drillsFile } from '#content/drills.ts';
 import { checkFile, type Item } from '#content/item.ts';
 import { ledger } from '#content/ledger.ts';
 import { parseJson, type ContentFile } from './parse-json.ts';
@@ -31,6 +32,7 @@ const places = {
   check: /^modules\/([^/]+)\/check\/[^/]+\.json$/,
   concepts: /^concepts(\/[^/]+)?\.json$/,
   questions: /^questions\.json$/,
+  drills: /^drills\.json$/,
   puzzle: /^puzzles\/[^/]+\.json$/,
   record: /^records\/[^/]+\.json$/,
   referencePage: /^reference\/[^/]+\.json$/,
@@ -45,7 +47,7 @@ type FileKind = keyof typeof places;
 export function parse(
   files: readonly ContentFile[],
   runSimulation: RunSimulation,
-  families: readonly FamilySummary[] = [],
+  families: readonly Pick<FamilySummary, 'id' | 'title'>[] = [],
 ): Result<Course, readonly ContentIssue[]> {
   const reader = new Reader(files, runSimulation);
   const records = reader
@@ -61,6 +63,8 @@ export function parse(
   const questions = reader.readOne('questions', questionsFile);
   const examples = reader.read('workedExamples', workedExamplesFile);
   const whatIfs = reader.read('whatIfs', whatIfsFile);
+  const drills = reader.read('drills', drillsFile).flatMap((file) => listIn(file, 'drills'));
+  const titles = new Map(families.map(({ id, title }) => [id, title]));
   const puzzles = reader.read('puzzle', puzzle).toSorted((one, other) => one.value.number - other.value.number);
   const referencePages = reader
     .read('referencePage', referencePage)
@@ -71,6 +75,9 @@ export function parse(
   const front = reader.readOne('track', track);
   const issues = [
     ...reader.issues,
+    ...drills.flatMap((drill) =>
+      issueIf(!titles.has(drill.value.id), drill, 'id', `src/drills/catalog.ts has no family ${drill.value.id}`),
+    ),
     ...folderIssues([
       ...modules.map((file) => ({ ...file, value: { module: file.value.id } })),
       ...sections,
@@ -110,7 +117,7 @@ export function parse(
     questions: listIn(questions, 'questions'),
     workedExamples: examples.flatMap((file) => listIn(file, 'workedExamples')),
     whatIfs: whatIfs.flatMap((file) => listIn(file, 'whatIfs')),
-    drills: families.map((value) => ({ value, file: `src/drills/families/${value.id}.ts`, path: '' })),
+    drills: drills.map((drill) => ({ ...drill, value: { ...drill.value, title: titles.get(drill.value.id) ?? '' } })),
     puzzles,
     records,
     referencePages,
@@ -203,7 +210,7 @@ function listIn<Key extends string, Value>(
 
 function folderIssues(files: readonly Located<{ readonly module: string }>[]): ContentIssue[] {
   return files.flatMap((file) => {
-    const folder = /modules\/([^/]+)\//.exec(file.file)?.[1];
+    const folder = /^(?:.*\/)?modules\/([^/]+)\/./.exec(file.file)?.[1];
     if (folder === file.value.module) return [];
     return [issueAt(file, 'module', `the file says ${file.value.module} but is in the folder of ${folder}`)];
   });

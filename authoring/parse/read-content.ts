@@ -1,15 +1,26 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
+import { courseFolder } from '../course-folder.ts';
+import { decodedFile } from './decoded-file.ts';
 import type { ContentFile } from './parse-json.ts';
 
-/** Every JSON file of the track, with its path from the repository's root. The generated schemas are not included. */
+/** Every JSON file of the course, with its path from the repository's root. The generated schemas are not included. */
 export function readContent(root: string): readonly ContentFile[] {
-  const folder = join(root, 'content');
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.json') && !name.startsWith('schemas'))
-    .toSorted()
-    .map((name) => ({
-      path: relative(root, join(folder, name)).replaceAll(sep, '/'),
-      text: readFileSync(join(folder, name), 'utf8'),
-    }));
+  const folder = courseFolder(root);
+  return filesOfCourse(folder)
+    .filter((name) => name.endsWith('.json') && !name.startsWith('schemas/'))
+    .map((name) => {
+      const file = join(folder, name);
+      return decodedFile(relative(root, file).replaceAll(sep, '/'), readFileSync(file));
+    });
+}
+
+/** The paths inside a course's folder, sorted and with slashes. Hidden files, such as those of git or macOS, are left out. */
+export function filesOfCourse(folder: string, inside = ''): readonly string[] {
+  return readdirSync(join(folder, inside))
+    .filter((name) => !name.startsWith('.') && name !== 'node_modules')
+    .flatMap((name) =>
+      statSync(join(folder, inside, name)).isDirectory() ? filesOfCourse(folder, `${inside}${name}/`) : inside + name,
+    )
+    .toSorted();
 }

@@ -2,8 +2,8 @@ import type { ComponentChild } from 'preact';
 import type { CheckBank } from '#content/compiled.ts';
 import { isExperiment } from '#content/minutes.ts';
 import type { Block } from '#content/section.ts';
-import { families } from '#drills/catalog.ts';
-import { makeDrill } from '#drills/drill.ts';
+import { drillHead } from '#drills/drill-head.ts';
+import { drillOf } from '#drills/drill-of.ts';
 import { levels } from '#drills/family.ts';
 import { FigurePlayer } from '#figures/player/figure-player.tsx';
 import { ModelMap } from '#figures/model-map/model-map.tsx';
@@ -67,11 +67,9 @@ export async function listPreviews(services: Services, wanted: string): Promise<
 }
 
 /** One drill of each family and level, made from the seed with which the wanted id ends, or else from seed 1. */
-function drillsOf({ module }: CheckBank, wanted: string) {
+function drillsOf({ drills }: CheckBank, wanted: string) {
   const seed = Number(/\/(\d+)$/.exec(wanted)?.[1] ?? 1);
-  return families
-    .filter((family) => family.module === module.id)
-    .flatMap((family) => levels.map((level) => makeDrill(family, level, seed)));
+  return drills.flatMap((family) => levels.map((level) => drillOf(drillHead(family, level, seed))));
 }
 
 const questionsIn = (bank: CheckBank, services: Services, kind: Preview['kind'] = 'Questions'): readonly Preview[] =>

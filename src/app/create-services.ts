@@ -1,3 +1,4 @@
+import { leftOut } from '#base/left-out.ts';
 import { contentFiles } from 'virtual:content';
 import { createBrowserDevice, type BrowserDevice } from '#services/device/browser-device.ts';
 import { systemClock } from '#services/device/clock.ts';
@@ -41,11 +42,13 @@ export function createServices(): RunningServices {
     fetch: (url) => fetch(url),
   });
   const searches = lazyService(() =>
-    import('#services/simulation/worker-search.ts').then(({ runSearch, runProof, runWaySearch }) => ({
-      run: runSearch,
-      prove: runProof,
-      findWay: runWaySearch,
-    })),
+    import.meta.env.WITHOUT_LAB
+      ? leftOut()
+      : import('#services/simulation/worker-search.ts').then(({ runSearch, runProof, runWaySearch }) => ({
+          run: runSearch,
+          prove: runProof,
+          findWay: runWaySearch,
+        })),
   );
   /** Writes what the learner has done so far to the log, because a backup and a new version must find it there. */
   const finishWriting = () => moveJournalToLog({ journal, progress, content });

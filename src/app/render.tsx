@@ -13,7 +13,6 @@ import { routes } from './routes.ts';
 export interface Rendered {
   readonly html: string;
   readonly title: string;
-  readonly description: string;
   /** The source files whose chunks the page needs. */
   readonly chunks: readonly string[];
 }
@@ -56,8 +55,7 @@ export async function render(path: string, content: ContentService): Promise<Ren
   );
   return {
     html,
-    title: path === '/' ? 'Quorum: distributed systems, offline' : `${first.title} · Quorum`,
-    description: 'A self-paced course on distributed systems that fits in a phone and works with the network off.',
+    title: path === '/' ? `Quorum: ${(await content.track()).subject}, offline` : `${first.title} · Quorum`,
     // A review can show nothing before it has its cards, so load the code of the store together with the page.
     chunks: path === '/review/' ? [source, 'src/app/open-progress.ts'] : [source],
   };

@@ -11,29 +11,39 @@ export interface Route {
   readonly open: () => Promise<Screen<unknown>>;
 }
 
-export const routes: readonly Route[] = [
-  route('/', 'today', () => import('#screens/today/today-screen.tsx').then((file) => file.todayScreen)),
-  route('/learn/', 'learn', () => import('#screens/learn/learn-screen.tsx').then((file) => file.learnScreen)),
+/** The screens of the simulator and of recorded runs. The build of a course that uses neither leaves them out. */
+const labRoutes = (): readonly Route[] => [
   route('/learn/records/:record?/', 'learn', () =>
     import('#screens/records/records-screen.tsx').then((file) => file.recordsScreen),
   ),
+  route('/puzzles/', 'practise', () =>
+    import('#screens/puzzles/puzzles-screen.tsx').then((file) => file.puzzlesScreen),
+  ),
+  route('/puzzles/:puzzle/', 'practise', () =>
+    import('#screens/puzzles/puzzle-screen.tsx').then((file) => file.puzzleScreen),
+  ),
+  route('/reference/:protocol/', 'learn', () =>
+    import('#screens/reference/reference-screen.tsx').then((file) => file.referenceScreen),
+  ),
+  route('/lab/', 'practise', () => import('#screens/lab/lab-screen.tsx').then((file) => file.labScreen)),
+];
+
+export const routes: readonly Route[] = [
+  // Browser tests read the routes in Node, where there is no `env`.
+  ...(import.meta.env?.WITHOUT_LAB ? [] : labRoutes()),
+  route('/', 'today', () => import('#screens/today/today-screen.tsx').then((file) => file.todayScreen)),
+  route('/learn/', 'learn', () => import('#screens/learn/learn-screen.tsx').then((file) => file.learnScreen)),
   route('/learn/:module/', 'learn', () =>
     import('#screens/module/module-screen.tsx').then((file) => file.moduleScreen),
   ),
   route('/practise/', 'practise', () =>
     import('#screens/practise/practise-screen.tsx').then((file) => file.practiseScreen),
   ),
-  route('/puzzles/', 'practise', () =>
-    import('#screens/puzzles/puzzles-screen.tsx').then((file) => file.puzzlesScreen),
-  ),
   route('/concepts/', 'learn', () =>
     import('#screens/concepts/concepts-screen.tsx').then((file) => file.conceptsScreen),
   ),
   route('/concepts/:concept/', 'learn', () =>
     import('#screens/concepts/concept-screen.tsx').then((file) => file.conceptScreen),
-  ),
-  route('/reference/:protocol/', 'learn', () =>
-    import('#screens/reference/reference-screen.tsx').then((file) => file.referenceScreen),
   ),
   route('/questions/', 'practise', () =>
     import('#screens/questions/questions-screen.tsx').then((file) => file.questionsScreen),
@@ -62,10 +72,6 @@ export const routes: readonly Route[] = [
     import('#screens/practise/drill-screen.tsx').then((file) => file.drillScreen),
   ),
   route('/review/', 'practise', () => import('#screens/review/review-screen.tsx').then((file) => file.reviewScreen)),
-  route('/puzzles/:puzzle/', 'practise', () =>
-    import('#screens/puzzles/puzzle-screen.tsx').then((file) => file.puzzleScreen),
-  ),
-  route('/lab/', 'practise', () => import('#screens/lab/lab-screen.tsx').then((file) => file.labScreen)),
 ];
 
 /** Only a screen itself looks into its data, so its route does not say what type they have. */

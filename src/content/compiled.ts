@@ -65,16 +65,21 @@ export interface ReferencePages {
 }
 
 /** `track.json`: what the Today screen needs, and what the search in every header starts with. */
-export interface TrackIndex extends Pick<Track, 'id' | 'title' | 'subtitle' | 'hook'> {
+export interface TrackIndex extends Pick<Track, 'id' | 'title' | 'subtitle' | 'hook' | 'appName' | 'reportTo'> {
+  /** Completes "a course on …". */
+  readonly subject: string;
   readonly minutes: number;
   readonly modules: readonly ModuleSummary[];
-  /** Only the names of the ten key concepts. All concepts are in `concepts.json`. */
+  /** Only the names of the key concepts. All concepts are in `concepts.json`. */
   readonly keyConcepts: readonly Pick<Concept, 'id' | 'name' | 'module'>[];
 }
 
 /** `front.json`: the content of the track page. */
 export interface TrackFront {
   readonly track: Track;
+  /** How many questions to ask and how many recorded runs the course has. */
+  readonly questions: number;
+  readonly records: number;
   readonly sources: readonly Source[];
 }
 
@@ -156,6 +161,7 @@ export interface ConceptPages {
 
 /** `questions.json` */
 export interface QuestionPages {
+  readonly intro: string;
   readonly questions: readonly Question[];
   readonly workedExamples: readonly WorkedExample[];
   /** A one-line meaning for each concept that the worked examples link to. */

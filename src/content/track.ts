@@ -12,17 +12,32 @@ export const track = z.strictObject({
   id: slug,
   title: z.string(),
   subtitle: z.string(),
+  /** Completes "a course on …" in titles and descriptions. The default is the title. */
+  subject: z.string().optional(),
+  /** The name under the icon of the installed app. The default is Quorum. */
+  appName: z.string().min(1).optional(),
+  /** Where learners send their reports of mistakes. */
+  reportTo: z
+    .string()
+    .regex(/^(https:\/\/[^\s/?#]+\S*|mailto:[^\s@]+@[^\s@]+)$/, 'an address begins with https:// or mailto:')
+    .refine((address) => z.url().safeParse(address).success, 'this is not a valid address')
+    .optional(),
   /** The paragraphs that open the page. */
   opening: z.array(markup).min(1),
-  /** The names of the four difficulties, with a text for each. */
-  difficulties: z.array(named).length(4),
-  /** A more precise description of the four difficulties. */
+  /** The names of the difficulties, with a text for each. */
+  difficulties: z.array(named).min(1),
+  /** A more precise description of the difficulties. */
   exactly: z.array(markup).min(1),
   path: z.strictObject({ start: z.string(), modules: z.array(moduleId).min(1), end: z.string() }),
   leadsTo: z.array(z.strictObject({ ...named.shape, isOnPath: z.boolean() })).min(1),
   books: z.array(reading).min(1),
   papers: z.array(reading).min(1),
   recap: z.array(named).min(1),
+  /** The heading above `recap`, and a line below the heading. */
+  recapTitle: z.string().optional(),
+  recapIntro: markup.optional(),
+  /** Opens the page of the questions to ask. */
+  questionsIntro: markup.optional(),
   quote: z.strictObject({ text: z.string(), by: z.string(), source: slug }),
   /** The question that first-time visitors see. */
   hook: z.strictObject({
@@ -72,7 +87,7 @@ export const moduleFile = z.strictObject({
   didYouKnow: z.array(z.strictObject({ id: slug, text: markup })).optional(),
   takeaways: z.array(z.strictObject({ id: slug, text: markup })).optional(),
   furtherReading: z.array(reading).optional(),
-  /** Those of the six questions that belong to this module. */
+  /** Those of the questions to ask that belong to this module. */
   questions: z.array(slug),
 });
 
@@ -80,7 +95,7 @@ export const concept = z.strictObject({
   id: slug,
   ...revised,
   name: z.string(),
-  /** Whether this is one of the ten key concepts. */
+  /** Whether this is one of the key concepts. */
   isKey: z.boolean(),
   module: moduleId,
   /** The text in the table of concepts, or the definition in the glossary. */
@@ -109,7 +124,7 @@ export const question = z.strictObject({
   links: z.array(z.strictObject({ to: paragraphRef.or(slug), text: z.string() })).min(1),
   concepts: z.array(slug).min(1),
 });
-export const questionsFile = z.strictObject({ ...schemaKey, questions: z.array(question).length(6) });
+export const questionsFile = z.strictObject({ ...schemaKey, questions: z.array(question).min(1) });
 
 export const source = z.strictObject({
   id: slug,

@@ -1,4 +1,4 @@
-/** Every family of drills, in the order in which the course teaches their rules. */
+/** Every family of drills. A course picks from them in its `drills.json`. */
 import { appendEntries } from './families/append-entries.ts';
 import { committedEntries } from './families/committed-entries.ts';
 import { compareVectors } from './families/compare-vectors.ts';
@@ -22,29 +22,24 @@ import { timeAPage } from './families/time-a-page.ts';
 import type { Family } from './family.ts';
 
 export const families: readonly Family[] = [
-  // Module 5.1
-  timeAPage,
-  suspectAServer,
-  countTheCharges,
-  orderByLamport,
-  readDuringACut,
-  linearizableReads,
-  reconcileThePods,
-
-  // Module 5.2
-  quorumFailures,
-  paxosValue,
-  electionWinners,
   appendEntries,
   committedEntries,
+  compareVectors,
+  countTheCharges,
+  electionWinners,
   fencedWrite,
-  quorumLatency,
-
-  // Module 5.3
-  readInASession,
   findTheStaleRead,
   keepOneWrite,
-  compareVectors,
-  mergedCounter,
+  linearizableReads,
   mergeTheCarts,
+  mergedCounter,
+  orderByLamport,
+  paxosValue,
+  quorumFailures,
+  quorumLatency,
+  readDuringACut,
+  readInASession,
+  reconcileThePods,
+  suspectAServer,
+  timeAPage,
 ];

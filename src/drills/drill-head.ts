@@ -10,7 +10,7 @@ export function drillHead(family: FamilySummary, level: Level, seed: number): It
 }
 
 /** Returns `undefined` if the id does not name a drill of one of these families. */
-export function parseDrillId<Known extends FamilySummary>(id: string, families: readonly Known[]) {
+export function parseDrillId<Known extends { readonly id: string }>(id: string, families: readonly Known[]) {
   const [, name, digit, seed] = /^(.+)\/(\d)\/(0|[1-9]\d{0,9})$/.exec(id) ?? [];
   const family = families.find((each) => each.id === name);
   const level = levels.find((each) => each === Number(digit));

@@ -8,5 +8,5 @@ import { makeDrill } from './drill.ts';
 export function drillOf(head: ItemHead): Item {
   const drill = parseDrillId(head.id, families);
   assert(drill !== undefined, `${head.id} is not a drill`);
-  return { ...makeDrill(drill.family, drill.level, drill.seed), ...head };
+  return makeDrill(drill.family, drill.level, drill.seed, head);
 }

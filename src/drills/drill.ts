@@ -1,11 +1,10 @@
 import { hashText, randomFrom } from '#base/random.ts';
-import type { Item } from '#content/item.ts';
-import { drillHead } from './drill-head.ts';
+import type { Item, ItemHead } from '#content/item.ts';
 import type { Family, Level } from './family.ts';
 
-/** The same family, level and seed always give the same drill. */
-export function makeDrill(family: Family, level: Level, seed: number): Item {
-  return { ...family.ask(situationOf(family, level, seed)), ...drillHead(family, level, seed), style: 'scenario' };
+/** The same family, level and seed always give the same question, and `head` says where it belongs in the course. */
+export function makeDrill(family: Family, level: Level, seed: number, head: ItemHead): Item {
+  return { ...family.ask(situationOf(family, level, seed)), ...head, style: 'scenario' };
 }
 
 export const situationOf = <Situation>(family: Family<Situation>, level: Level, seed: number): Situation =>

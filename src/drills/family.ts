@@ -11,7 +11,7 @@ export const levels = [1, 2, 3] as const;
 export type Level = (typeof levels)[number];
 
 /** The situation is plain data, so that a test can work out the answer from it in another way. */
-export interface Family<Situation = unknown> extends FamilySummary {
+export interface Family<Situation = unknown> extends Pick<FamilySummary, 'id' | 'title'> {
   draw(random: Random, level: Level): Situation;
   ask(situation: Situation): DrillQuestion;
 }

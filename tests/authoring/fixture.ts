@@ -75,7 +75,9 @@ export function filesOf(fixture: Fixture): ContentFile[] {
   );
   const records = fixture.records.map((record) => [recordPath(record.id), record] as const);
   const reference = fixture.referencePages.map((page) => [referencePath(page.protocol), page] as const);
-  return [...files, ...deeper, ...puzzles, ...records, ...reference].map(([path, content]) => ({
+  const placed = fixture.drills.map(({ title: _title, ...place }) => place);
+  const drills = placed.length > 0 ? [[`${folder}drills.json`, { drills: placed }] as const] : [];
+  return [...files, ...drills, ...deeper, ...puzzles, ...records, ...reference].map(([path, content]) => ({
     path,
     text: JSON.stringify(content, null, 2),
   }));

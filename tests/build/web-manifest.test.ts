@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { webManifest } from '#build/web-manifest.ts';
 
 test('every address in the manifest carries the base path', () => {
-  const manifest = webManifest('/quorum/', '/nowhere');
+  const manifest = webManifest('/quorum/', '/nowhere', { subject: 'ferries' });
   const addresses = [
     manifest.id,
     manifest.start_url,
@@ -15,5 +15,14 @@ test('every address in the manifest carries the base path', () => {
 });
 
 test('if there are no screenshots of the app, the manifest lists none', () => {
-  expect(webManifest('/', '/nowhere').screenshots).toEqual([]);
+  expect(webManifest('/', '/nowhere', { subject: 'ferries' }).screenshots).toEqual([]);
+});
+
+test('the name and the description come from the course', () => {
+  expect(webManifest('/', '/nowhere', { subject: 'ferries' }).name).toBe('Quorum');
+  expect(webManifest('/', '/nowhere', { subject: 'ferries', appName: 'Harbour' })).toMatchObject({
+    name: 'Harbour',
+    short_name: 'Harbour',
+    description: expect.stringContaining('course on ferries that') as string,
+  });
 });

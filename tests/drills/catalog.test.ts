@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { families } from '#drills/catalog.ts';
-import { makeDrill } from '#drills/drill.ts';
+import { sampleDrill } from '#tests/drills/sample-drill.ts';
 import { compareVectors } from '#drills/families/compare-vectors.ts';
 import { pointsFromChance, rightTexts } from './guessers.ts';
 
@@ -12,11 +12,11 @@ test('every family has a test that solves its drills independently', () => {
 });
 
 test('the same seed gives the same drill again', () => {
-  for (const family of families) expect(makeDrill(family, 3, 7)).toEqual(makeDrill(family, 3, 7));
+  for (const family of families) expect(sampleDrill(family, 3, 7)).toEqual(sampleDrill(family, 3, 7));
 });
 
 test('the guessers notice drills whose shortest option is always right', () => {
-  const drills = Array.from({ length: 60 }, (_, seed) => makeDrill(compareVectors, 1, seed));
+  const drills = Array.from({ length: 60 }, (_, seed) => sampleDrill(compareVectors, 1, seed));
   const points = pointsFromChance(drills.filter((drill) => rightTexts(drill).includes('Both versions')));
   expect(points['shortest']).toBeCloseTo(200 / 3);
   expect(points['longest']).toBeCloseTo(-100 / 3);

@@ -2,7 +2,8 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { arrangeParts } from '#assessment/arrange-parts.ts';
 import { item as itemSchema, type Item } from '#content/item.ts';
-import { makeDrill, situationOf } from '#drills/drill.ts';
+import { situationOf } from '#drills/drill.ts';
+import { sampleDrill } from '#tests/drills/sample-drill.ts';
 import { levels, type Family } from '#drills/family.ts';
 import { comparable, pointsFromChance, rightTexts } from './guessers.ts';
 
@@ -25,7 +26,7 @@ export function testFamily<Situation>(
   describe.each(levels)(`${family.id}, level %i:`, (level) => {
     let drills: readonly Item[] = [];
     beforeAll(() => {
-      drills = Array.from({ length: GUESSED_SEEDS }, (_, seed) => makeDrill(family, level, seed));
+      drills = Array.from({ length: GUESSED_SEEDS }, (_, seed) => sampleDrill(family, level, seed));
       return () => void (drills = []);
     }, 600_000);
 

@@ -5,7 +5,7 @@
 import type { Page } from '@playwright/test';
 import type { Item } from '#content/item.ts';
 import { families } from '#drills/catalog.ts';
-import { makeDrill } from '#drills/drill.ts';
+import { sampleDrill } from '#tests/drills/sample-drill.ts';
 import { type Family, type Level, levels } from '#drills/family.ts';
 import { expect, test } from '../e2e/support/app-test.ts';
 import { checkBank, deeperBank } from '../e2e/support/course.ts';
@@ -21,7 +21,7 @@ const lengthOf = (item: Item): number =>
   JSON.stringify(item, (key, value: unknown) => (['id', 'why', 'solution'].includes(key) ? undefined : value)).length;
 
 const longestDrill = (family: Family, level: Level): Item =>
-  Array.from({ length: SEEDS }, (_, seed) => makeDrill(family, level, seed)).reduce((longest, drill) =>
+  Array.from({ length: SEEDS }, (_, seed) => sampleDrill(family, level, seed)).reduce((longest, drill) =>
     lengthOf(drill) > lengthOf(longest) ? drill : longest,
   );
 
@@ -57,7 +57,7 @@ for (const module of ['5.1', '5.2', '5.3']) {
     checkFit(page, module, [...checkBank(module).items, ...deeperBank(module).items]));
 
   test(`the drills of ${module} fit a phone`, ({ page }) => {
-    const own = families.filter((family) => family.module === module);
+    const own = families.filter(({ id }) => checkBank(module).drills.some((placed) => placed.id === id));
     const drills = own.flatMap((family) => levels.map((level) => longestDrill(family, level)));
     return checkFit(page, module, drills);
   });

@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { courseFolder } from '#authoring/course-folder.ts';
 import type { Page } from '@playwright/test';
 import { forms, showAs } from './forms.ts';
 import { palettePng } from './palette-png.ts';
@@ -14,7 +15,7 @@ const published = [
 
 /** Renews these pictures, with small files because they are stored in the repository. */
 export async function publish(studio: Studio, scenes: readonly Scene[]): Promise<void> {
-  const folder = join(studio.root, 'public/screenshots');
+  const folder = join(courseFolder(studio.root), 'screenshots');
   mkdirSync(folder, { recursive: true });
   for (const { file, scene: name, form: formName, pixelRatio } of published) {
     const scene = scenes.find((each) => each.name === name);
@@ -26,7 +27,7 @@ export async function publish(studio: Studio, scenes: readonly Scene[]): Promise
       const png = await page.screenshot({ animations: 'disabled', caret: 'hide' });
       const small = palettePng(png, form.width * pixelRatio, form.height * pixelRatio);
       writeFileSync(join(folder, file), small);
-      console.log(`public/screenshots/${file}: ${(small.length / 1024).toFixed(0)} KB`);
+      console.log(`${join(folder, file)}: ${(small.length / 1024).toFixed(0)} KB`);
     };
     await inScene(studio, scene, take, pixelRatio);
   }

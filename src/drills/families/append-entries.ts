@@ -17,11 +17,6 @@ interface Delivery {
 export const appendEntries: Family<WithMistakes<Delivery>> = {
   id: 'append-entries',
   title: 'What does the log hold after this AppendEntries?',
-  module: '5.2',
-  objective: 'decide-what-is-committed',
-  concept: 'log-replication',
-  teaches: 'raft-copies-a-log#delete-and-replace',
-  cards: ['uncommitted-rest-is-deleted'],
 
   draw(random, level) {
     // Each of these mistakes is the opposite decision, so this also settles whether the message is accepted.

@@ -16,11 +16,6 @@ interface Cluster {
 export const committedEntries: Family<WithMistakes<Cluster>> = {
   id: 'committed-entries',
   title: 'Which entries are committed in these logs?',
-  module: '5.2',
-  objective: 'decide-what-is-committed',
-  concept: 'commit-rule',
-  teaches: 'what-counts-as-committed#only-its-own-term',
-  cards: ['raft-commit-current-term-only'],
 
   draw: (random, level) =>
     drawWithMistakes(

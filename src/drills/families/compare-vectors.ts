@@ -16,11 +16,6 @@ const people = { ann: 'Ann', ben: 'Ben' } as const;
 export const compareVectors: Family<Versions> = {
   id: 'compare-vectors',
   title: 'Are these version vectors ordered or concurrent?',
-  module: '5.3',
-  objective: 'tell-concurrent-from-later',
-  concept: 'version-vectors',
-  teaches: 'counting-instead-of-clocks#compare-rule',
-  cards: ['version-vector-keeps-both'],
 
   draw(random, level) {
     const wanted = oneOf(random, outcomes);

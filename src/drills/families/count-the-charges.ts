@@ -20,11 +20,6 @@ const KEY_HOURS = 24;
 export const countTheCharges: Family<WithMistakes<Payment>> = {
   id: 'count-the-charges',
   title: 'How many times was the customer charged?',
-  module: '5.1',
-  objective: 'retry-safely',
-  concept: 'idempotency-key',
-  teaches: 'doing-it-twice-safely#key-names-the-purchase',
-  cards: ['key-made-before-first-try'],
 
   draw: (random, level) =>
     drawWithMistakes(

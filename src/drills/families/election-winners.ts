@@ -12,11 +12,6 @@ const MAJORITY = 3;
 export const electionWinners: Family<readonly Log[]> = {
   id: 'election-winners',
   title: 'Which of these servers can win the election?',
-  module: '5.2',
-  objective: 'trace-a-raft-election',
-  concept: 'raft',
-  teaches: 'raft-elects-a-leader#log-check-on-votes',
-  cards: ['raft-which-log-is-fresher', 'raft-vote-needs-fresh-log'],
 
   draw(random, level) {
     const mustMislead = between(random, 1, 3) <= level;

@@ -18,11 +18,6 @@ const outcomes = [
 export const fencedWrite: Family<readonly Step[]> = {
   id: 'fenced-write',
   title: 'Is this write fenced off?',
-  module: '5.2',
-  objective: 'fence-a-lock',
-  concept: 'fencing-token',
-  teaches: 'locks-that-expire#number-each-lock',
-  cards: ['token-lower-than-seen'],
 
   draw(random, level) {
     const { id, accepts } = oneOf(random, outcomes);

@@ -19,11 +19,6 @@ interface Stores {
 export const findTheStaleRead: Family<Stores> = {
   id: 'find-the-stale-read',
   title: 'Can this quorum read be stale?',
-  module: '5.3',
-  objective: 'choose-a-replication-strategy',
-  concept: 'quorum',
-  teaches: 'quorums-that-overlap#why-they-meet',
-  cards: ['overlap-covers-finished-writes'],
 
   draw(random, level) {
     const asksForStale = random() < 0.5;

@@ -23,11 +23,6 @@ interface Banner {
 export const keepOneWrite: Family<Banner> = {
   id: 'keep-one-write',
   title: 'Which of these writes survives?',
-  module: '5.3',
-  objective: 'resolve-a-conflict',
-  concept: 'conflict-resolution',
-  teaches: 'when-writes-collide#seen-and-unseen',
-  cards: ['skewed-stamp-beats-later-write'],
 
   draw(random, level) {
     const rule = ({ 1: 'clock', 2: random() < 0.6 ? 'version' : 'clock', 3: 'hybrid' } as const)[level];

@@ -20,11 +20,6 @@ const readers = ['Ann', 'Ben', 'Eva'];
 export const linearizableReads: Family<History> = {
   id: 'linearizable-reads',
   title: 'Which operation breaks linearizability?',
-  module: '5.1',
-  objective: 'reason-about-a-cut',
-  concept: 'linearizability',
-  teaches: 'when-the-network-splits#cap-said-exactly',
-  cards: ['linearizable-means', 'ben-reads-the-free-seat'],
 
   draw(random, level) {
     const first = between(random, 1, 7);

@@ -23,11 +23,6 @@ const exchanges = {
 export const mergeTheCarts: Family<Carts> = {
   id: 'merge-the-carts',
   title: 'What does this set hold after the merge?',
-  module: '5.3',
-  objective: 'judge-when-a-crdt-fits',
-  concept: 'or-set',
-  teaches: 'data-that-merges#tags-for-additions',
-  cards: ['or-set-tea-survives'],
 
   draw(random, level) {
     const products = shuffled(['tea', 'jam', 'oil', 'ham'], random).slice(0, 2);

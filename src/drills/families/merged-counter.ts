@@ -22,11 +22,6 @@ const cToB: Merge = [2, 1];
 export const mergedCounter: Family<WithMistakes<Counter>> = {
   id: 'merged-counter',
   title: 'What does this counter show after these merges?',
-  module: '5.3',
-  objective: 'judge-when-a-crdt-fits',
-  concept: 'g-counter',
-  teaches: 'data-that-merges#a-number-each',
-  cards: ['counter-with-a-number-each'],
 
   draw(random, level) {
     const draw = () => drawCounter(random, level);

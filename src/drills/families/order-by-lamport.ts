@@ -30,11 +30,6 @@ const MOST_IN_A_ROW = 3;
 export const orderByLamport: Family<Chat> = {
   id: 'order-by-lamport',
   title: 'How do Lamport clocks order these events?',
-  module: '5.1',
-  objective: 'order-events',
-  concept: 'lamport-clock',
-  teaches: 'no-clock-to-agree-on#lamport-rule',
-  cards: ['lamport-on-receipt'],
 
   draw: (random, level) =>
     drawUntil(

@@ -22,11 +22,6 @@ const values = ['db2', 'db3', 'db4'];
 export const paxosValue: Family<Attempt> = {
   id: 'paxos-value',
   title: 'Which value may Paxos propose now?',
-  module: '5.2',
-  objective: 'state-what-flp-forbids',
-  concept: 'paxos',
-  teaches: 'paxos-in-two-phases#the-two-phases',
-  cards: ['proposer-takes-the-value-it-hears'],
 
   draw(random, level) {
     const [wish, one, other] = shuffled(values, random) as [string, string, string];

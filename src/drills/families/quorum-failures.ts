@@ -21,11 +21,6 @@ interface Comparison {
 export const quorumFailures: Family<Comparison> = {
   id: 'quorum-failures',
   title: 'Which failures does this quorum survive?',
-  module: '5.2',
-  objective: 'weigh-the-price-of-consensus',
-  concept: 'quorum',
-  teaches: 'agreeing-on-one-value#how-many-nodes',
-  cards: ['crash-faults-need-two-f-plus-one', 'four-members-tolerate-one'],
 
   draw(random, level) {
     const asksForSurvivor = random() < 0.5;

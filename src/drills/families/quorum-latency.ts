@@ -24,11 +24,6 @@ const roundTripsMs = { Paris: 10, Stockholm: 20, Madrid: 30, Virginia: 90, Mumba
 export const quorumLatency: Family<WithMistakes<Workload>> = {
   id: 'quorum-latency',
   title: 'How long does this quorum take across these regions?',
-  module: '5.2',
-  objective: 'weigh-the-price-of-consensus',
-  concept: 'consensus',
-  teaches: 'when-agreement-is-worth-it#price-in-round-trips',
-  cards: ['wait-limits-latency-only'],
 
   draw: (random, level) =>
     drawWithMistakes(

@@ -23,11 +23,6 @@ const outcomes = ['old', 'new', 'error'] as const;
 export const readDuringACut: Family<Cut> = {
   id: 'read-during-a-cut',
   title: 'What can each side of this partition answer?',
-  module: '5.1',
-  objective: 'reason-about-a-cut',
-  concept: 'cap-theorem',
-  teaches: 'when-the-network-splits#choose-for-each-read',
-  cards: ['cap-choice-case'],
 
   draw(random, level) {
     const wanted = oneOf(random, outcomes);

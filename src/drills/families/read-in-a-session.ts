@@ -24,11 +24,6 @@ interface Thread {
 export const readInASession: Family<WithMistakes<Thread>> = {
   id: 'read-in-a-session',
   title: 'What can this client see next?',
-  module: '5.3',
-  objective: 'compare-consistency-models',
-  concept: 'session-guarantees',
-  teaches: 'what-a-session-expects#four-promises',
-  cards: ['own-write-not-shown', 'comments-go-backwards'],
 
   draw: (random, level) => drawWithMistakes(random, () => drawThread(random, level), answersOf),
 

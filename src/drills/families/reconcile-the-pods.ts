@@ -27,11 +27,6 @@ const troubleAt = { 1: 'down', 2: 'news', 3: 'cache' } as const;
 export const reconcileThePods: Family<WithMistakes<Round>> = {
   id: 'reconcile-the-pods',
   title: 'What does this controller do next?',
-  module: '5.1',
-  objective: 'retry-safely',
-  concept: 'level-triggered',
-  teaches: 'kubernetes-as-an-example#reconcile-from-state',
-  cards: ['level-triggered-means', 'what-a-controller-compares'],
 
   draw: (random, level) =>
     drawWithMistakes(

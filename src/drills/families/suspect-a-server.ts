@@ -29,11 +29,6 @@ const questionAt = { 1: 'now', 2: 'wrongly', 3: 'ever' } as const;
 export const suspectAServer: Family<WithMistakes<Cluster>> = {
   id: 'suspect-a-server',
   title: 'Which servers will be marked as down?',
-  module: '5.1',
-  objective: 'tell-slow-from-dead',
-  concept: 'failure-detector',
-  teaches: 'slow-or-dead#no-bound-on-delay',
-  cards: ['timeout-marks-a-choice'],
 
   draw: (random, level) =>
     drawWithMistakes(

@@ -20,11 +20,6 @@ interface Page {
 export const timeAPage: Family<WithMistakes<Page>> = {
   id: 'time-a-page',
   title: 'How long does this page take to load?',
-  module: '5.1',
-  objective: 'name-the-difficulties',
-  concept: 'round-trip-time',
-  teaches: 'how-far-is-a-network-call#trips-add-up',
-  cards: ['dependent-trips-add-up'],
 
   draw: (random, level) => drawWithMistakes(random, () => drawPage(random, level), answersOf),
 

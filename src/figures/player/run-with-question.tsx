@@ -3,6 +3,7 @@
  * whether the answer is saved.
  */
 import { useEffect, useId, useRef, useState, type Dispatch, type StateUpdater } from 'preact/hooks';
+import { leftOut } from '#base/left-out.ts';
 import type { Run } from '#content/figure.ts';
 import { bringIntoView } from '#ui/layout/bring-into-view.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -15,7 +16,9 @@ import { RunView } from './run-view.tsx';
 import css from './run-with-question.module.css';
 import { useRunPlayer } from './use-run-player.ts';
 
-const loadProofPanel = async () => (await import('#figures/proof/proof-panel.tsx')).ProofPanel;
+const loadProofPanel = import.meta.env.WITHOUT_LAB
+  ? leftOut
+  : async () => (await import('#figures/proof/proof-panel.tsx')).ProofPanel;
 
 export interface RunWithQuestionProps {
   readonly run: Run;

@@ -7,6 +7,7 @@ import { SourceLine } from '#ui/text/source-line.tsx';
 import { classNames } from '#ui/styles/class-names.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
 import type { Screen } from '#features/page/screen.ts';
+import { counted } from '#features/words/counted.ts';
 import { createLearnModel } from './learn-model.ts';
 import styles from './learn-screen.module.css';
 import { ModuleStep } from './module-step.tsx';
@@ -33,11 +34,11 @@ function LearnView({ data: { index, front } }: { readonly data: LearnData }) {
     <div class={classNames('page', styles.page)} data-columns>
       <PageHeader title={track.title} />
       <p class="quiet">
-        {track.subtitle} · {index.modules.length} modules · about {Math.round(index.minutes / 30) / 2} hours
+        {track.subtitle} · {counted(index.modules.length, 'module')} · about {lengthWords(index.minutes)}
       </p>
       <Path index={index} front={front} model={model} />
       <div class={styles.about}>
-        <Shelf index={index} />
+        <Shelf index={index} front={front} />
         <section class="stack">
           <h2>About this course</h2>
           {track.opening.map((text) => (
@@ -48,11 +49,8 @@ function LearnView({ data: { index, front } }: { readonly data: LearnData }) {
         <Readings title="Books" readings={track.books} front={front} />
         <Readings title="Papers" readings={track.papers} front={front} />
         <section class="stack">
-          <h2>The five foundations</h2>
-          <p class="quiet">
-            This is the last of five tracks, which is why its modules begin at {index.modules[0]?.id}. You can take it
-            without the others.
-          </p>
+          <h2>{track.recapTitle ?? 'What it builds on'}</h2>
+          {track.recapIntro !== undefined && <Prose as="p" class="quiet" text={track.recapIntro} />}
           <Named entries={track.recap} />
         </section>
         <blockquote class={styles.quote}>
@@ -63,6 +61,10 @@ function LearnView({ data: { index, front } }: { readonly data: LearnData }) {
     </div>
   );
 }
+
+/** Minutes for a short course, and otherwise hours, to the nearest half. */
+const lengthWords = (minutes: number): string =>
+  minutes < 60 ? counted(minutes, 'minute') : counted(Math.round(minutes / 30) / 2, 'hour');
 
 interface PartProps {
   readonly index: TrackIndex;
@@ -102,18 +104,20 @@ function Path({ index, front, model }: PartProps & { readonly model: ReturnType<
   );
 }
 
-function Shelf({ index }: { readonly index: TrackIndex }) {
+function Shelf({ index, front: { track, questions, records } }: PartProps) {
   return (
     <nav aria-label="Also in this track">
       <Sheet tone="list">
         <LinkRow href={href('/concepts/')} end={index.keyConcepts.length}>
           Key concepts
         </LinkRow>
-        <LinkRow href={href('/questions/')} end="6">
+        <LinkRow href={href('/questions/')} end={questions}>
           Questions to ask
         </LinkRow>
-        <LinkRow href={href('/learn/records/')}>Seen on real servers</LinkRow>
-        <LinkRow href="#books" end="6">
+        {!import.meta.env.WITHOUT_LAB && records > 0 && (
+          <LinkRow href={href('/learn/records/')}>Seen on real servers</LinkRow>
+        )}
+        <LinkRow href="#books" end={track.books.length + track.papers.length}>
           Books and papers
         </LinkRow>
       </Sheet>

@@ -4,6 +4,7 @@ import { href } from '#services/device/navigation-service.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { Rail } from '#ui/charts/rail.tsx';
+import { counted } from '#features/words/counted.ts';
 import styles from './learn-screen.module.css';
 
 interface ModuleStepProps {
@@ -37,7 +38,9 @@ export function ModuleStep({ module, state, readSections }: ModuleStepProps) {
       {isReadable && <Sections module={module} state={state} readSections={readSections} />}
       {module.deeper.length > 0 && (
         <div class={styles.deeper}>
-          <Disclosure summary={<span class="quiet">Go deeper · {module.deeper.length} optional sections</span>}>
+          <Disclosure
+            summary={<span class="quiet">Go deeper · {counted(module.deeper.length, 'optional section')}</span>}
+          >
             <ul class="lines">
               {module.deeper.map(({ id, title, minutes }) => (
                 <li key={id}>
@@ -84,7 +87,7 @@ function stateWords(module: ModuleSummary, state: ModuleState | undefined): stri
   const best = state?.best ? ` ${state.best.right}/${state.best.of}` : '';
   switch (state?.state) {
     case 'started':
-      return `${state.sectionsRead} of ${module.sections.length} sections read`;
+      return `${state.sectionsRead} of ${counted(module.sections.length, 'section')} read`;
     case 'read':
       return best ? `read · best check${best}` : 'read · ready for the check';
     case 'passed':
@@ -92,6 +95,6 @@ function stateWords(module: ModuleSummary, state: ModuleState | undefined): stri
     case 'durable':
       return 'all key concepts are durable';
     default:
-      return `${module.sections.length} sections · not started`;
+      return `${counted(module.sections.length, 'section')} · not started`;
   }
 }

@@ -42,15 +42,22 @@ function PractiseView({ data: { modules, drills } }: { readonly data: PractiseDa
           </Button>
         </Sheet>
         <Sheet tone="list">
-          <LinkRow href={href('/puzzles/')}>Puzzles: play the network</LinkRow>
-          <LinkRow href={href('/lab/')}>Lab: any protocol, any fault</LinkRow>
+          {!import.meta.env.WITHOUT_LAB && (
+            <>
+              <LinkRow href={href('/puzzles/')}>Puzzles: play the network</LinkRow>
+              <LinkRow href={href('/lab/')}>Lab: any protocol, any fault</LinkRow>
+            </>
+          )}
           <LinkRow href={href('/questions/')}>Questions to ask at work</LinkRow>
           <LinkRow href={href('/questions/review/')}>Design review of your own system</LinkRow>
         </Sheet>
       </div>
       <section class="stack">
-        <h2>Checks and drills</h2>
-        <p class="quiet">A check tests a whole module, while a drill lets you practise one rule on new examples.</p>
+        <h2>{drills.length > 0 ? 'Checks and drills' : 'Checks'}</h2>
+        <p class="quiet">
+          A check tests a whole module
+          {drills.length > 0 && ', while a drill lets you practise one rule on new examples'}.
+        </p>
         <div class={styles.columns}>
           {modules.map(({ id, title, hue }) => (
             <div key={id} class={styles.module} data-hue={hue}>
@@ -62,15 +69,17 @@ function PractiseView({ data: { modules, drills } }: { readonly data: PractiseDa
                   <strong>Check {id}</strong>
                 </LinkRow>
               </div>
-              <Sheet tone="list">
-                {drills
-                  .filter(({ module }) => module === id)
-                  .map((family) => (
-                    <LinkRow key={family.id} href={href(`/practise/drills/${family.id}/`)}>
-                      {family.title}
-                    </LinkRow>
-                  ))}
-              </Sheet>
+              {drills.some(({ module }) => module === id) && (
+                <Sheet tone="list">
+                  {drills
+                    .filter(({ module }) => module === id)
+                    .map((family) => (
+                      <LinkRow key={family.id} href={href(`/practise/drills/${family.id}/`)}>
+                        {family.title}
+                      </LinkRow>
+                    ))}
+                </Sheet>
+              )}
             </div>
           ))}
         </div>

@@ -28,7 +28,7 @@ function DesignReviewView({ data: pages }: { readonly data: QuestionPages }) {
       <PageHeader title="Design review" back={{ path: '/questions/', name: 'Questions to ask' }} />
       <StorageNotice fault={fault} onRetry={() => void model.retry()} />
       {pages.workedExamples.length > 0 && <WorkedExamples pages={pages} />}
-      {place === null && <p class="read">Name a system of your own, and put the six questions to it.</p>}
+      {place === null && <p class="read">Name a system of your own, and put the course’s questions to it.</p>}
       {place !== null && draft && <ReviewForm key={draft.review} draft={draft} model={model} questions={questions} />}
       {kept !== null && !draft && <KeptReviews reviews={kept} model={model} questions={questions} />}
     </div>

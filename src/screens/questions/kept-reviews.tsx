@@ -26,7 +26,7 @@ export function KeptReviews({ reviews, model, questions }: KeptReviewsProps) {
         Your reviews
       </h2>
       {reviews.length === 0 ? (
-        <EmptyState title="No reviews yet">Name a system of your own, and put the six questions to it.</EmptyState>
+        <EmptyState title="No reviews yet">Name a system of your own, and put the course’s questions to it.</EmptyState>
       ) : (
         <Sheet tone="list">
           {reviews.map((review) => (

@@ -24,21 +24,19 @@ export const questionsScreen: Screen<QuestionsData> = {
   load: async (_params, content) => {
     const [pages, { modules }] = await Promise.all([content.questions(), content.track()]);
     const texts = pages.questions.map(({ why, examples, traps }) => [why, examples, traps]);
-    return { pages: { ...pages, sources: citedOrder(texts, pages.sources) }, modules };
+    return { pages: { ...pages, sources: citedOrder([pages.intro, texts], pages.sources) }, modules };
   },
   title: () => 'Questions to ask',
   View: QuestionsView,
 };
 
 function QuestionsView({ data }: { readonly data: QuestionsData }) {
-  const { questions, workedExamples, sources } = data.pages;
+  const { intro, questions, workedExamples, sources } = data.pages;
   return (
     <References sources={sources}>
       <div class="page">
         <PageHeader title="Questions to ask" back={{ path: '/practise/', name: 'Practise' }} />
-        <p class={`read ${styles.intro}`}>
-          Six questions for any design with more than one machine: yours, or one that you are asked to approve.
-        </p>
+        <Prose as="p" class={`read ${styles.intro}`} text={intro} />
         {questions.map((question, index) => (
           <QuestionCard key={question.id} question={question} number={index + 1} data={data} />
         ))}

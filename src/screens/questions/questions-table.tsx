@@ -3,7 +3,7 @@ import { Prose } from '#figures/prose.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import styles from './questions-screen.module.css';
 
-/** All six questions on one page. Only this table is printed, with room to write beside each question. */
+/** All questions on one page. Only this table is printed, with room to write beside each question. */
 export function QuestionsTable({ questions }: { readonly questions: readonly Question[] }) {
   return (
     <section class={`stack ${styles.table}`} id="table">

@@ -60,7 +60,7 @@ export function ReaderEnd({ content, section, model, place }: ReaderEndProps) {
           <h2>Ask this about your system</h2>
           <Prose as="p" class="read" text={section.ask.text} />
           <p>
-            <a href={href(`/questions/#${section.ask.question}`)}>The six questions</a>
+            <a href={href(`/questions/#${section.ask.question}`)}>Questions to ask</a>
           </p>
         </Sheet>
         <Deferred load={loadInstallOffer} props={{}} />

@@ -1,3 +1,4 @@
+import { leftOut } from '#base/left-out.ts';
 import { Fragment } from 'preact';
 import type { ModuleContent } from '#content/compiled.ts';
 import { isExperiment, predictionOf } from '#content/minutes.ts';
@@ -15,8 +16,12 @@ import type { ReaderModel } from './reader-model.ts';
 import styles from './reader-screen.module.css';
 
 const loadOwnWords = async () => (await import('./own-words.tsx')).OwnWordsQuestion;
-const loadRecord = async () => (await import('#figures/transcript/record-in-text.tsx')).RecordInText;
-const loadModelMap = async () => (await import('#figures/model-map/model-map.tsx')).ModelMap;
+const loadRecord = import.meta.env.WITHOUT_LAB
+  ? leftOut
+  : async () => (await import('#figures/transcript/record-in-text.tsx')).RecordInText;
+const loadModelMap = import.meta.env.WITHOUT_LAB
+  ? leftOut
+  : async () => (await import('#figures/model-map/model-map.tsx')).ModelMap;
 
 interface GuessFirstProps {
   readonly section: Section;

@@ -56,8 +56,8 @@ function Fields({ model: { field } }: { readonly model: SettingsModel }) {
 function ReadingSample() {
   return (
     <div class={`stack loose ${styles.sample}`} role="group" aria-label="Text preview">
-      <p class="read">You ask another machine to do something, and nothing comes back.</p>
-      <p class="read">Perhaps your request was lost. Perhaps it was done, and the answer was lost.</p>
+      <p class="read">This is how the text of a lesson looks.</p>
+      <p class="read">Choose the size and the typeface that you can read for ten minutes without effort.</p>
     </div>
   );
 }

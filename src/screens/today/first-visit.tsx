@@ -19,7 +19,7 @@ interface FirstVisitProps {
 }
 
 /** Asks the first question of the course, and then shows the run that answers it. */
-export function FirstVisit({ track: { hook, modules }, answered, onAnswer }: FirstVisitProps) {
+export function FirstVisit({ track: { hook, modules, subject }, answered, onAnswer }: FirstVisitProps) {
   const services = useServices();
   const [chosen, setChosen] = useState<string | null>(null);
   const [isAnswered, setAnswered] = useState(false);
@@ -92,7 +92,7 @@ export function FirstVisit({ track: { hook, modules }, answered, onAnswer }: Fir
         )}
       </section>
       <section class={`stack loose ${styles.about}`}>
-        <p>Quorum is a course on distributed systems that runs on your phone, works offline and needs no account.</p>
+        <p>Quorum is a course on {subject} that runs on your phone, works offline and needs no account.</p>
         <ul class="stack loose">
           {modules.map(({ id, title, hue, minutes, topics }) => (
             <li key={id} class="stack tight" data-hue={hue}>

@@ -214,7 +214,7 @@ function practiceWords(isCourseDone: boolean, { concepts, today }: Day): Omit<St
   if (isCourseDone && today % 3 === 1)
     return {
       title: 'Apply it to your own system',
-      reason: 'No cards are due, so try the course’s six questions on a design from work.',
+      reason: 'No cards are due, so try the course’s questions on a design from work.',
       action: ['Start', '/questions/review/'],
     };
   return {

@@ -4,4 +4,6 @@ export type DrillOf = (head: ItemHead) => Item;
 
 /** Loads the families of drills. Resolves to `null` if their code is neither on the device nor available from the network. */
 export const loadDrills = (): Promise<DrillOf | null> =>
-  import('#drills/drill-of.ts').then(({ drillOf }) => drillOf).catch(() => null);
+  import.meta.env.WITHOUT_LAB
+    ? Promise.resolve(null)
+    : import('#drills/drill-of.ts').then(({ drillOf }) => drillOf).catch(() => null);

@@ -29,5 +29,5 @@ test.each<[Partial<FamilySummary>, string]>([
   [{ teaches: 'two-harbours#gone' }, 'teaches: no core section of module 9.1 has the paragraph two-harbours#gone'],
   [{ teaches: 'in-the-fog#depths' }, 'teaches: no core section of module 9.1 has the paragraph in-the-fog#depths'],
 ])('a family with %j is refused', (change, issue) => {
-  expect(check(change)).toEqual([`src/drills/families/compare-vectors.ts: ${issue}`]);
+  expect(check(change)).toEqual([`content/ferries/drills.json: drills[0].${issue}`]);
 });

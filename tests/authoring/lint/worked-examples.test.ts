@@ -55,7 +55,7 @@ test('an example with an answer missing is rejected', () => {
 });
 
 test('an example answers each question once, in the order of the questions', () => {
-  const wrong = `${first}.answers: it answers each of the six questions once, in their order`;
+  const wrong = `${first}.answers: it answers each of the questions once, in their order`;
   expect(issuesAfter(({ answers }) => void answers.reverse())).toEqual([wrong]);
   expect(issuesAfter(({ answers }) => void (answers[0] = { ...answers[0], ...answers[1] } as never))).toEqual([wrong]);
 });

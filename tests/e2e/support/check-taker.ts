@@ -5,7 +5,7 @@ import type { AnswerForms } from '#assessment/response.ts';
 import type { Item } from '#content/item.ts';
 import { families } from '#drills/catalog.ts';
 import { parseDrillId } from '#drills/drill-head.ts';
-import { makeDrill } from '#drills/drill.ts';
+import { sampleDrill } from '#tests/drills/sample-drill.ts';
 import { responseTo } from '#tests/support/responses.ts';
 import { checkBank } from './course.ts';
 import { storedRows } from './stored.ts';
@@ -54,7 +54,7 @@ export async function itemsLeft(page: Page, module: string): Promise<readonly It
     .flatMap((attempt) => attempt.items.slice(attempt.answers.length))
     .flatMap((id) => {
       const drill = parseDrillId(id, families);
-      return drill ? [makeDrill(drill.family, drill.level, drill.seed)] : items.filter((item) => item.id === id);
+      return drill ? [sampleDrill(drill.family, drill.level, drill.seed)] : items.filter((item) => item.id === id);
     });
 }
 

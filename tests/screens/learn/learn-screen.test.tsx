@@ -31,7 +31,7 @@ test('the state of a module changes from open to begun, read and passed', async 
   await renderScreen(learnScreen, {}, services);
   expect(screen.getByText(/1 sections? · not started/)).toBeTruthy();
   await record(services, { kind: 'sectionReached', section: 'two-harbours', module: '9.1', screen: 1 });
-  expect(await screen.findByText(/0 of 1 sections read/)).toBeTruthy();
+  expect(await screen.findByText(/0 of 1 section read/)).toBeTruthy();
   await record(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
   expect(await screen.findByText(/read · ready for the check/)).toBeTruthy();
   await waitFor(() =>

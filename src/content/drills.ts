@@ -1,0 +1,16 @@
+import * as z from 'zod';
+import { moduleId, paragraphRef, schemaKey, slug } from './ids.ts';
+
+/** Gives a family of drills, which is written in code, its place in a course. */
+const placedFamily = z.strictObject({
+  /** The id of a family in `src/drills/catalog.ts`. */
+  id: slug,
+  module: moduleId,
+  objective: slug,
+  concept: slug,
+  teaches: paragraphRef,
+  /** The cards whose rule its drills apply. The first one returns the next day if a learner misses a drill. */
+  cards: z.tuple([slug], slug),
+});
+
+export const drillsFile = z.strictObject({ ...schemaKey, drills: z.array(placedFamily) });

@@ -1,0 +1,9 @@
+import type { Item } from '#content/item.ts';
+import { makeDrill } from '#drills/drill.ts';
+import type { Family, Level } from '#drills/family.ts';
+
+const place = { objective: 'an-objective', concept: 'a-concept', card: 'a-card', teaches: 'a-section#a-paragraph' };
+
+/** A drill for tests that care about its question, and not about where a course puts it. */
+export const sampleDrill = (family: Family, level: Level, seed: number): Item =>
+  makeDrill(family, level, seed, { ...place, id: `${family.id}/${level}/${seed}` });
