@@ -13,6 +13,8 @@ import type { EventHead, EventOf, GradeOutcome } from './event.ts';
 import { LONGEST_OWN_WORDS_CHARACTERS } from './limits.ts';
 import type { Projection } from './projection.ts';
 import type { CardRow } from './rows.ts';
+import { afterCardReworded, afterTextsWritten } from './writing-projection.ts';
+import { blankWriting, REVISION_FIELD, textOf, type WritingRow } from './writing.ts';
 
 /** To tell whether a card is durable, we need the first grade of this many days. */
 const FIRST_GRADES_KEPT = 3;
@@ -62,12 +64,18 @@ export const cardProjection: Projection<'card'> = {
     cardResumed: (row) => ({ ...row, isSuspended: false, buriedUntil: null }),
     cardBuried: (row, { until }) => ({ ...row, buriedUntil: until }),
     cardReset: (row) => ({ ...row, ...forgotten }),
-    cardReworded: (row, { prompt, answer }) => ({
-      ...row,
-      reworded: prompt === '' && answer === '' ? null : { prompt: truncate(prompt), answer: truncate(answer) },
-    }),
+    cardReworded: (row, event) => withWording(row, afterCardReworded(row.wording ?? blankWriting(row.card), event)),
+    textsWritten: (row, event) => withWording(row, afterTextsWritten(row.wording ?? blankWriting(row.card), event)),
   },
 };
+
+/** Older apps did not say which revision a wording is for, so it is taken from the grade before or after it. */
+function withWording(row: CardRow, wording: WritingRow): CardRow {
+  const prompt = truncate(textOf(wording, 'prompt'));
+  const answer = truncate(textOf(wording, 'answer'));
+  const major = Number(textOf(wording, REVISION_FIELD)) || row.major;
+  return { ...row, wording, reworded: prompt === '' && answer === '' ? null : { prompt, answer, major } };
+}
 
 /**
  * If a grade belongs to a later major revision, the card counts as new, because its question has changed and the old
@@ -113,7 +121,8 @@ function graded(
     isSureAndWrong,
     isSuspended: before.isSuspended,
     buriedUntil: before.buriedUntil,
-    reworded: before.reworded,
+    reworded: before.reworded?.major === 0 ? { ...before.reworded, major: event.major } : before.reworded,
+    wording: before.wording,
   };
 }
 

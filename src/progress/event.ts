@@ -7,6 +7,7 @@ import type { Confidence } from '#assessment/response.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import type { Instant, StudyDay } from '#scheduling/study-day.ts';
 import type { SettingName } from './settings.ts';
+import type { Texts, WritingKind } from './writing.ts';
 
 export interface EventHead extends Instant {
   /** `device-seq-nonce`. */
@@ -56,6 +57,18 @@ interface CardAnswer {
   readonly outcome: GradeOutcome | null;
 }
 
+/** A change to one writing. `writing-edits.ts` makes these. */
+export interface WritingEdit {
+  readonly key: string;
+  readonly texts?: Texts;
+  /** The versions that the new texts replace. */
+  readonly replaces?: readonly { readonly field: string; readonly version: string }[];
+  /** Deletes the writing, unless it has a version that is not among these. */
+  readonly deletes?: readonly string[];
+  /** Takes back these deletions. */
+  readonly revives?: readonly string[];
+}
+
 export type EventBody =
   | ({
       readonly kind: 'cardGraded';
@@ -72,7 +85,7 @@ export type EventBody =
   | { readonly kind: 'cardBuried'; readonly card: string; readonly until: StudyDay }
   /** Deletes the card's memory, so that the card is new again. */
   | { readonly kind: 'cardReset'; readonly card: string }
-  /** The learner's own wording. Empty strings restore the wording of the course. */
+  /** The learner's own wording, as older apps wrote it. Empty strings restore the wording of the course. */
   | { readonly kind: 'cardReworded'; readonly card: string; readonly prompt: string; readonly answer: string }
   /** Saves the learner's place in a section. `screen` is the open screen, counted from 0. */
   | { readonly kind: 'sectionReached'; readonly section: string; readonly module: string; readonly screen: number }
@@ -141,6 +154,14 @@ export type EventBody =
       /** Cards that are added to the reviews because of this. */
       readonly cards: readonly string[];
     } & PuzzleTry)
+  /** Changes to writings of one kind. `version` names the texts and deletions that they add. */
+  | {
+      readonly kind: 'textsWritten';
+      readonly of: WritingKind;
+      readonly version: string;
+      readonly edits: readonly WritingEdit[];
+    }
+  /** Only older apps write this event and the next. */
   | {
       readonly kind: 'designReviewSaved';
       readonly review: string;

@@ -1,10 +1,13 @@
-import type { EventBody } from './event.ts';
+import type { EventBody, WritingEdit } from './event.ts';
 
 /** The longest event that the log accepts, as a line of JSON. Nobody types that much in one answer. */
 export const LONGEST_EVENT_CHARACTERS = 100_000;
 
 /** The longest text that a learner can write for one side of a card. */
 export const LONGEST_OWN_WORDS_CHARACTERS = 5000;
+
+/** The longest id, key or name of a field. */
+export const LONGEST_NAME_CHARACTERS = 200;
 
 /** The most events that a log can hold: enough for five hundred answers a day for five years. */
 export const MOST_EVENTS = 1_000_000;
@@ -32,7 +35,12 @@ export function unfitReason(body: EventBody): string | null {
     return value;
   });
   if (!isFinite) return `a number in ${body.kind} is not finite`;
+  if (body.kind === 'textsWritten' && !body.edits.every(hasFitNames))
+    return `a name in ${body.kind} is empty or longer than ${LONGEST_NAME_CHARACTERS} characters`;
   if (text.length > LONGEST_EVENT_CHARACTERS)
     return `${body.kind} is longer than ${LONGEST_EVENT_CHARACTERS} characters`;
   return null;
 }
+
+const hasFitNames = ({ key, texts = {} }: WritingEdit): boolean =>
+  [key, ...Object.keys(texts)].every(({ length }) => length > 0 && length <= LONGEST_NAME_CHARACTERS);

@@ -2,7 +2,6 @@ import type { Memory } from '#scheduling/memory.ts';
 import { cardProjection } from './card-projection.ts';
 import { calibrationProjection, checkProjection } from './check-projection.ts';
 import { dayProjection } from './day-projection.ts';
-import { designReviewProjection } from './design-review-projection.ts';
 import type { ProgressEvent } from './event.ts';
 import { practiceProjection } from './practice-projection.ts';
 import type { Projection } from './projection.ts';
@@ -10,6 +9,7 @@ import { puzzleProjection } from './puzzle-projection.ts';
 import { conceptProjection, promptProjection, sectionProjection } from './reading-projections.ts';
 import type { Rows, SubjectKind } from './rows.ts';
 import { settingsProjection } from './settings-projection.ts';
+import { writingProjection } from './writing-projection.ts';
 
 const projections: { readonly [Kind in SubjectKind]: Projection<Kind> } = {
   card: cardProjection,
@@ -21,7 +21,12 @@ const projections: { readonly [Kind in SubjectKind]: Projection<Kind> } = {
   day: dayProjection,
   puzzle: puzzleProjection,
   calibration: calibrationProjection,
-  designReview: designReviewProjection,
+  ownCard: writingProjection,
+  wording: writingProjection,
+  note: writingProjection,
+  answer: writingProjection,
+  designReview: writingProjection,
+  labSetUp: writingProjection,
   settings: settingsProjection,
 };
 

@@ -12,6 +12,7 @@ import type { ReviewCard } from '#scheduling/queue.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import type { EventOf } from './event.ts';
 import type { Settings } from './settings.ts';
+import type { WritingKind, WritingRow } from './writing.ts';
 
 /** The interfaces from `scheduling` say what most of the fields mean. */
 export interface CardRow extends CardMemory, ReviewCard, DurabilityCard, GrownCard {
@@ -24,7 +25,10 @@ export interface CardRow extends CardMemory, ReviewCard, DurabilityCard, GrownCa
   readonly daysKnown: number;
   /** Whether any grade on `lastDay` was Again. */
   readonly isMissedOnLastDay: boolean;
-  readonly reworded: { readonly prompt: string; readonly answer: string } | null;
+  /** The learner's own wording, and the major revision that it was written for, which is 0 if that is not known. */
+  readonly reworded: { readonly prompt: string; readonly answer: string; readonly major: number } | null;
+  /** A copy of the card's row of the kind `wording`, so that a review needs to read only one row. */
+  readonly wording?: WritingRow | undefined;
 }
 
 export interface SectionRow {
@@ -115,18 +119,13 @@ export interface PuzzleRow {
   readonly lastAt: number;
 }
 
-export interface DesignReviewRow extends Pick<EventOf<'designReviewSaved'>, 'review' | 'system' | 'answers'> {
-  readonly savedAt: number;
-  readonly isDeleted: boolean;
-}
-
 export type SettingsRow = Settings;
 
 /**
  * The type of row for each kind of subject. A subject is `<kind>:<key>`. `practice`, `calibration` and `settings` have
  * one row each, with the key `all`.
  */
-export interface Rows {
+export interface Rows extends Record<WritingKind, WritingRow> {
   card: CardRow;
   section: SectionRow;
   prompt: PromptRow;
@@ -136,7 +135,6 @@ export interface Rows {
   day: DayRow;
   puzzle: PuzzleRow;
   calibration: CalibrationRow;
-  designReview: DesignReviewRow;
   settings: SettingsRow;
 }
 export type SubjectKind = keyof Rows;

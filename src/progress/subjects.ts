@@ -6,6 +6,7 @@ import { answerForms } from '#assessment/response.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import type { EventHead, EventKind, EventOf, LogEvent, ProgressEvent } from './event.ts';
 import type { Subject, SubjectKind } from './rows.ts';
+import { writingKinds } from './writing.ts';
 
 type SubjectsOfKind = { readonly [Kind in EventKind]: (event: EventOf<Kind>) => readonly Subject[] };
 
@@ -16,7 +17,7 @@ const subjects: SubjectsOfKind = {
   cardResumed: ({ card }) => [`card:${card}`],
   cardBuried: ({ card }) => [`card:${card}`],
   cardReset: ({ card }) => [`card:${card}`],
-  cardReworded: ({ card }) => [`card:${card}`],
+  cardReworded: ({ card }) => [`card:${card}`, `wording:${card}`],
   sectionReached: ({ section }) => [`section:${section}`],
   sectionRead: (event) => [`section:${event.section}`, dayOf(event)],
   sectionMarked: ({ section }) => [`section:${section}`],
@@ -37,6 +38,8 @@ const subjects: SubjectsOfKind = {
   },
   puzzleAttempted: ({ puzzle }) => [`puzzle:${puzzle}`],
   puzzleSolved: (event) => [`puzzle:${event.puzzle}`, dayOf(event)],
+  textsWritten: ({ of, edits }) =>
+    edits.flatMap(({ key }): Subject[] => (of === 'wording' ? [`wording:${key}`, `card:${key}`] : [`${of}:${key}`])),
   designReviewSaved: ({ review }) => [`designReview:${review}`],
   designReviewDeleted: ({ review }) => [`designReview:${review}`],
   settingChanged: () => ['settings:all'],
@@ -51,11 +54,17 @@ export function subjectsOf(event: LogEvent): readonly Subject[] {
 }
 
 /**
- * Whether this version knows the event's kind and, for an answer in a check, the form of the answer. The log also keeps
+ * Whether this version knows the event's kind and also the form of its answer or the kind of its writing. The log also keeps
  * the events that this version does not know, and they count as soon as a newer version knows them.
  */
 export function isKnown(event: LogEvent): event is ProgressEvent {
+  if (event.kind === 'textsWritten') return !hasUnknownWriting(event);
   return Object.hasOwn(subjects, event.kind) && !(event.kind === 'checkAnswered' && hasUnknownAnswer(event));
+}
+
+function hasUnknownWriting(event: LogEvent): boolean {
+  const { of } = event as { readonly of?: unknown };
+  return typeof of === 'string' && !writingKinds.some((kind) => kind === of);
 }
 
 /** An event that has not been validated yet may have no answer at all. That makes it invalid, but not unknown. */

@@ -8,9 +8,16 @@ import type { Response } from '#assessment/kinds.ts';
 import type { AnswerForms } from '#assessment/response.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { EventKind, EventOf, LogEvent } from '#progress/event.ts';
-import { FURTHEST_OFFSET_MINUTES, LARGEST_SEQ, LONGEST_EVENT_CHARACTERS } from '#progress/limits.ts';
+import {
+  FURTHEST_OFFSET_MINUTES,
+  LARGEST_SEQ,
+  LONGEST_EVENT_CHARACTERS,
+  LONGEST_NAME_CHARACTERS,
+} from '#progress/limits.ts';
 import { latestTick, parseEventId } from '#progress/order.ts';
 import { isKnown } from '#progress/subjects.ts';
+import { MOST_EDITS } from '#progress/writing-edits.ts';
+import { writingKinds } from '#progress/writing.ts';
 import { DAY_MS } from '#scheduling/study-day.ts';
 
 z.config(en());
@@ -21,7 +28,7 @@ const LAST_MS = 8.64e15;
 /** Unknown fields are kept, so this limits how deeply a file can nest values in them. */
 const DEEPEST_NESTING = 16;
 
-const shortText = z.string().check(z.minLength(1), z.maxLength(200));
+const shortText = z.string().check(z.minLength(1), z.maxLength(LONGEST_NAME_CHARACTERS));
 const text = z.string().check(z.maxLength(LONGEST_EVENT_CHARACTERS));
 const count = z.int().check(z.minimum(0), z.maximum(1_000_000));
 const fraction = z.number().check(z.minimum(0), z.maximum(1));
@@ -74,6 +81,14 @@ const answerForms: { readonly [Form in keyof AnswerForms]: z.ZodMiniType<AnswerF
 const response = z
   .looseObject({ kind: shortText, ...z.partial(z.object(answerForms)).shape })
   .check(z.refine((given) => Object.keys(answerForms).some((form) => form in given), 'it holds no answer'));
+
+const writingEdit = z.looseObject({
+  key: shortText,
+  texts: z.exactOptional(z.record(shortText, text)),
+  replaces: z.exactOptional(z.array(z.looseObject({ field: shortText, version: shortText })).check(z.maxLength(1000))),
+  deletes: z.exactOptional(shortTexts),
+  revives: z.exactOptional(shortTexts),
+});
 
 const schemas = acceptingEveryEvent({
   cardGraded: event('cardGraded', {
@@ -128,6 +143,11 @@ const schemas = acceptingEveryEvent({
     by: z.enum(['moves', 'claim']),
     isClean: z.boolean(),
     cards: shortTexts,
+  }),
+  textsWritten: event('textsWritten', {
+    of: z.enum(writingKinds),
+    version: shortText,
+    edits: z.array(writingEdit).check(z.minLength(1), z.maxLength(MOST_EDITS)),
   }),
   designReviewSaved: event('designReviewSaved', {
     review: shortText,

@@ -11,7 +11,12 @@ const kinds: { readonly [Kind in SubjectKind]: true } = {
   puzzle: true,
   day: true,
   calibration: true,
+  ownCard: true,
+  wording: true,
+  note: true,
+  answer: true,
   designReview: true,
+  labSetUp: true,
   settings: true,
 };
 export const allSubjectKinds: ReadonlySet<SubjectKind> = new Set(Object.keys(kinds) as SubjectKind[]);

@@ -106,11 +106,11 @@ test('a design review that was typed on a full device is still there later, and 
     await open(page, 'questions/review/');
     await expect(page.getByText('This device has no room left').first()).toBeVisible();
     await expect(page.getByRole('button', { name: /^Checkout/ })).toBeVisible();
-    expect(await kinds(page)).not.toContain('designReviewSaved');
+    expect(await kinds(page)).not.toContain('textsWritten');
 
     await devtools.send('Storage.overrideQuotaForOrigin', { origin });
     await page.getByRole('button', { name: 'Try again' }).click();
-    await expect.poll(() => kinds(page)).toContain('designReviewSaved');
+    await expect.poll(() => kinds(page)).toContain('textsWritten');
     await context.close();
   } finally {
     await profile.remove();

@@ -198,7 +198,7 @@ test('saving an empty text restores the wording of the course', () => {
 
 test('a text that is longer than anybody would type on a card is cut, so that a malicious file cannot freeze a screen', () => {
   const endless: EventBody = { kind: 'cardReworded', card, prompt: 'x'.repeat(96_000), answer: 'So.' };
-  expect(rowOf(log(endless)).reworded).toEqual({ prompt: 'x'.repeat(5000), answer: 'So.' });
+  expect(rowOf(log(endless)).reworded).toEqual({ prompt: 'x'.repeat(5000), answer: 'So.', major: 0 });
 });
 
 test('a resumed card is neither suspended nor buried', () => {

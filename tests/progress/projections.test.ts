@@ -141,23 +141,6 @@ test('a day counts everything that was done on it, and at most one minute for ea
   });
 });
 
-test('the last save of a design review wins, and a deleted review comes back only if it is saved again', () => {
-  const saved = (system: string): EventBody => ({
-    kind: 'designReviewSaved',
-    review: 'shop',
-    system,
-    answers: { failure: 'Retries.' },
-  });
-  const deleted: EventBody = { kind: 'designReviewDeleted', review: 'shop' };
-  expect(rowAfter('designReview', 'shop', saved('Old'), saved('New'))).toMatchObject({
-    system: 'New',
-    savedAt: NOON_MS + 1000,
-    isDeleted: false,
-  });
-  expect(rowAfter('designReview', 'shop', saved('Old'), deleted)?.isDeleted).toBe(true);
-  expect(rowAfter('designReview', 'shop', deleted, saved('New'))?.isDeleted).toBe(false);
-});
-
 test('a setting accepts only valid values', () => {
   const set = (name: string, value: string | number | boolean) =>
     ({ kind: 'settingChanged', name, value }) as EventBody;

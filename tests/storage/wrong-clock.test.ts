@@ -52,7 +52,7 @@ const changes: readonly Change[] = [
     first: { kind: 'designReviewSaved', review: 'shop', system: 'Shop', answers: { failure: 'Text A' } },
     last: { kind: 'designReviewSaved', review: 'shop', system: 'Shop', answers: { failure: 'Text B' } },
     row: ['designReview', 'shop'],
-    said: { answers: { failure: 'Text B' } },
+    said: { versions: expect.arrayContaining([expect.objectContaining({ text: 'Text B' })]) },
   },
   {
     name: 'the place in a section',
@@ -73,7 +73,7 @@ const changes: readonly Change[] = [
     first: { kind: 'cardReworded', card: 'lease', prompt: 'A?', answer: 'A.' },
     last: { kind: 'cardReworded', card: 'lease', prompt: 'B?', answer: 'B.' },
     row: ['card', 'lease'],
-    said: { reworded: { prompt: 'B?', answer: 'B.' } },
+    said: { reworded: { prompt: 'B?', answer: 'B.', major: 0 } },
   },
   {
     name: 'a puzzle that was left open',

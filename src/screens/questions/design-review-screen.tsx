@@ -1,10 +1,9 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { QuestionPages } from '#content/compiled.ts';
-import { useServices } from '#services/services.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
 import type { Screen } from '#features/page/screen.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
-import { createDesignReviewModel, type DesignReviewModel } from './design-review-model.ts';
+import { createDesignReviewModel } from './design-review-model.ts';
 import { KeptReviews } from './kept-reviews.tsx';
 import { ReviewForm } from './review-form.tsx';
 import { WorkedExamples } from './worked-examples.tsx';
@@ -19,41 +18,19 @@ export const designReviewScreen: Screen<QuestionPages> = {
 function DesignReviewView({ data: pages }: { readonly data: QuestionPages }) {
   const { questions } = pages;
   const model = useWatched(createDesignReviewModel);
-  useNothingLost(model);
-  const { kept, draft, fault } = model.state.value;
-  const place = draft?.review ?? (kept === null ? null : 'list');
+  const { kept, opened, fault } = model.state.value;
+  const place = opened?.key ?? (kept === null ? null : 'list');
   useFocusOnChange(place);
   return (
     <div class="page">
       <PageHeader title="Design review" back={{ path: '/questions/', name: 'Questions to ask' }} />
-      <StorageNotice fault={fault} onRetry={() => void model.retry()} />
+      {!opened && <StorageNotice fault={fault} onRetry={() => void model.retry()} />}
       {pages.workedExamples.length > 0 && <WorkedExamples pages={pages} />}
       {place === null && <p class="read">Name a system of your own, and put the course’s questions to it.</p>}
-      {place !== null && draft && <ReviewForm key={draft.review} draft={draft} model={model} questions={questions} />}
-      {kept !== null && !draft && <KeptReviews reviews={kept} model={model} questions={questions} />}
+      {opened && <ReviewForm key={opened.key} opened={opened} model={model} questions={questions} />}
+      {kept !== null && !opened && <KeptReviews reviews={kept} model={model} questions={questions} />}
     </div>
   );
-}
-
-/**
- * Saves the draft when the learner leaves the app, and holds back the update prompt while something is not saved yet.
- */
-function useNothingLost(model: DesignReviewModel) {
-  const { navigation } = useServices();
-  const isSaved = model.isSaved.value;
-  useEffect(() => (isSaved ? undefined : navigation.holdUpdates()), [isSaved]);
-  useEffect(() => {
-    const save = () => {
-      if (document.visibilityState === 'hidden') void model.save();
-    };
-    const leave = () => void model.save();
-    document.addEventListener('visibilitychange', save);
-    addEventListener('pagehide', leave);
-    return () => {
-      document.removeEventListener('visibilitychange', save);
-      removeEventListener('pagehide', leave);
-    };
-  }, []);
 }
 
 /** Moves the focus when the learner goes from the list to a review or back, but not when the page opens. */

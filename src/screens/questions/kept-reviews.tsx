@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { Question } from '#content/track.ts';
-import type { DesignReviewRow } from '#progress/rows.ts';
+import { needsChoice, textOf, type WritingRow } from '#progress/writing.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { EmptyState } from '#ui/layout/empty-state.tsx';
@@ -13,13 +13,15 @@ import styles from './design-review-screen.module.css';
 
 interface KeptReviewsProps {
   /** Newest first. */
-  readonly reviews: readonly DesignReviewRow[];
+  readonly reviews: readonly WritingRow[];
   readonly model: DesignReviewModel;
   readonly questions: readonly Question[];
 }
 
+const nameOf = (review: WritingRow): string => systemName(textOf(review, 'system'));
+
 export function KeptReviews({ reviews, model, questions }: KeptReviewsProps) {
-  const [leaving, setLeaving] = useState<DesignReviewRow | null>(null);
+  const [leaving, setLeaving] = useState<WritingRow | null>(null);
   return (
     <>
       <h2 class={styles.listTitle} tabIndex={-1}>
@@ -30,14 +32,15 @@ export function KeptReviews({ reviews, model, questions }: KeptReviewsProps) {
       ) : (
         <Sheet tone="list">
           {reviews.map((review) => (
-            <div key={review.review} class={styles.kept}>
+            <div key={review.key} class={styles.kept}>
               <button type="button" onClick={() => model.open(review)}>
-                <span>{systemName(review)}</span>
+                <span>{nameOf(review)}</span>
                 <span class="quiet">
-                  {questions.filter(({ id }) => review.answers[id]?.trim()).length} of {questions.length} answered
+                  {questions.filter(({ id }) => textOf(review, id).trim()).length} of {questions.length} answered
+                  {needsChoice(review) && ' · has versions to choose from'}
                 </span>
               </button>
-              <IconButton icon="cross" label={`Delete ${systemName(review)}`} onClick={() => setLeaving(review)} />
+              <IconButton icon="cross" label={`Delete ${nameOf(review)}`} onClick={() => setLeaving(review)} />
             </div>
           ))}
         </Sheet>
@@ -53,7 +56,7 @@ export function KeptReviews({ reviews, model, questions }: KeptReviewsProps) {
 }
 
 interface DeleteDialogProps {
-  readonly review: DesignReviewRow | null;
+  readonly review: WritingRow | null;
   readonly model: DesignReviewModel;
   readonly onClose: () => void;
 }
@@ -62,14 +65,14 @@ function DeleteDialog({ review, model, onClose }: DeleteDialogProps) {
   const remove = async () => {
     if (review === null) return;
     onClose();
-    if (!(await model.remove(review.review))) return;
-    announce(`Deleted ${systemName(review)}.`);
+    if (!(await model.remove(review))) return;
+    announce(`Deleted ${nameOf(review)}.`);
     // The button that opened the dialog has disappeared together with its row, so the heading gets the focus.
     document.querySelector<HTMLElement>('main h2[tabindex]')?.focus();
   };
   return (
     <Dialog
-      title={review ? `Delete ${systemName(review)}?` : 'Delete'}
+      title={review ? `Delete ${nameOf(review)}?` : 'Delete'}
       isOpen={review !== null}
       onClose={onClose}
       actions={

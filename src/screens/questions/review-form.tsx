@@ -1,14 +1,17 @@
 import { useId } from 'preact/hooks';
 import { plainText } from '#content/markup.ts';
 import type { Question } from '#content/track.ts';
+import type { WritingRow } from '#progress/writing.ts';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { TextChoice } from '#features/writing/text-choice.tsx';
+import { useWriting } from '#features/writing/use-writing.ts';
 import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
-import { announce } from '#ui/layout/live-region.tsx';
 import { showWholeField } from '#ui/controls/show-whole-field.ts';
 import { classNames } from '#ui/styles/class-names.ts';
-import type { DesignReviewModel, Draft } from './design-review-model.ts';
+import type { DesignReviewModel } from './design-review-model.ts';
 import styles from './design-review-screen.module.css';
 import { TakeAlong } from './take-along.tsx';
 
@@ -16,36 +19,39 @@ import { TakeAlong } from './take-along.tsx';
 const MOST_CHARACTERS = 8000;
 
 interface ReviewFormProps {
-  readonly draft: Draft;
+  readonly opened: WritingRow;
   readonly model: DesignReviewModel;
   readonly questions: readonly Question[];
 }
 
-export function ReviewForm({ draft, model, questions }: ReviewFormProps) {
-  const isSaved = model.isSaved.value;
-  const hasOthers = (model.state.value.kept ?? []).some(({ review }) => review !== draft.review);
-  const answered = questions.filter(({ id }) => draft.answers[id]?.trim()).length;
-  const save = async () => {
-    if (await model.save()) announce('Saved on this device.');
+export function ReviewForm({ opened, model, questions }: ReviewFormProps) {
+  const review = useWriting('designReview', opened.key, opened);
+  const hasOthers = (model.state.value.kept ?? []).some(({ key }) => key !== opened.key);
+  const answered = questions.filter(({ id }) => review.text(id).trim()).length;
+  const labels = Object.fromEntries(questions.map(({ id }, index) => [id, `Answer ${index + 1}`]));
+  const leaveField = () => void review.save();
+  const close = async () => {
+    if (await review.save()) model.close();
   };
-  const leaveField = () => void model.save();
   return (
     <form
       class={classNames('page', styles.form)}
       onSubmit={(event) => {
         event.preventDefault();
-        void save();
+        leaveField();
       }}
     >
-      <h2 tabIndex={-1}>{draft.system.trim() || 'A new review'}</h2>
+      <h2 tabIndex={-1}>{review.text('system').trim() || 'A new review'}</h2>
+      <StorageNotice fault={review.fault} onRetry={() => void review.retry().then(model.retry)} />
+      <TextChoice kind="designReview" row={review.row} labels={{ ...labels, system: 'The name' }} />
       <label class={`field ${styles.field}`}>
         <span class={styles.ask}>Which system?</span>
         <input
           type="text"
           maxLength={200}
           autocomplete="off"
-          value={draft.system}
-          onInput={(event) => model.nameSystem(event.currentTarget.value)}
+          value={review.text('system')}
+          onInput={(event) => review.type('system', event.currentTarget.value)}
           onFocus={showWholeField}
           onBlur={leaveField}
         />
@@ -56,21 +62,22 @@ export function ReviewForm({ draft, model, questions }: ReviewFormProps) {
           key={question.id}
           question={question}
           number={index + 1}
-          value={draft.answers[question.id] ?? ''}
-          onInput={(text) => model.answer(question.id, text)}
+          value={review.text(question.id)}
+          onInput={(text) => review.type(question.id, text)}
           onBlur={leaveField}
         />
       ))}
-      <TakeAlong draft={draft} model={model} questions={questions} isOff={answered === 0} />
+      <TakeAlong review={review} questions={questions} isOff={answered === 0} />
       <Foot
-        hint={`${answered} of ${questions.length} answered · ${isSaved ? 'saved on this device' : 'saved when you leave a field'}`}
+        hint={`${answered} of ${questions.length} answered · ${review.isSaved ? 'saved on this device' : 'saved when you leave a field'}`}
       >
-        <div class="buttons even">
-          {hasOthers && <Button onClick={() => void model.close()}>All reviews</Button>}
-          <Button variant="go" type="submit" isOff={isSaved}>
-            {isSaved && answered > 0 ? 'Saved' : 'Save'}
-          </Button>
-        </div>
+        <Button
+          variant="go"
+          isOff={!hasOthers && answered === 0 && review.text('system').trim() === ''}
+          onClick={() => void close()}
+        >
+          All reviews
+        </Button>
       </Foot>
     </form>
   );

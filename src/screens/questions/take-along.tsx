@@ -3,25 +3,20 @@ import { designReviewMarkdown } from '#services/backup/exports.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
-import { systemName, type DesignReviewModel, type Draft } from './design-review-model.ts';
+import type { Writing } from '#features/writing/use-writing.ts';
 
 interface TakeAlongProps {
-  readonly draft: Draft;
-  readonly model: DesignReviewModel;
+  readonly review: Writing;
   readonly questions: readonly Question[];
   readonly isOff: boolean;
 }
 
 /** Offers the review as Markdown, either as a file or copied to the clipboard. */
-export function TakeAlong({ draft, model, questions, isOff }: TakeAlongProps) {
-  const { device, clock } = useServices();
-  const text = () => {
-    const kept = model.state.value.kept?.find(({ review }) => review === draft.review);
-    const savedAt = kept?.savedAt ?? clock.now().at;
-    return designReviewMarkdown({ ...draft, system: systemName(draft), savedAt, isDeleted: false }, questions);
-  };
+export function TakeAlong({ review, questions, isOff }: TakeAlongProps) {
+  const { device } = useServices();
+  const text = () => designReviewMarkdown(review.finish(), questions);
   const save = () => {
-    device.saveFile(`${fileNameOf(draft.system)}.md`, 'text/markdown', text());
+    device.saveFile(`${fileNameOf(review.text('system'))}.md`, 'text/markdown', text());
     announce('The file is saved.');
   };
   const copy = async () => {

@@ -1,5 +1,6 @@
 /** Exports the learner's cards, grades and design reviews to files that other programs can read. */
 import { ok, type Result } from '#base/result.ts';
+import { isPresent } from '#progress/writing.ts';
 import { ankiText, designReviewMarkdown, reviewLogCsv } from '#services/backup/exports.ts';
 import type { StorageFault } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
@@ -41,7 +42,7 @@ async function reviewsFile({ progress }: Dependencies): Promise<Result<ExportFil
 async function designReviewsFile({ progress, content }: Dependencies): Promise<Result<ExportFile, StorageFault>> {
   const [pages, rows] = await Promise.all([content.questions(), progress.rows('designReview')]);
   if (!rows.ok) return rows;
-  const reviews = rows.value.filter(({ isDeleted }) => !isDeleted).sort((one, other) => other.savedAt - one.savedAt);
+  const reviews = rows.value.filter(isPresent).sort((one, other) => other.changedAt - one.changedAt);
   const name = 'quorum-design-reviews.md';
   const type = 'text/markdown';
   if (reviews.length === 0) return ok({ name, type, text: '', words: 'There is no design review to save yet.' });

@@ -2,8 +2,9 @@
 import type { DeckCard, QuestionPages } from '#content/compiled.ts';
 import { parseMarkup, type MarkupNode } from '#content/markup.ts';
 import type { LogEvent, ProgressEvent } from '#progress/event.ts';
-import type { CardRow, DesignReviewRow } from '#progress/rows.ts';
+import type { CardRow } from '#progress/rows.ts';
 import { isKnown } from '#progress/subjects.ts';
+import { rivalsOf, type WritingRow } from '#progress/writing.ts';
 import { DAY_MS, studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
 
 /**
@@ -56,14 +57,24 @@ export function reviewLogCsv(events: readonly LogEvent[]): string {
   return [columns, ...lines].map((line) => `${line.map(csvField).join(',')}\r\n`).join('');
 }
 
-/** The design review as Markdown, with each answer under its question. Unanswered questions are marked as such. */
-export function designReviewMarkdown(review: DesignReviewRow, questions: QuestionPages['questions']): string {
+/**
+ * The design review as Markdown, with each answer under its question. Unanswered questions are marked as such, and an
+ * answer with several versions has them all. The date is the one on the learner's own calendar.
+ */
+export function designReviewMarkdown(review: WritingRow, questions: QuestionPages['questions']): string {
+  const versionsOf = (field: string) =>
+    rivalsOf(review, field)
+      .map(({ text }) => harmless(text.trim()))
+      .filter((text) => text !== '');
   const parts = questions.map(({ id, text, why }) => {
-    const answer = harmless(review.answers[id]?.trim() ?? '');
+    const answer = versionsOf(id).join('\n\n*Another version, from a different device:*\n\n');
     return `## ${text}\n\n*${why}*\n\n${answer || 'Not answered yet.'}\n`;
   });
-  const saved = dateOf(Math.floor(review.savedAt / DAY_MS));
-  return [`# Design review: ${harmless(review.system)}\n\nLast saved on ${saved}.\n`, ...parts].join('\n');
+  const system = versionsOf('system').join(' / ') || 'A system without a name';
+  const localMs = review.changedAt - new Date(review.changedAt).getTimezoneOffset() * 60_000;
+  return [`# Design review: ${system}\n\nLast saved on ${dateOf(Math.floor(localMs / DAY_MS))}.\n`, ...parts].join(
+    '\n',
+  );
 }
 
 /**

@@ -68,8 +68,8 @@ test('a card with a new major revision is new again', () => {
 });
 
 test('the learner’s own words replace those of the course', () => {
-  const own = { ...row, reworded: { prompt: 'Mine?', answer: 'Yes.' } };
-  expect(withStatus(card, own, today).words).toEqual({ prompt: 'Mine?', answer: 'Yes.' });
+  const own = { ...row, reworded: { prompt: 'Mine?', answer: 'Yes.', major: 1 } };
+  expect(withStatus(card, own, today).words).toEqual({ prompt: 'Mine?', answer: 'Yes.', major: 1 });
   expect(withStatus(card, row, today).words.prompt).toBe('How many?');
 });
 

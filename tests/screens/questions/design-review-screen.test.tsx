@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
+import { isPresent, textsOf } from '#progress/writing.ts';
 import { designReviewScreen } from '#screens/questions/design-review-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
@@ -22,7 +23,7 @@ const answer = (name: RegExp) => screen.getByRole('textbox', { name });
 const type = (field: HTMLElement, value: string) => fireEvent.input(field, { target: { value } });
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
 const saved = async (services: FakeServices) =>
-  (await valueOf(services.progress.rows('designReview'))).filter(({ isDeleted }) => !isDeleted);
+  (await valueOf(services.progress.rows('designReview'))).filter(isPresent).map(textsOf);
 
 test('a new learner sees the six questions, each with a reason and a common mistake', async () => {
   await show();
@@ -65,18 +66,16 @@ test('a link can open a certain worked example', async () => {
   history.replaceState(null, '', '/');
 });
 
-test('Save saves the review, and says so', async () => {
+test('a review saves itself, and says so', async () => {
   const { services } = await show();
-  expect((await screen.findByRole('button', { name: 'Save' })).getAttribute('aria-disabled')).toBe('true');
   type(await system(), 'Checkout');
   type(answer(/what-if-fog/), 'We wait.');
   expect(screen.getByText('1 of 6 answered · saved when you leave a field')).toBeTruthy();
   expect(services.holds()).toBe(1);
-  fireEvent.click(button('Save'));
+  fireEvent.blur(answer(/what-if-fog/));
   expect(await screen.findByText('1 of 6 answered · saved on this device')).toBeTruthy();
-  expect(await saved(services)).toMatchObject([{ system: 'Checkout', answers: { 'what-if-fog': 'We wait.' } }]);
+  expect(await saved(services)).toEqual([{ system: 'Checkout', 'what-if-fog': 'We wait.' }]);
   await waitFor(() => expect(services.holds()).toBe(0));
-  expect(screen.getByRole('status').textContent).toBe('Saved on this device.');
 });
 
 test('a review is also saved when the learner leaves a field or the screen', async () => {
@@ -86,9 +85,7 @@ test('a review is also saved when the learner leaves a field or the screen', asy
   await waitFor(async () => expect(await saved(services)).toMatchObject([{ system: 'Checkout' }]));
   type(answer(/what-if-ice/), 'We break it.');
   unmount();
-  await waitFor(async () =>
-    expect(await saved(services)).toMatchObject([{ answers: { 'what-if-ice': 'We break it.' } }]),
-  );
+  await waitFor(async () => expect(await saved(services)).toMatchObject([{ 'what-if-ice': 'We break it.' }]));
 });
 
 test('saved reviews are listed, and one that is opened shows its answers and gets the focus', async () => {
@@ -140,7 +137,7 @@ test('if a review cannot be saved, its text stays, and the learner can try again
   const { services } = await show();
   type(await system(), 'Checkout');
   services.breakStorage({ kind: 'quota' });
-  fireEvent.click(button('Save'));
+  fireEvent.click(button('All reviews'));
   await screen.findByRole('button', { name: 'Try again' });
   expect(((await system()) as HTMLInputElement).value).toBe('Checkout');
   services.breakStorage(null);

@@ -2,6 +2,8 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DeckCard } from '#content/compiled.ts';
 import type { LogEvent } from '#progress/event.ts';
+import { applyEdit } from '#progress/writing-edits.ts';
+import { blankWriting, type Texts } from '#progress/writing.ts';
 import { ankiText, designReviewMarkdown, reviewLogCsv } from '#services/backup/exports.ts';
 import { cardRow, eventAfter, gradeOf } from '#tests/support/histories.ts';
 
@@ -143,13 +145,14 @@ test('whatever the name of a card, a spreadsheet in any language never takes a c
   );
 });
 
+const review = (texts: Texts, savedAt = at) => applyEdit(blankWriting('shop'), { key: 'shop', texts }, 'v', savedAt);
+
 test('the learner’s own text cannot run or load anything in a preview of the Markdown', () => {
   const question = { examples: [], traps: [], links: [], concepts: [] };
   const answers = { failure: 'If a < b, **retry**. <img src="https://a.example/1"> \\<b> ![x](https://a.example/2)' };
-  const text = designReviewMarkdown(
-    { review: 'shop', system: '<script>x</script> ![[x]]', answers, savedAt: at, isDeleted: false },
-    [{ ...question, id: 'failure', text: 'What if this call fails?', why: 'Design for partial failure' }],
-  );
+  const text = designReviewMarkdown(review({ system: '<script>x</script> ![[x]]', ...answers }), [
+    { ...question, id: 'failure', text: 'What if this call fails?', why: 'Design for partial failure' },
+  ]);
   expect(text).toContain('# Design review: &lt;script>x&lt;/script> &#33;[[x]]');
   expect(text).toContain(
     'If a < b, **retry**. &lt;img src="https://a.example/1"> \\&lt;b> &#33;[x](https://a.example/2)',
@@ -158,13 +161,10 @@ test('the learner’s own text cannot run or load anything in a preview of the M
 
 test('a design review is exported as Markdown and says which questions are not answered yet', () => {
   const question = { examples: [], traps: [], links: [], concepts: [] };
-  const text = designReviewMarkdown(
-    { review: 'shop', system: 'The shop', answers: { failure: ' It retries.\n' }, savedAt: at, isDeleted: false },
-    [
-      { ...question, id: 'failure', text: 'What if this call fails?', why: 'Design for partial failure' },
-      { ...question, id: 'twice', text: 'What if it happens twice?', why: 'Make it idempotent' },
-    ],
-  );
+  const text = designReviewMarkdown(review({ system: 'The shop', failure: ' It retries.\n' }), [
+    { ...question, id: 'failure', text: 'What if this call fails?', why: 'Design for partial failure' },
+    { ...question, id: 'twice', text: 'What if it happens twice?', why: 'Make it idempotent' },
+  ]);
   expect(text).toBe(`# Design review: The shop
 
 Last saved on 2026-03-01.

@@ -85,5 +85,5 @@ test('a draft that another tab replaced while the log was being opened does not 
     },
   };
   expect(await moveJournalToLog(slow)).toBeNull();
-  expect(await valueOf(services.progress.row('designReview', 'r1'))).toMatchObject({ system: 'Text 2' });
+  expect(await valueOf(services.progress.row('designReview', 'r1'))).toMatchObject({ versions: [{ text: 'Text 2' }] });
 });

@@ -1,0 +1,106 @@
+import { useMemo, useRef, useState } from 'preact/hooks';
+import type { WritingEdit } from '#progress/event.ts';
+import { choiceOf, deletionOf, revivalOf, textsWritten } from '#progress/writing-edits.ts';
+import {
+  disputedFields,
+  isDeletionDisputed,
+  needsChoice,
+  rivalsOf,
+  type TextVersion,
+  type WritingKind,
+  type WritingRow,
+} from '#progress/writing.ts';
+import { newVersion } from '#services/study/new-version.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
+import { useServices } from '#services/services.ts';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { createWriteQueue } from '#features/saving/write-queue.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import css from './text-choice.module.css';
+
+interface TextChoiceProps {
+  readonly kind: WritingKind;
+  readonly row: WritingRow | undefined;
+  /** What the learner calls each field. */
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+/** Joining texts must not make a field so long that the writing no longer fits into an event. */
+const LONGEST_JOINED_CHARACTERS = 16_000;
+
+/** Shows the texts that two devices wrote without knowing of each other, and saves the one that the learner chooses. */
+export function TextChoice({ kind, row, labels }: TextChoiceProps) {
+  const services = useServices();
+  const [fault, setFault] = useState<StorageFault | null>(null);
+  const queue = useMemo(() => (row && needsChoice(row) ? createWriteQueue(services, setFault) : null), [row]);
+  const box = useRef<HTMLDivElement>(null);
+  if (row === undefined || queue === null) return null;
+
+  const settle = async (edit: WritingEdit, words: string) => {
+    // The button is about to disappear, so the focus moves to what surrounds it.
+    const around = box.current?.parentElement;
+    around?.setAttribute('tabindex', around.getAttribute('tabindex') ?? '-1');
+    around?.focus({ preventScroll: true });
+    if (await queue.write(textsWritten(kind, [edit], newVersion(services)))) announce(words);
+  };
+  const keep = (field: string, text: string) =>
+    void settle(choiceOf(row, { [field]: text }), text === '' ? 'It is empty now.' : `Kept: ${text}`);
+
+  return (
+    <div class={`stack loose ${css.choice}`} ref={box}>
+      <StorageNotice fault={fault} onRetry={() => void queue.flush()} />
+      {isDeletionDisputed(row) && (
+        <div class="stack">
+          <p>You deleted this on one device and changed it on another, so it is still here.</p>
+          <div class="buttons even">
+            <Button onClick={() => void settle(revivalOf(row), 'Kept.')}>Keep it</Button>
+            <Button onClick={() => void settle(deletionOf(row), 'Deleted.')}>Delete it</Button>
+          </div>
+        </div>
+      )}
+      {disputedFields(row).map((field) => (
+        <Rivals
+          key={field}
+          label={Object.hasOwn(labels, field) ? (labels[field] ?? field) : field}
+          rivals={rivalsOf(row, field)}
+          canJoin={kind !== 'labSetUp'}
+          onKeep={(text) => keep(field, text)}
+        />
+      ))}
+    </div>
+  );
+}
+
+interface RivalsProps {
+  readonly label: string;
+  readonly rivals: readonly TextVersion[];
+  readonly canJoin: boolean;
+  readonly onKeep: (text: string) => void;
+}
+
+function Rivals({ label, rivals, canJoin, onKeep }: RivalsProps) {
+  const texts = rivals.map(({ text }) => text).filter((text) => text !== '');
+  const joined = texts.reverse().join('\n\n');
+  return (
+    <div class="stack" role="group" aria-label={`Versions of ${label}`}>
+      <p>
+        <strong>{label}</strong> was changed in more than one place. Which version do you want to keep?
+      </p>
+      {rivals.map(({ text, version, at }, index) => (
+        <div key={version} class={`stack ${css.version}`}>
+          <p class="quiet">
+            Version {index + 1}, {new Date(at).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })}
+          </p>
+          <p class={css.text} dir="auto" translate={false}>
+            {text === '' ? <em>Empty</em> : text}
+          </p>
+          <Button onClick={() => onKeep(text)}>Keep version {index + 1}</Button>
+        </div>
+      ))}
+      {canJoin && texts.length > 1 && joined.length <= LONGEST_JOINED_CHARACTERS && (
+        <Button onClick={() => onKeep(joined)}>{texts.length === 2 ? 'Keep both' : 'Keep all'}</Button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,30 @@
+import { useEffect } from 'preact/hooks';
+import type { WritingKind, WritingRow } from '#progress/writing.ts';
+import { useServices } from '#services/services.ts';
+import { useWatched } from '#features/page/screen-model.ts';
+import { createWritingModel } from './writing-model.ts';
+
+export type Writing = ReturnType<typeof useWriting>;
+
+/**
+ * A writing whose fields save themselves. Call `type` for each input and `save` when a field loses the focus. The key
+ * must stay the same for as long as the component lives. Pass the row as `known` if it has been read already.
+ */
+export function useWriting(kind: WritingKind, key: string, known?: WritingRow) {
+  const { navigation } = useServices();
+  const model = useWatched((services) => createWritingModel(services, kind, key, known));
+  const isSaved = model.isSaved.value;
+  useEffect(() => (isSaved ? undefined : navigation.holdUpdates()), [isSaved]);
+  useEffect(() => {
+    const save = () => void (model.isSaved.value || model.save());
+    document.addEventListener('visibilitychange', save);
+    addEventListener('pagehide', save);
+    return () => {
+      document.removeEventListener('visibilitychange', save);
+      removeEventListener('pagehide', save);
+    };
+  }, []);
+  const { row, fault } = model.state.value;
+  const { text, type, save, finish, remove, retry } = model;
+  return { isLoaded: row !== null, row: row ?? undefined, fault, isSaved, text, type, save, finish, remove, retry };
+}

@@ -1,0 +1,142 @@
+/**
+ * Edits one writing. Every keystroke goes into the journal, where it replaces the one before, and the log gets a single
+ * event when the learner leaves the field.
+ */
+import { computed } from '@preact/signals';
+import type { WritingEdit } from '#progress/event.ts';
+import { applyEdit, deletionOf, editOf, textsWritten } from '#progress/writing-edits.ts';
+import { blankWriting, textOf, type Texts, type WritingKind, type WritingRow } from '#progress/writing.ts';
+import type { JournalEntry } from '#services/journal/journal.ts';
+import { moveEntryToLog } from '#services/journal/journal-to-log.ts';
+import { newVersion } from '#services/study/new-version.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
+import type { Services } from '#services/services.ts';
+import { keepLoading, stateOf } from '#features/page/screen-model.ts';
+import { createWriteQueue } from '#features/saving/write-queue.ts';
+
+interface WritingState {
+  /** The writing in the log and the journal, without what is being typed. `null` until the log has been read. */
+  readonly row: WritingRow | null;
+  readonly typing: Typing | null;
+  /** Whether the journal holds changes that the log does not have yet. */
+  readonly isWaiting: boolean;
+  readonly fault: StorageFault | null;
+}
+
+/** What has been typed since the last save. */
+interface Typing {
+  /** The row that was shown when the typing began. Versions that arrive later were not seen, so they are not replaced. */
+  readonly shown: WritingRow;
+  readonly texts: Texts;
+  readonly version: string;
+  readonly entry: JournalEntry;
+}
+
+/** Applies the changes that still wait in the journal to the rows of the log, and adds the writings that are new. */
+export function withUnwritten(
+  kind: WritingKind,
+  rows: readonly WritingRow[],
+  entries: readonly JournalEntry[],
+): ReadonlyMap<string, WritingRow> {
+  const byKey = new Map(rows.map((row) => [row.key, row]));
+  for (const { at, events } of entries) {
+    for (const event of events) {
+      if (event.kind !== 'textsWritten' || event.of !== kind) continue;
+      for (const edit of event.edits) {
+        byKey.set(edit.key, applyEdit(byKey.get(edit.key) ?? blankWriting(edit.key), edit, event.version, at));
+      }
+    }
+  }
+  return byKey;
+}
+
+export function createWritingModel(services: Services, kind: WritingKind, key: string, known?: WritingRow) {
+  const { progress, journal, clock } = services;
+  const { state, set } = stateOf<WritingState>({ row: known ?? null, typing: null, isWaiting: false, fault: null });
+  const queue = createWriteQueue(services, (fault) => set({ fault }));
+
+  const after = (row: WritingRow, entries: readonly JournalEntry[]) =>
+    withUnwritten(kind, [row], entries).get(key) ?? row;
+  const waitingEntries = () =>
+    journal
+      .entries()
+      .filter(({ token }) => token !== state.value.typing?.entry.token)
+      .filter((entry) => withUnwritten(kind, [], [entry]).has(key));
+
+  const load = async () => {
+    await queue.leftoversWritten;
+    const stored = await progress.row(kind, key);
+    const waiting = waitingEntries();
+    const row = (stored.ok ? stored.value : state.value.row) ?? blankWriting(key);
+    set({ row: after(row, waiting), isWaiting: waiting.length > 0, ...(!stored.ok && { fault: stored.fault }) });
+  };
+
+  /** Writes an entry of the journal to the log. Resolves to whether that has succeeded. */
+  const commit = async (entry: JournalEntry): Promise<boolean> => {
+    set({ row: after(state.value.row ?? blankWriting(key), [entry]), typing: null, isWaiting: true });
+    await queue.add(() => moveEntryToLog(services, entry));
+    set({ isWaiting: waitingEntries().length > 0 });
+    return !state.value.isWaiting;
+  };
+
+  const addToJournal = (edit: WritingEdit, version = newVersion(services)) =>
+    journal.add(textsWritten(kind, [edit], version), clock.now());
+
+  const type = (field: string, text: string): void => {
+    const before = state.value.typing;
+    // Another tab or screen may have moved the entry to the log, and then the typing goes on from that version.
+    if (before && !journal.entries().some(({ token }) => token === before.entry.token)) void commit(before.entry);
+    const { typing, row } = state.value;
+    const shown = typing?.shown ?? row ?? blankWriting(key);
+    const texts = { ...typing?.texts, [field]: text };
+    const edit = editOf(key, shown, texts);
+    if (edit === null) set({ typing: null });
+    else {
+      // The last keystroke is named too, in case that it is on its way to the log at this very moment.
+      const last = typing
+        ? Object.keys(edit.texts ?? {}).map((name) => ({ field: name, version: typing.version }))
+        : [];
+      const version = newVersion(services);
+      const entry = addToJournal({ ...edit, replaces: [...(edit.replaces ?? []), ...last] }, version);
+      set({ typing: { shown, texts, version, entry } });
+    }
+    if (typing) journal.remove(typing.entry);
+  };
+
+  /** Resolves to whether the log now holds everything that was typed. */
+  const save = async (): Promise<boolean> => {
+    const { typing } = state.value;
+    if (typing) return commit(typing.entry);
+    await queue.flush();
+    set({ isWaiting: waitingEntries().length > 0 });
+    return !state.value.isWaiting;
+  };
+
+  /** Begins to save what was typed, and returns the writing with it. */
+  const finish = (): WritingRow => {
+    if (state.value.typing) void save();
+    return state.value.row ?? blankWriting(key);
+  };
+
+  return {
+    state,
+    isSaved: computed(() => state.value.typing === null && !state.value.isWaiting),
+    text: (field: string): string => state.value.typing?.texts[field] ?? textOf(state.value.row ?? undefined, field),
+    type,
+    save,
+    finish,
+    remove: (): Promise<boolean> => commit(addToJournal(deletionOf(finish()))),
+    /** Loads, and loads again after each change. Returns a function that stops this and saves what was typed. */
+    watch: () => {
+      const stop = keepLoading(progress, load, [kind]);
+      return () => {
+        stop();
+        finish();
+      };
+    },
+    retry: async () => {
+      await queue.flush();
+      await load();
+    },
+  };
+}

@@ -1,0 +1,98 @@
+import { expect, test } from 'vitest';
+import { createWritingModel } from '#features/writing/writing-model.ts';
+import { editOf, textsWritten } from '#progress/writing-edits.ts';
+import { isPresent, needsChoice, rivalsOf, textsOf } from '#progress/writing.ts';
+import { moveJournalToLog } from '#services/journal/journal-to-log.ts';
+import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
+import { valueOf } from '#tests/support/stores.ts';
+
+const settle = () => new Promise((done) => setTimeout(done, 0));
+
+async function open(services: FakeServices = fakeServices()) {
+  const model = createWritingModel(services, 'note', 'here');
+  const stop = model.watch();
+  await settle();
+  return { services, model, stop };
+}
+const events = (services: FakeServices) => valueOf(services.progress.events());
+const stored = async (services: FakeServices) => (await valueOf(services.progress.row('note', 'here')))!;
+
+test('three hundred keystrokes make one entry in the journal and one small event', async () => {
+  const { services, model } = await open();
+  for (let length = 1; length <= 300; length++) model.type('text', 'a'.repeat(length));
+  expect(services.journal.entries()).toHaveLength(1);
+  expect(model.isSaved.value).toBe(false);
+  await Promise.all([model.save(), model.save()]);
+  expect(model.isSaved.value).toBe(true);
+  expect(await events(services)).toHaveLength(1);
+  expect(JSON.stringify(await events(services)).length).toBeLessThan(700);
+});
+
+test('a text that was typed and taken back again is never saved', async () => {
+  const { services, model } = await open();
+  model.type('text', 'a');
+  model.type('text', '');
+  expect(await model.save()).toBe(true);
+  expect([await events(services), services.journal.entries()]).toEqual([[], []]);
+});
+
+test('text that is typed while a save is running replaces that save', async () => {
+  const { services, model } = await open();
+  model.type('text', 'One');
+  const saving = model.save();
+  model.type('text', 'Two');
+  await saving;
+  expect(model.isSaved.value).toBe(false);
+  await model.save();
+  expect((await stored(services)).versions).toMatchObject([{ text: 'Two' }]);
+});
+
+test('typing goes on without a false choice after another tab has emptied the journal', async () => {
+  const { services, model, stop } = await open();
+  model.type('text', 'One');
+  await moveJournalToLog(services);
+  model.type('text', 'Two');
+  model.type('text', 'Three');
+  stop();
+  await settle();
+  expect((await stored(services)).versions).toMatchObject([{ text: 'Three' }]);
+});
+
+test('a version that arrives while the learner types is kept beside theirs', async () => {
+  const { services, model } = await open();
+  model.type('text', 'Mine');
+  const theirs = textsWritten('note', [editOf('here', undefined, { text: 'Theirs' })], 'elsewhere');
+  await services.progress.record(theirs, services.clock.now());
+  await settle();
+  expect(model.text('text')).toBe('Mine');
+  model.type('text', 'Mine too');
+  await model.save();
+  expect(rivalsOf(await stored(services), 'text').map(({ text }) => text)).toEqual(['Mine too', 'Theirs']);
+});
+
+test('text that a full device could not save survives a reload, and is saved later', async () => {
+  const { services, model } = await open();
+  services.breakStorage({ kind: 'quota' });
+  model.type('text', 'One');
+  expect(await model.save()).toBe(false);
+  model.type('text', 'Two');
+  const later = await open(services.reloaded());
+  expect(later.model.text('text')).toBe('Two');
+  expect(later.model.state.value.fault).toEqual({ kind: 'quota' });
+  services.breakStorage(null);
+  await later.model.retry();
+  expect(later.model.isSaved.value).toBe(true);
+  expect(textsOf(await stored(services))).toEqual({ text: 'Two' });
+  expect(needsChoice(await stored(services))).toBe(false);
+});
+
+test('a deleted writing is gone, and a new one in its place starts afresh', async () => {
+  const { services, model } = await open();
+  model.type('title', 'Old');
+  expect(await model.remove()).toBe(true);
+  expect(isPresent(await stored(services))).toBe(false);
+  model.type('text', 'New');
+  await model.save();
+  expect(textsOf(await stored(services))).toEqual({ title: '', text: 'New' });
+  expect(needsChoice(await stored(services))).toBe(false);
+});
