@@ -12,6 +12,7 @@ import { expect, installed, open, test } from '../e2e/support/app-test.ts';
 import { violationsOn } from '../e2e/support/axe.ts';
 import { puzzlesOf } from '../e2e/support/course.ts';
 import { press } from '../e2e/support/keyboard.ts';
+import { openRound, refute } from '../e2e/support/puzzle-player.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
@@ -36,40 +37,6 @@ async function solve(page: Page, round: ProvenRound): Promise<void> {
   await expect(page.getByRole('heading', { name: /^Solved in \d+ moves?\.( No way is shorter\.)?$/ })).toBeFocused();
 }
 
-/** Tries different moves until the player may say that the round is impossible. */
-async function tryHard(page: Page): Promise<void> {
-  const moves = page.getByRole('group', { name: 'Possible moves' }).getByRole('button');
-  const undo = button(page, 'Undo');
-  /** For each position on the way here, how many of its moves have been tried. */
-  const tried = [0];
-  while (!(await button(page, 'Impossible').isVisible())) {
-    const next = tried.at(-1) ?? 0;
-    if (next < (await moves.count())) {
-      await press(page, moves.nth(next));
-      tried.splice(-1, 1, next + 1, 0);
-    } else {
-      await press(page, undo);
-      tried.pop();
-    }
-    await expect(page.getByText(new RegExp(`^${tried.length - 1} moves?( · |$)`))).toBeVisible();
-  }
-}
-
-async function refute(page: Page, { reasons }: ProvenRound): Promise<void> {
-  await tryHard(page);
-  await press(page, button(page, 'Impossible'));
-  await page
-    .getByRole('dialog')
-    .getByRole('radio')
-    .nth(reasons.findIndex(({ why }) => why === undefined))
-    .check();
-  await press(page, button(page, 'It is impossible'));
-  await expect(page.getByRole('heading', { name: 'Right, it cannot be done.' })).toBeFocused();
-  await expect(
-    page.getByRole('main').getByText(/^Your device has tried all .* and the goal is not among them\.$/),
-  ).toBeVisible();
-}
-
 /**
  * The rounds to play: the first one, and the first with the opposite result. `tests/puzzles/truths.test.ts` checks the
  * results of all rounds.
@@ -85,10 +52,7 @@ async function playPuzzle(page: Page, puzzle: ProvenPuzzle): Promise<void> {
     const round = rounds[place];
     if (round === undefined) continue;
     await test.step(`${id}, round ${place + 1}`, async () => {
-      await open(page, `puzzles/${id}/`);
-      await press(page, button(page, 'Story'));
-      await press(page, page.getByRole('dialog').getByRole('button', { name: `Round ${place + 1}` }));
-      await press(page, button(page, 'Play without a guess'));
+      await openRound(page, `puzzles/${id}/`, place);
       await (round.truth.kind === 'possible' ? solve(page, round) : refute(page, round));
     });
   }

@@ -1,5 +1,7 @@
+import { type Browser, chromium } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
-import type { Patience } from './measure.ts';
+import { launchOptions } from '#tests/support/browser.ts';
+import type { Measured, Patience } from './measure.ts';
 
 /** What each benchmark gets to work with. */
 export interface Bench {
@@ -9,6 +11,9 @@ export interface Bench {
   readonly patience: Patience;
 }
 
+/** A part of the bench. If it has several slow results, it should yield them one by one, so that each shows at once. */
+export type Part = (bench: Bench) => Promise<Iterable<Measured>> | Iterable<Measured> | AsyncIterable<Measured>;
+
 /** Serves a folder for as long as `use` takes. */
 export async function hosted<Value>(folder: string, use: (url: string) => Promise<Value>): Promise<Value> {
   const { url, close } = await serve({ root: folder });
@@ -16,6 +21,20 @@ export async function hosted<Value>(folder: string, use: (url: string) => Promis
     return await use(url);
   } finally {
     await close();
+  }
+}
+
+/** Serves a folder and keeps a browser open until `measure` has yielded its last result. */
+export async function* inChromium(
+  folder: string,
+  measure: (browser: Browser, url: string) => AsyncIterable<Measured>,
+): AsyncIterable<Measured> {
+  const browser = await chromium.launch(await launchOptions());
+  const { url, close } = await serve({ root: folder });
+  try {
+    yield* measure(browser, url);
+  } finally {
+    await Promise.all([browser.close(), close()]);
   }
 }
 

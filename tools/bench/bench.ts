@@ -1,81 +1,51 @@
 /**
- * `npm run bench` measures speed and size, and prints each figure beside its budget. It never fails, because times
- * depend on the machine. `--quick` makes fewer runs, and other arguments choose benchmarks by name.
+ * `npm run bench` measures speed and size, and prints each figure beside its budget. It fails if a part is broken, but
+ * never because of a time, which depends on the machine. `--quick` makes fewer runs, `--short` also uses small inputs
+ * and only shows that every part works, and other arguments choose parts by name.
  */
 import { mkdirSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
 import { join } from 'node:path';
 import { removeProfiles } from '#tests/support/browser-profile.ts';
-import { dist, ensureDist } from '#tests/support/built-site.ts';
-import type { Bench } from './bench-run.ts';
-import { benchBytes } from './bytes.bench.ts';
-import { benchGrading } from './grading.bench.ts';
-import { benchInBrowser } from './in-browser.bench.ts';
-import { benchLearners } from './learners.bench.ts';
-import { benchPages } from './pages.bench.ts';
-import { type Measured, milliseconds, type Patience, table } from './measure.ts';
-import { benchProofs } from './proofs.bench.ts';
-import { benchQueue } from './queue.bench.ts';
-import { benchRelaunch } from './relaunch.bench.ts';
-import { benchReplay } from './replay.bench.ts';
-import { benchSimulator } from './simulator.bench.ts';
-import { benchTable } from './table.bench.ts';
+import { ensureDist } from '#tests/support/built-site.ts';
+import { line, type Patience } from './measure.ts';
+import { parts } from './parts.ts';
+import { runParts } from './run-parts.ts';
 
-const many: Patience = { loads: 5, grades: 30 };
-const few: Patience = { loads: 1, grades: 10 };
-
-const simulatorBudgets = [
-  ['timed run of Raft', '≥ 500,000 events/s'],
-  ['search, Raft', '≥ 150,000 edges/s'],
-] as const;
-
-const benches: Readonly<Record<string, (bench: Bench) => Promise<readonly Measured[]>>> = {
-  bytes: async () => benchBytes(dist),
-  pages: benchPages,
-  relaunch: benchRelaunch,
-  grading: benchGrading,
-  table: benchTable,
-  queue: async () => inNode(benchQueue()),
-  learners: benchLearners,
-  simulator: async () =>
-    benchSimulator().map(({ name, value, unit }) => ({
-      what: name,
-      measured: unit === 'ms' ? milliseconds(value) : `${Math.round(value).toLocaleString('en')} ${unit}`,
-      budget: simulatorBudgets.find(([begins]) => name.startsWith(begins))?.[1] ?? '',
-    })),
-  replay: async () => inNode(benchReplay()),
-  browser: benchInBrowser,
-  proofs: benchProofs,
+const full: Patience = { loads: 5, grades: 30, runs: 3, scale: 1 };
+const flags: Readonly<Record<string, Patience>> = {
+  '--quick': { loads: 1, grades: 10, runs: 1, scale: 1 },
+  '--short': { loads: 1, grades: 3, runs: 1, scale: 0.02 },
 };
 
 export async function main(root: string): Promise<number> {
   const words = process.argv.slice(3);
-  const chosen = words.filter((word) => !word.startsWith('-'));
-  const unknown = chosen.filter((name) => !Object.hasOwn(benches, name));
+  const known = [...Object.keys(parts), ...Object.keys(flags)];
+  const unknown = words.filter((word) => !known.includes(word));
   if (unknown.length > 0) {
-    console.error(`There is no bench ${unknown.join(', ')}; there are ${Object.keys(benches).join(', ')}.`);
+    console.error(`The bench does not know ${unknown.join(', ')}. It knows ${known.join(', ')}.`);
     return 1;
   }
+  const named = Object.entries(parts).filter(([name]) => words.includes(name));
+  const chosen = named.length > 0 ? named : Object.entries(parts);
+  const patience = words.map((word) => flags[word]).findLast(Boolean) ?? full;
+
   ensureDist();
   const folder = join(root, 'node_modules/.cache/quorum-bench');
   await removeProfiles(folder);
   mkdirSync(folder, { recursive: true });
-  const busyBefore = minuteLoad();
-  const rows: Measured[] = [];
-  try {
-    for (const [name, run] of Object.entries(benches)) {
-      if (chosen.length > 0 && !chosen.includes(name)) continue;
-      console.error(`${name} …`);
-      rows.push(...(await run({ root, folder, patience: words.includes('--quick') ? few : many })));
-    }
-  } finally {
-    await removeProfiles(folder);
-  }
-  const busy = `load ${busyBefore} before, ${minuteLoad()} after`;
-  console.log(
-    `\n${cpus().length} × ${cpus()[0]?.model ?? 'unknown processor'}, Node ${process.version}, ${busy}\n\n${table(rows)}`,
-  );
-  return 0;
+  const processor = `${cpus().length} × ${cpus()[0]?.model ?? 'unknown processor'}`;
+  console.log(`${processor}, Node ${process.version}, load ${minuteLoad()}`);
+  if (patience.scale < 1) console.log('This short run only shows that the parts work. Its figures mean little.');
+  console.log(`\n${line({ what: 'what', measured: 'measured', budget: 'budget' })}`);
+
+  const failed = await runParts(chosen, { root, folder, patience }, console.log);
+  await removeProfiles(folder);
+  console.log(`\n${chosen.length - failed.length} of ${chosen.length} parts ran, load ${minuteLoad()}`);
+  if (failed.length === 0) return 0;
+  console.log(`Failed: ${failed.join(', ')}`);
+  // A failed part may have left a server or a browser open, which would keep the process alive.
+  return process.exit(1);
 }
 
 /**
@@ -83,8 +53,3 @@ export async function main(root: string): Promise<number> {
  * little.
  */
 const minuteLoad = (): string => (loadavg()[0] ?? 0).toFixed(1);
-
-type Value = { readonly name: string; readonly value: number };
-
-const inNode = (values: readonly Value[]): readonly Measured[] =>
-  values.map(({ name, value }) => ({ what: `${name}, in Node`, measured: milliseconds(value), budget: '' }));

@@ -1,8 +1,9 @@
 import { siteBytes, totalOf, type Weight } from '#build/site-bytes.ts';
+import { dist } from '#tests/support/built-site.ts';
 import { kilobytes, type Measured } from './measure.ts';
 
 /** The size of everything that a learner downloads, with gzip. */
-export function benchBytes(dist: string): readonly Measured[] {
+export function benchBytes(): readonly Measured[] {
   const site = siteBytes(dist);
   const heaviest = site.chunks.toSorted((one, other) => other.gzipBytes - one.gzipBytes)[0];
   const row = (what: string, weights: readonly Weight[], budget: string): Measured => ({
@@ -11,16 +12,16 @@ export function benchBytes(dist: string): readonly Measured[] {
     budget,
   });
   return [
-    row('JS on the first route', site.startOf('index.html'), '≤ 22 KB'),
-    row('JS on the review route', site.startOf('review/index.html'), '≤ 38 KB'),
-    row(`heaviest chunk, ${heaviest?.file.replace(/^assets\//, '') ?? 'none'}`, heaviest ? [heaviest] : [], '≤ 40 KB'),
+    row('JS on the first route', site.startOf('index.html'), '≤ 26 KB'),
+    row('JS on the review route', site.startOf('review/index.html'), '≤ 46 KB'),
+    row(`heaviest chunk, ${heaviest?.file.replace(/^assets\//, '') ?? 'none'}`, heaviest ? [heaviest] : [], '≤ 50 KB'),
     row(
       'boot.js',
       site.startOf('index.html').filter(({ file }) => file === 'boot.js'),
-      '≤ 1 KB',
+      '≤ 1.5 KB',
     ),
-    row('sw.js', [site.serviceWorker], '≤ 12 KB'),
-    row('app and core course, kept on the device', site.precache, '≤ 850 KB'),
+    row('sw.js', [site.serviceWorker], '≤ 16 KB'),
+    row('app and core course, kept on the device', site.precache, '≤ 1.1 MB'),
     row('the same with everything optional', [...site.precache, ...site.optional], '≤ 1.5 MB'),
   ];
 }

@@ -10,23 +10,17 @@ import {
   studyWithQuorum,
 } from '#tests/support/ninety-days.ts';
 import { createLearner, type Learner, learnerNames } from '#tests/support/simulated-learner.ts';
+import type { Bench } from './bench-run.ts';
 import type { Measured } from './measure.ts';
 
 /** Lets each simulated learner study for 90 days with the default settings, once with Quorum and once with SM-2. */
-export async function benchLearners(): Promise<readonly Measured[]> {
-  const rows: Measured[] = [];
-  for (const name of learnerNames) {
+export async function* benchLearners({ patience: { scale } }: Bench): AsyncIterable<Measured> {
+  for (const name of learnerNames.slice(0, Math.ceil(scale * learnerNames.length))) {
     const [one, twin] = [createLearner(name, 1), createLearner(name, 1)];
-    rows.push(
-      {
-        what: `${name} learner, Quorum`,
-        measured: wordsOf(await studyWithQuorum(one, {}), one),
-        budget: '87 to 93 %, ≤ 15 min',
-      },
-      { what: `${name} learner, SM-2`, measured: wordsOf(studyWithSm2(twin), twin), budget: '' },
-    );
+    const measured = wordsOf(await studyWithQuorum(one, {}), one);
+    yield { what: `${name} learner, Quorum`, measured, budget: '87 to 93 %, ≤ 15 min' };
+    yield { what: `${name} learner, SM-2`, measured: wordsOf(studyWithSm2(twin), twin), budget: '' };
   }
-  return rows;
 }
 
 function wordsOf(study: Study, learner: Learner): string {

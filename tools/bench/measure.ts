@@ -11,6 +11,10 @@ export interface Patience {
   /** For each page. */
   readonly loads: number;
   readonly grades: number;
+  /** How often a computation is repeated. */
+  readonly runs: number;
+  /** The share of their full size that large inputs have. It is below 1 only in the short run. */
+  readonly scale: number;
 }
 
 /** The value below which this share of the values lies. A share of 0.5 gives the median. */
@@ -25,16 +29,8 @@ export const milliseconds = (value: number): string => `${value < 10 ? value.toF
 
 export const kilobytes = (bytes: number): string => `${(bytes / 1024).toFixed(1)} KB`;
 
-/** Formats the results as a table. */
-export function table(rows: readonly Measured[]): string {
-  const lines = [['what', 'measured', 'budget'], ...rows.map(({ what, measured, budget }) => [what, measured, budget])];
-  const widths = [0, 1, 2].map((column) => Math.max(...lines.map((line) => (line[column] ?? '').length)));
-  const written = lines.map((line) =>
-    line
-      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
-      .join(' | ')
-      .trimEnd(),
-  );
-  const rule = widths.map((width) => '-'.repeat(width)).join('-|-');
-  return [written[0], rule, ...written.slice(1)].join('\n');
-}
+export const counted = (count: number): string => Math.round(count).toLocaleString('en');
+
+/** Formats a result. The columns have fixed widths, because a line is printed before the next ones are known. */
+export const line = ({ what, measured, budget }: Measured): string =>
+  `  ${what.padEnd(76)} ${measured.padEnd(18)} ${budget}`.trimEnd();

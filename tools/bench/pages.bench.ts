@@ -24,16 +24,18 @@ const pages = [
 /** The largest text or picture of a page may take this many times as long as on a bare page. */
 const LONGEST_PAINT_RATIO = 1.1;
 
+/** Lighthouse simulates the network, so the median of three loads is enough. */
+const MOST_LOADS = 3;
+
 /** Runs Lighthouse with its mobile preset on the most common first pages, and on a bare Preact page for comparison. */
-export async function benchPages({ root, folder, patience: { loads } }: Bench): Promise<readonly Measured[]> {
-  const load = (url: string) => repeated(loads, () => withNewBrowser((port) => loadOnce(url, port)));
+export async function* benchPages({ root, folder, patience: { loads, scale } }: Bench): AsyncIterable<Measured> {
+  const load = (url: string) =>
+    repeated(Math.min(loads, MOST_LOADS), () => withNewBrowser((port) => loadOnce(url, port)));
   const floor = await hosted(await builtPage(root, folder, 'floor'), load);
   const longestPaintMs = LONGEST_PAINT_RATIO * median(floor.map(({ paintMs }) => paintMs));
-  const rows = [...rowsOf('bare Preact page', floor, null)];
-  await hosted(dist, async (url) => {
-    for (const { name, path } of pages) rows.push(...rowsOf(name, await load(url + path), longestPaintMs));
-  });
-  return rows;
+  yield* rowsOf('bare Preact page', floor, null);
+  for (const { name, path } of pages.slice(0, Math.ceil(scale * pages.length)))
+    yield* rowsOf(name, await hosted(dist, (url) => load(url + path)), longestPaintMs);
 }
 
 const quiet = [
@@ -62,6 +64,7 @@ async function loadOnce(url: string, port: number): Promise<Load> {
     port,
     logLevel: 'silent',
     output: 'json',
+    disableFullPageScreenshot: true,
     onlyCategories: ['performance', 'accessibility'],
   });
   if (!result || result.lhr.runtimeError)

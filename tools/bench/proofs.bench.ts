@@ -1,10 +1,10 @@
-import { chromium, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import { contentFromDisk } from '#build/content-from-disk.ts';
-import { launchOptions, openApp } from '#tests/support/browser.ts';
+import { openRound, refute } from '#tests/e2e/support/puzzle-player.ts';
 import { dist } from '#tests/support/built-site.ts';
-import { type Bench, hosted } from './bench-run.ts';
-import { type Measured, milliseconds } from './measure.ts';
+import { type Bench, inChromium } from './bench-run.ts';
+import { counted, type Measured, milliseconds } from './measure.ts';
 
 interface Claim {
   readonly puzzle: ProvenPuzzle;
@@ -19,32 +19,20 @@ interface Proven {
 }
 
 /** Measures the longest proofs that a learner's device has to make, on the screen of the puzzle. */
-export async function benchProofs({ root, patience: { loads } }: Bench): Promise<readonly Measured[]> {
-  const claims = await claimsOf(root);
-  const longest = claims
-    .toSorted((one, other) => other.round.truth.states - one.round.truth.states)
-    .slice(0, loads + 2);
-  const browser = await chromium.launch(await launchOptions());
-  try {
-    return await hosted(dist, async (url) => {
-      const rows: Measured[] = [];
-      for (const claim of longest) {
-        const page = await browser.newPage({ viewport: { width: 360, height: 740 } });
-        const { ms, longestTaskMs } = await prove(page, url, claim);
-        await page.close();
-        const what = `proof of ${claim.puzzle.id}, round ${claim.place + 1}: ${claim.round.truth.states} states`;
-        rows.push({ what, measured: milliseconds(ms), budget: '' });
-        rows.push({
-          what: '  longest task of the page meanwhile',
-          measured: milliseconds(longestTaskMs),
-          budget: '≤ 50 ms',
-        });
-      }
-      return rows;
-    });
-  } finally {
-    await browser.close();
-  }
+export async function* benchProofs({ root, patience: { runs, scale } }: Bench): AsyncIterable<Measured> {
+  const claims = (await claimsOf(root)).toSorted((one, other) => other.round.truth.states - one.round.truth.states);
+  const mostStates = scale * (claims[0]?.round.truth.states ?? 0);
+  const longest = claims.filter(({ round }) => round.truth.states <= mostStates).slice(0, runs);
+  yield* inChromium(dist, async function* (browser, url) {
+    for (const claim of longest) {
+      const page = await browser.newPage({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
+      const { ms, longestTaskMs } = await prove(page, url, claim);
+      await page.close();
+      const what = `proof of ${claim.puzzle.id}, round ${claim.place + 1}: ${counted(claim.round.truth.states)} states`;
+      yield { what, measured: milliseconds(ms), budget: '' };
+      yield { what: '  longest task of the page meanwhile', measured: milliseconds(longestTaskMs), budget: '≤ 50 ms' };
+    }
+  });
 }
 
 async function claimsOf(root: string): Promise<readonly Claim[]> {
@@ -58,36 +46,26 @@ async function claimsOf(root: string): Promise<readonly Claim[]> {
   );
 }
 
-/** Measures the time from the tap until the proof is complete. */
-async function prove(page: Page, url: string, { puzzle, place }: Claim): Promise<Proven> {
-  await openApp(page, `${url}puzzles/${puzzle.id}/`);
-  if (puzzle.rounds.length > 1)
-    await page
-      .getByRole('button', { name: `Round ${place + 1}` })
-      .first()
-      .click();
-  await page.getByRole('radio').first().check();
-  await page.getByRole('button', { name: 'Guess', exact: true }).click();
-  await page.locator('summary', { hasText: /^How you play/ }).click();
-  await page.getByRole('button', { name: 'Alone', exact: true }).click();
-  await page.getByRole('button', { name: 'This cannot be done' }).click();
-  await page.getByRole('button', { name: 'Prove it on this device' }).waitFor();
-  return page.evaluate(
-    () =>
+/** Wins the round, and then measures the time from a tap on "Prove it again" until the proof is complete. */
+async function prove(page: Page, url: string, { puzzle, round, place }: Claim): Promise<Proven> {
+  await openRound(page, `${url}puzzles/${puzzle.id}/`, place);
+  await refute(page, round);
+  return page.getByRole('button', { name: 'Prove it again' }).evaluate(
+    (button: HTMLElement) =>
       new Promise<Proven>((resolve) => {
         let longestTaskMs = 0;
         new PerformanceObserver((list) => {
           for (const { duration } of list.getEntries()) longestTaskMs = Math.max(longestTaskMs, duration);
         }).observe({ type: 'longtask' });
-        const button = [...document.querySelectorAll('button')].find((each) => each.textContent.startsWith('Prove it'));
+        const proof = button.closest('section');
+        if (!proof) throw new Error('The button is not in the section of the proof.');
         const beganMs = performance.now();
-        new MutationObserver((_, observer) => {
-          if (!document.body.textContent.includes('the same as written down')) return;
-          observer.disconnect();
+        new MutationObserver(() => {
+          if (proof.getAttribute('aria-busy') === 'true') return;
           // The browser reports a long task only after it has ended.
           setTimeout(() => resolve({ ms: performance.now() - beganMs, longestTaskMs }));
-        }).observe(document.body, { subtree: true, childList: true, characterData: true });
-        button?.click();
+        }).observe(proof, { attributeFilter: ['aria-busy'] });
+        button.click();
       }),
   );
 }

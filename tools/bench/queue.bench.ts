@@ -1,27 +1,26 @@
 import { randomFrom } from '#base/random.ts';
 import { type QueueRequest, reviewQueue } from '#scheduling/queue.ts';
-import { median } from './measure.ts';
+import type { Bench } from './bench-run.ts';
+import { counted, type Measured, median, milliseconds } from './measure.ts';
 
 const CARDS = 100_000;
 const CONCEPTS = 200;
 const TODAY = 20_500;
-const RUNS = 15;
 
 /**
  * Measures how long it takes to order 100,000 due cards: on a usual day, after a pause, and if all of them are asked.
  */
-export function benchQueue(): { readonly name: string; readonly value: number; readonly unit: string }[] {
-  const usual = requestOf(CARDS);
-  const everything = { ...usual, settings: { newCardsPerDay: 10, reviewMinutesPerDay: CARDS } };
-  return [
-    { name: 'due queue, 100,000 cards', value: medianMs(usual), unit: 'ms' },
-    {
-      name: 'due queue, 100,000 cards, after a pause',
-      value: medianMs({ ...usual, lastStudyDay: TODAY - 30 }),
-      unit: 'ms',
-    },
-    { name: 'due queue, 100,000 cards, all of them asked', value: medianMs(everything), unit: 'ms' },
-  ];
+export function* benchQueue({ patience: { runs, scale } }: Bench): Iterable<Measured> {
+  const cards = CARDS * scale;
+  const usual = requestOf(cards);
+  const row = (when: string, request: QueueRequest): Measured => ({
+    what: `due queue, ${counted(cards)} cards${when}, in Node`,
+    measured: milliseconds(medianMs(request, 3 * runs)),
+    budget: '',
+  });
+  yield row('', usual);
+  yield row(', after a pause', { ...usual, lastStudyDay: TODAY - 30 });
+  yield row(', all of them asked', { ...usual, settings: { newCardsPerDay: 10, reviewMinutesPerDay: cards } });
 }
 
 /** A request for a day on which this many cards are due. */
@@ -54,8 +53,8 @@ export function requestOf(count: number): QueueRequest {
   };
 }
 
-function medianMs(request: QueueRequest): number {
-  const times = Array.from({ length: RUNS }, () => {
+function medianMs(request: QueueRequest, runs: number): number {
+  const times = Array.from({ length: runs }, () => {
     const start = performance.now();
     reviewQueue(request);
     return performance.now() - start;

@@ -7,6 +7,8 @@ import { dueDay, memoryDigest } from '#scheduling/card-schedule.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
+import type { Bench } from './bench-run.ts';
+import { counted, type Measured, milliseconds } from './measure.ts';
 
 const DAY_MS = 86_400_000;
 const START_MS = Date.UTC(2026, 0, 1, 12);
@@ -43,16 +45,23 @@ export function reviewHistory(reviews: number, cards: number): readonly LogEvent
   });
 }
 
-/**
- * Measures how long it takes to compute all rows from 100,000 reviews of 5,000 cards. The log is sorted by id, as the
- * database returns it.
- */
-export function benchReplay(): readonly { readonly name: string; readonly value: number; readonly unit: string }[] {
-  const events = [...reviewHistory(100_000, 5000)].sort((one, other) => (one.id < other.id ? -1 : 1));
+/** A log with twenty reviews of each card, sorted by id, as the database returns it. */
+export const storedHistory = (reviews: number): readonly LogEvent[] =>
+  reviewHistory(reviews, reviews / 20).toSorted((one, other) => (one.id < other.id ? -1 : 1));
+
+/** Measures how long it takes to compute all rows from this many reviews, as the best of three runs. */
+export function replayMs(reviews: number): number {
+  const events = storedHistory(reviews);
   const times = Array.from({ length: 3 }, () => {
     const from = performance.now();
     replay(events, fsrs);
     return performance.now() - from;
   });
-  return [{ name: 'replay of 100,000 reviews', value: Math.round(Math.min(...times)), unit: 'ms' }];
+  return Math.min(...times);
+}
+
+export function benchReplay({ patience: { scale } }: Bench): readonly Measured[] {
+  const reviews = 100_000 * scale;
+  const what = `replay of ${counted(reviews)} reviews, in Node`;
+  return [{ what, measured: milliseconds(replayMs(reviews)), budget: '' }];
 }

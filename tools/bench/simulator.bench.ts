@@ -9,17 +9,19 @@ import type { ScheduleOptions } from '#simulator/schedule-options.ts';
 import { search } from '#simulator/search.ts';
 import { type System, systemOf } from '#simulator/system.ts';
 import { noFaults, type Setup } from '#simulator/world.ts';
-import { median } from './measure.ts';
+import type { Bench } from './bench-run.ts';
+import { counted, type Measured, median, milliseconds, type Patience } from './measure.ts';
 import { randomHistory, registerSource } from '#tests/simulator/checkers/random-history.ts';
 import { toySetup } from '#tests/simulator/toy-protocol.ts';
 
-const EVENTS = 200_000;
-const RUNS = 5;
-
-type Figure = { readonly name: string; readonly value: number; readonly unit: string };
+const rate = (what: string, value: number, unit: string, budget = ''): Measured => ({
+  what,
+  measured: `${counted(value)} ${unit}/s`,
+  budget,
+});
 
 /** Measures how many events and states the simulator handles each second. Each figure is the median of several runs. */
-export function benchSimulator(): Figure[] {
+export function* benchSimulator({ patience }: Bench): Iterable<Measured> {
   const link = { latency: [1, 5], loss: 0.01, duplication: 0.01 } as const;
   const counter = toySetup(4, {
     requests: [[], ...Array.from({ length: 4 }, () => Array.from({ length: 100 }, () => 1))],
@@ -27,30 +29,21 @@ export function benchSimulator(): Figure[] {
   });
   const raft = raftEntry.example();
   const messages = systemOf(raftSetup({ servers: 3 }, { fires: 2 }, ['x']), ({ network }) => network.length <= 5);
-  return [
-    {
-      name: 'timed run of a counter with four clients, with history',
-      value: eventsASecond(counter, { link, thinkTime: [1, 5] }),
-      unit: 'events/s',
-    },
-    { name: 'timed run of Raft', value: eventsASecond(raft.setup, raft.timed), unit: 'events/s' },
-    { name: 'search, Raft at message level, 100,000 states', value: edgesASecond(messages, 100_000), unit: 'edges/s' },
-    {
-      name: 'search, counter with faults, 100,000 states',
-      value: edgesASecond(systemOf(toySetup(3, { budget: { ...noFaults, crashes: 1, drops: 1, fires: 3 } })), 100_000),
-      unit: 'edges/s',
-    },
-    {
-      name: 'search, two-phase commit with 7 managers (296,448 states)',
-      value: edgesASecond(twoPhase(7), 300_000),
-      unit: 'edges/s',
-    },
-    ...twoPhaseOfEight(),
-    ...checkerFigures(),
-  ];
+  const faulty = systemOf(toySetup(3, { budget: { ...noFaults, crashes: 1, drops: 1, fires: 3 } }));
+  const states = 100_000 * patience.scale;
+  const counterEvents = eventsASecond(counter, { link, thinkTime: [1, 5] }, patience);
+  yield rate('timed run of a counter with four clients, with history', counterEvents, 'events');
+  yield rate('timed run of Raft', eventsASecond(raft.setup, raft.timed, patience), 'events', '≥ 500,000 events/s');
+  const searched = <State, Step>(what: string, system: System<State, Step>, limit: number, budget?: string) =>
+    rate(`search, ${what}, up to ${counted(limit)} states`, edgesASecond(system, limit, patience), 'edges', budget);
+  yield searched('Raft at message level', messages, states, '≥ 150,000 edges/s');
+  yield searched('counter with faults', faulty, states);
+  yield searched('two-phase commit with 7 managers', twoPhase(7), 3 * states);
+  yield twoPhaseOfEight(patience);
+  yield linearizability(patience);
 }
 
-const middle = (measure: () => number): number => median(Array.from({ length: RUNS }, measure));
+const middle = ({ runs }: Patience, measure: () => number): number => median(Array.from({ length: runs }, measure));
 
 function msOf(run: () => void): number {
   const start = performance.now();
@@ -59,19 +52,24 @@ function msOf(run: () => void): number {
 }
 
 /** If a run ends before it has had enough events, another run with the next seed follows. */
-function eventsASecond<P extends AnyProtocol>(setup: Setup<P>, options: ScheduleOptions<P>): number {
+function eventsASecond<P extends AnyProtocol>(
+  setup: Setup<P>,
+  options: ScheduleOptions<P>,
+  patience: Patience,
+): number {
+  const events = 200_000 * patience.scale;
   const run = (): void => {
-    let left = EVENTS;
+    let left = events;
     for (let seed = 1; left > 0; seed++) {
       for (const _ of schedule(setup, seed, options)) if (--left <= 0) break;
     }
   };
-  return Math.round(EVENTS / (middle(() => msOf(run)) / 1_000));
+  return Math.round(events / (middle(patience, () => msOf(run)) / 1_000));
 }
 
-function edgesASecond<State, Step>(system: System<State, Step>, limit: number): number {
+function edgesASecond<State, Step>(system: System<State, Step>, limit: number, patience: Patience): number {
   return Math.round(
-    middle(() => {
+    middle(patience, () => {
       const start = performance.now();
       const result = search(system, () => false, { limit });
       return result.kind === 'found' ? Number.NaN : result.edges / ((performance.now() - start) / 1_000);
@@ -79,28 +77,18 @@ function edgesASecond<State, Step>(system: System<State, Step>, limit: number): 
   );
 }
 
-function twoPhaseOfEight(): Figure[] {
+function twoPhaseOfEight({ scale }: Patience): Measured {
   const start = performance.now();
-  const { states } = search(twoPhase(8), () => false, { limit: 2_000_000 });
+  const { states } = search(twoPhase(8), () => false, { limit: 2_000_000 * scale });
   const seconds = (performance.now() - start) / 1_000;
-  return [
-    {
-      name: `search, two-phase commit with 8 managers: ${states.toLocaleString('en')} states of 1,745,408`,
-      value: Math.round(states / seconds),
-      unit: 'states/s',
-    },
-  ];
+  const what = `search, two-phase commit with 8 managers: ${counted(states)} states of 1,745,408`;
+  return rate(what, states / seconds, 'states');
 }
 
-function checkerFigures(): Figure[] {
+function linearizability(patience: Patience): Measured {
   const logs = Array.from({ length: 100 }, (_, seed) =>
     randomHistory(registerSource(5), { operations: 85, processes: 5, lies: 0.02, unknown: 0.05 }, randomFrom(seed)),
   );
-  return [
-    {
-      name: 'linearizability, 100 logs of about 170 events',
-      value: middle(() => msOf(() => logs.forEach((log) => linearizable(register, log)))),
-      unit: 'ms',
-    },
-  ];
+  const ms = middle(patience, () => msOf(() => logs.forEach((log) => linearizable(register, log))));
+  return { what: 'linearizability, 100 logs of about 170 events', measured: milliseconds(ms), budget: '' };
 }

@@ -12,7 +12,7 @@ import { median } from '../measure.ts';
 import { requestOf } from '../queue.bench.ts';
 
 const NAME = 'bench';
-const RUNS = 5;
+const RUNS = 3;
 
 const dependencies = { ...browserDependencies, newToken: () => 'bench' };
 

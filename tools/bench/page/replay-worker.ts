@@ -1,3 +1,3 @@
-import { benchReplay } from '../replay.bench.ts';
+import { replayMs } from '../replay.bench.ts';
 
-postMessage(benchReplay()[0]?.value ?? Number.NaN);
+addEventListener('message', ({ data }: MessageEvent<number>) => postMessage(replayMs(data)));

@@ -1,5 +1,5 @@
 import { replayInWorker } from '#services/study/worker-replay.ts';
-import { reviewHistory } from '../replay.bench.ts';
+import { storedHistory } from '../replay.bench.ts';
 
 /** In milliseconds. */
 export interface ReplayTimes {
@@ -8,15 +8,16 @@ export interface ReplayTimes {
 }
 
 /** Measures the replay inside a worker, and then the same with sending the log there and getting the rows back. */
-export async function timeReplay(): Promise<ReplayTimes> {
+export async function timeReplay(reviews: number): Promise<ReplayTimes> {
   const worker = new Worker(new URL('./replay-worker.ts', import.meta.url), { type: 'module' });
   const inWorker = await new Promise<number>((resolve, reject) => {
     worker.addEventListener('message', ({ data }: MessageEvent<number>) => resolve(data));
     worker.addEventListener('error', ({ message }) => reject(new Error(message)));
+    worker.postMessage(reviews);
   });
   worker.terminate();
 
-  const events = [...reviewHistory(100_000, 5000)].sort((one, other) => (one.id < other.id ? -1 : 1));
+  const events = storedHistory(reviews);
   const start = performance.now();
   const rows = await replayInWorker(events, () => {});
   if (rows === null) throw new Error('The worker failed.');

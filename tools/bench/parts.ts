@@ -1,0 +1,27 @@
+import type { Part } from './bench-run.ts';
+import { benchBytes } from './bytes.bench.ts';
+import { benchGrading } from './grading.bench.ts';
+import { benchInBrowser } from './in-browser.bench.ts';
+import { benchLearners } from './learners.bench.ts';
+import { benchPages } from './pages.bench.ts';
+import { benchProofs } from './proofs.bench.ts';
+import { benchQueue } from './queue.bench.ts';
+import { benchRelaunch } from './relaunch.bench.ts';
+import { benchReplay } from './replay.bench.ts';
+import { benchSimulator } from './simulator.bench.ts';
+import { benchTable } from './table.bench.ts';
+
+/** The parts of the bench by name, in the order in which they run. */
+export const parts: Readonly<Record<string, Part>> = {
+  bytes: benchBytes,
+  pages: benchPages,
+  relaunch: benchRelaunch,
+  grading: benchGrading,
+  table: benchTable,
+  queue: benchQueue,
+  learners: benchLearners,
+  simulator: benchSimulator,
+  replay: benchReplay,
+  browser: benchInBrowser,
+  proofs: benchProofs,
+};
