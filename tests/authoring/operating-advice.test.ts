@@ -1,0 +1,39 @@
+/** Advice that loses data or hides an outage if one of its conditions is left out. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { codeBlocks } from '../../authoring/field/lists/printed-lists.ts';
+
+function blockAt(place: string): string {
+  const [module, section, id] = place.split(/[/#]/);
+  const file = readFileSync(`content/distributed-systems/modules/${module}/sections/${section}.json`, 'utf8');
+  let found = '';
+  JSON.parse(file, (_, value: { id?: string; text?: string; lines?: string[] } | null) => {
+    if (value?.id === id) found += value?.text ?? value?.lines?.join('\n') ?? '';
+    return value;
+  });
+  return found;
+}
+
+test('whatever sets synchronous_standby_names first says not to do so under Patroni', () => {
+  const setting = codeBlocks('.').filter(({ lines }) => /SET synchronous_standby_names =/i.test(lines.join('\n')));
+  expect(setting).not.toEqual([]);
+  for (const { lines } of setting) expect(lines[0]).toMatch(/Only without a failover manager.*Patroni.*lose/);
+});
+
+test.each([
+  ['5.3/leaders-and-their-followers#use-a-failover-manager', /`ALTER SYSTEM` overrides/],
+  ['5.3/leaders-and-their-followers#hand-over-to-patroni', /every server.*RESET synchronous_standby_names.*reload/s],
+  ['5.3/leaders-and-their-followers#no-follower-left', /synchronous_mode_strict.*writes wait/],
+  ['5.3/copies-that-disagree#apply-if-newer', /Keep withdrawn rows/],
+  ['5.2/agreeing-on-one-value#alert-on-no-leader', /^(?!.*failed writes).*no stable leader/],
+  ['5.2/agreeing-on-one-value#alerts-beyond-the-leader', /MembersDown.*QuotaLowSpace.*FailedGRPCRequests/],
+  ['5.2/leaders-and-leases#token-from-the-lease', /still names you.*identity of its own.*never delete/],
+  ['5.2/what-counts-as-committed#delete-old-marks', /Delete a mark once.*nobody can repeat/],
+  ['5.2/operating-etcd#make-room', /Unset ETCDCTL_ENDPOINTS.*--physical.*finished scheduled compaction.* defrag\n/s],
+  ['5.2/operating-etcd#backup-and-restore', /\$\(date .*endpoint health &&.*snapshot save.*etcdutl snapshot status/s],
+  ['5.2/operating-etcd#remove-then-add', /cluster of three refuses.*five members with one down accept/],
+  ['5.1/kubernetes-as-an-example#failure-domain-named', /ScheduleAnyway.*nodeTaintsPolicy: Honor/],
+  ['5.1/kubernetes-as-an-example#back-to-the-switch', /blocked all writes.*no write failed/],
+])('%s keeps its condition', (place, condition) => {
+  expect(blockAt(place)).toMatch(condition);
+});
