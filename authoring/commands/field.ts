@@ -3,10 +3,10 @@ import { missingPackages } from '../field/systems.ts';
 
 /**
  * Records runs on real servers again, and says where the facts differ from those that are kept. Name runs to record only
- * those, and add `--write` to keep the result.
+ * those, and add `--write` to keep the result. Then it tries the printed command lists, or with `--lists` only these.
  */
 export function main(root: string): number {
-  const missing = missingPackages();
+  const missing = missingPackages(process.argv.includes('--zsh'));
   if (missing.length > 0) {
     console.error(
       `Some servers or tools are missing. This installs them:\n\n  apt-get install -y ${missing.join(' ')}\n`,

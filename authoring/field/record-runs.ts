@@ -4,6 +4,7 @@ import { parseArgs } from 'node:util';
 import type { RecordedRun } from '#content/record.ts';
 import { allRuns } from './all-runs.ts';
 import { differencesInFacts, renewRecord } from './keep-record.ts';
+import { runnableLists, tryLists } from './lists/try-lists.ts';
 import { withPlainNames } from './plain-names.ts';
 import { Recorder, type Recording } from './recorder.ts';
 import { versionOf } from './systems.ts';
@@ -12,13 +13,19 @@ import { versionOf } from './systems.ts';
 export async function main(root: string): Promise<number> {
   const { values, positionals } = parseArgs({
     args: process.argv.slice(3),
-    options: { write: { type: 'boolean', default: false } },
+    options: {
+      write: { type: 'boolean', default: false },
+      lists: { type: 'boolean', default: false },
+      zsh: { type: 'boolean', default: false },
+    },
     allowPositionals: true,
   });
-  const unknown = positionals.filter((id) => !allRuns.some((run) => run.id === id));
+  const lists = runnableLists(root);
+  const unknown = positionals.filter((id) => ![...allRuns, ...lists].some((each) => each.id === id));
   for (const id of unknown) console.error(`There is no run ${id}.`);
   if (unknown.length > 0) return 1;
-  const chosen = allRuns.filter(({ id }) => positionals.length === 0 || positionals.includes(id));
+  const isChosen = ({ id }: { readonly id: string }) => positionals.length === 0 || positionals.includes(id);
+  const chosen = values.lists ? [] : allRuns.filter(isChosen);
   const folder = join(root, 'content/distributed-systems/records');
   mkdirSync(folder, { recursive: true });
   let unequal = 0;
@@ -30,8 +37,10 @@ export async function main(root: string): Promise<number> {
     if (!isEqual) unequal += 1;
   }
   const all = `${chosen.length} ${chosen.length === 1 ? 'run' : 'runs'}`;
-  console.log(`\n${all} in ${Math.round(performance.now() / 1000)} s, ${unequal || 'none'} with other facts`);
-  return unequal === 0 ? 0 : 1;
+  if (chosen.length > 0)
+    console.log(`\n${all} in ${Math.round(performance.now() / 1000)} s, ${unequal || 'none'} with other facts`);
+  const failed = await tryLists(root, lists.filter(isChosen), values.zsh ? 'zsh' : 'bash');
+  return unequal + failed === 0 ? 0 : 1;
 }
 
 /** Returns whether the run could be played, and its facts are those of the record that is kept. */

@@ -19,11 +19,14 @@ const packages: readonly { readonly name: string; readonly isInstalled: () => bo
   { name: 'faketime', isInstalled: () => timeLibrary() !== undefined },
   { name: 'strace', isInstalled: () => hasProgram('strace') },
   { name: 'curl', isInstalled: () => hasProgram('curl') },
+  { name: 'python3', isInstalled: () => hasProgram('python3') },
   { name: 'iproute2', isInstalled: () => hasProgram('ip') },
 ];
 
-export const missingPackages = (): readonly string[] =>
-  packages.filter(({ isInstalled }) => !isInstalled()).map(({ name }) => name);
+export const missingPackages = (needsZsh: boolean): readonly string[] => [
+  ...packages.filter(({ isInstalled }) => !isInstalled()).map(({ name }) => name),
+  ...(needsZsh && !hasProgram('zsh') ? ['zsh'] : []),
+];
 
 const hasProgram = (name: string): boolean =>
   (process.env['PATH'] ?? '').split(':').some((folder) => existsSync(`${folder}/${name}`));

@@ -12,6 +12,11 @@ interface TryItProps {
 /** Commands that show the same on the reader's own machine. */
 export const TryIt = ({ commands, isOpen = false }: TryItProps) => (
   <Disclosure summary="Try it yourself" isOpen={isOpen}>
+    <p>
+      {commands[0]?.startsWith('npm ')
+        ? 'Run this on Linux, in a copy of Quorum’s repository.'
+        : 'Paste the whole list into bash or zsh. It starts its own servers and removes them afterwards. A single line could reach a server of yours.'}
+    </p>
     <ol class={css.commands}>
       {commands.map((command) => (
         <li key={command}>
