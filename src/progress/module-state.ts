@@ -6,7 +6,8 @@ export interface ModuleState {
   readonly module: ModuleSummary;
   readonly state: 'outline' | 'new' | 'started' | 'read' | 'passed' | 'durable';
   readonly sectionsRead: number;
-  /** The result of the best finished check. */
+  readonly isPassed: boolean;
+  /** The result of the best finished check. Once the module is passed, only passes count. */
   readonly best: { readonly right: number; readonly of: number } | null;
 }
 
@@ -23,6 +24,7 @@ export function moduleState(
   const best = checks
     .filter((check) => check.module === module.id && check.result !== null)
     .map((check) => check.result as NonNullable<CheckRow['result']>)
+    .filter(({ passed }) => passed || !isPassed(checks, module.id))
     .reduce<ModuleState['best']>((top, result) => (top === null || result.right > top.right ? result : top), null);
   const state = () => {
     if (module.keyConcepts.length > 0 && module.keyConcepts.every((concept) => durableConcepts.has(concept)))
@@ -32,5 +34,5 @@ export function moduleState(
     if (sectionsRead === module.sections.length) return 'read';
     return isBegun ? 'started' : 'new';
   };
-  return { module, state: state(), sectionsRead, best };
+  return { module, state: state(), sectionsRead, isPassed: isPassed(checks, module.id), best };
 }

@@ -23,7 +23,8 @@ export const isPassed = (checks: readonly CheckRow[], module: string) =>
 
 /**
  * The section or check that the learner worked on last, if it is unfinished. Otherwise, the first thing that is not done
- * in the order of the course: an unread section, or the check of a module that is read but not passed. Deeper sections
+ * in the order of the course: an unread section, or the check of a module that is read but not passed. A pass covers
+ * its whole module, and the course goes on after it, so earlier modules that were left out come last. Deeper sections
  * are optional, so they are only suggested when all of this is done.
  */
 export function nextStep(
@@ -49,16 +50,24 @@ export function nextStep(
   const attempt = checks.find(({ result, startedAt }) => result === null && startedAt > workedAt);
   const attempted = readable.find(({ id }) => id === attempt?.module && !isPassed(checks, id));
   if (attempted) return { kind: 'check', module: attempted, isBegun: true };
-  const open = worked.find(({ row }) => row?.lastAt === workedAt && !row.isRead);
+  const passedAt = Math.max(0, ...checks.map(({ result }) => (result?.passed ? result.at : 0)));
+  const latest = workedAt >= passedAt ? worked.filter(({ row }) => row?.lastAt === workedAt) : [];
+  const open = latest.find(({ row }) => !row?.isRead);
   if (open) return stepTo(open);
-  for (const module of readable) {
+  const [last] = latest;
+  const afterPasses = readable.findLastIndex(({ id }) => isPassed(checks, id)) + 1;
+  // Somebody who has gone back to a module that they had left out stays there.
+  const hasGoneBack = last && !isPassed(checks, last.module.id) && readable.indexOf(last.module) < afterPasses;
+  const first = hasGoneBack ? readable.indexOf(last.module) : afterPasses;
+  for (const module of [...readable.slice(first), ...readable.slice(0, first)]) {
+    if (isPassed(checks, module.id)) continue;
     const unread = all.find(({ number, row, ...place }) => place.module === module && number !== null && !row?.isRead);
     if (unread) return stepTo(unread);
-    if (module.items > 0 && !isPassed(checks, module.id)) {
+    if (module.items > 0) {
       const isBegun = checks.some((check) => check.module === module.id && check.result === null);
       return { kind: 'check', module, isBegun };
     }
   }
-  const deeper = all.find(({ row }) => !row?.isRead);
+  const deeper = all.find(({ number, row }) => number === null && !row?.isRead);
   return deeper ? stepTo(deeper) : { kind: 'done' };
 }

@@ -149,3 +149,18 @@ test('the state of a module has the number of sections read and the best finishe
   );
   expect(state).toMatchObject({ sectionsRead: 1, best: { right: 6, of: 10 } });
 });
+
+test('a pass covers its whole module, and the course goes on after it', () => {
+  const three = [one, two, moduleOf('5.3', ['e'])];
+  expect(nextStep(three, [], [check('5.2', 10)])).toMatchObject({ section: { id: 'e' } });
+  expect(nextStep(three, [], [check('5.1', 8)])).toMatchObject({ section: { id: 'c' } });
+  expect(nextStep(three, [], [check('5.2', 10), check('5.3', 9)])).toMatchObject({ section: { id: 'a' } });
+  expect(nextStep(three, [], [check('5.1', 8), check('5.2', 10), check('5.3', 9)])).toEqual({ kind: 'done' });
+});
+
+test('a pass closes a section that was left open, but a learner who goes back to an earlier module stays there', () => {
+  const three = [one, two, moduleOf('5.3', ['e'])];
+  const passed = (module: string) => ({ ...check(module, 9), result: { right: 9, of: 10, passed: true, at: 20 } });
+  expect(nextStep(three, [open('a', 2, 10)], [passed('5.1')])).toMatchObject({ section: { id: 'c' } });
+  expect(nextStep(three, [{ ...read('a'), lastAt: 30 }], [passed('5.2')])).toMatchObject({ section: { id: 'b' } });
+});

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { conceptMemory } from '#scheduling/concept-memory.ts';
+import { conceptMemory, countToLearn } from '#scheduling/concept-memory.ts';
 import type { DurabilityCard } from '#scheduling/durable.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 
@@ -12,13 +12,24 @@ const card = (stability: number, change: Partial<DurabilityCard> = {}): Durabili
   isSuspended: false,
   ...change,
 });
-const memoryOf = (...cards: readonly DurabilityCard[]) => conceptMemory(cards, TODAY, 0.9, cards.length);
+function memoryOf(...cards: readonly DurabilityCard[]) {
+  const rows = new Map(cards.map((row, index) => [String(index), row]));
+  return conceptMemory(
+    cards,
+    TODAY,
+    0.9,
+    countToLearn(
+      [...rows.keys()].map((id) => ({ id })),
+      rows,
+    ),
+  );
+}
 
 test('a concept is new until one of its cards has been graded', () => {
   const fresh = card(1, { memory: null, lastDay: null, firstOfDay: [] });
   expect(memoryOf()).toEqual({ stage: 'new', days: 0, filled: 0 });
   expect(memoryOf(fresh).stage).toBe('new');
-  expect(memoryOf(fresh, card(5)).days).toBeCloseTo(5);
+  expect(memoryOf(fresh, card(8)).days).toBeCloseTo(2);
 });
 
 test('the memory of a concept lasts hours, days, weeks or months, and is durable in the end', () => {
@@ -29,20 +40,29 @@ test('the memory of a concept lasts hours, days, weeks or months, and is durable
     'weeks',
     'months',
   ]);
-  expect(memoryOf(card(30, recalled), card(25, recalled))).toMatchObject({ stage: 'durable', filled: 1 });
+  expect(memoryOf(card(30, recalled), card(25, recalled))).toMatchObject({ stage: 'durable' });
 });
 
 test('one well-known card does not make up for another that is hardly known', () => {
-  expect(memoryOf(card(100), card(1)).days).toBeCloseTo(10);
+  expect(memoryOf(card(71), card(1)).days).toBeCloseTo(11);
 });
 
 test('a single card does not speak for a concept that has many', () => {
   const single = conceptMemory([card(21)], TODAY, 0.9, 6);
   const three = conceptMemory([card(5), card(5), card(5)], TODAY, 0.9, 6);
-  expect(single.basedOn).toEqual({ cards: 1, of: 6 });
   expect(single.filled).toBeLessThan(three.filled);
-  expect(three.basedOn).toBeUndefined();
-  expect(memoryOf(card(21)).basedOn).toBeUndefined();
+  expect(single.days).toBeLessThan(three.days);
+});
+
+test('learning one more card never shortens the memory of its concept', () => {
+  const known = conceptMemory([card(14)], TODAY, 0.9, 3);
+  expect(conceptMemory([card(14), card(0.2)], TODAY, 0.9, 3).days).toBeGreaterThan(known.days);
+});
+
+test('a card of an optional section counts only once it is begun', () => {
+  const cards = [{ id: 'core' }, { id: 'optional', isDeeper: true as const }];
+  expect(countToLearn(cards, new Map())).toBe(1);
+  expect(countToLearn(cards, new Map([['optional', card(2)]]))).toBe(2);
 });
 
 test('a suspended card does not count', () => {
@@ -56,14 +76,14 @@ test('recalling one of three cards a day after the first grade moves the bar by 
   expect(memoryOf(...cards.slice(1), recalled).filled - memoryOf(...cards).filled).toBeGreaterThan(0.05);
 });
 
-test('a longer memory of any card never shortens the bar, and only a durable concept fills it', () => {
+test('a longer memory of any card never shortens the bar', () => {
   const stabilities = fc.array(fc.double({ min: 0.01, max: 36_500, noNaN: true }), { minLength: 1, maxLength: 9 });
   fc.assert(
     fc.property(stabilities, fc.double({ min: 1, max: 10, noNaN: true }), ([first = 1, ...others], factor) => {
       const before = memoryOf(card(first), ...others.map((each) => card(each)));
       const after = memoryOf(card(first * factor), ...others.map((each) => card(each)));
       expect(after.filled).toBeGreaterThanOrEqual(before.filled);
-      expect(after.filled).toBeLessThan(1);
+      expect(after.filled).toBeLessThanOrEqual(1);
     }),
   );
 });

@@ -47,8 +47,8 @@ export const readingScenes: readonly Scene[] = [
     },
     shows: 'Start with 5.1',
   },
-  { name: 'today', path: '', study: asUsual, shows: 'What you remember' },
-  { name: 'today-reviewed', path: '', study: (learner) => learner.review(), shows: 'Coming up' },
+  { name: 'today', path: '', study: asUsual, shows: /^You have studied/ },
+  { name: 'today-reviewed', path: '', study: (learner) => learner.review(), shows: 'Today’s cards are done' },
   {
     name: 'today-after-failed-check',
     path: '',
@@ -57,7 +57,7 @@ export const readingScenes: readonly Scene[] = [
       for (const id of module.module.sections.slice(4)) await learner.read(module, id);
       await learner.takeCheck(bank, { items: bank.items.slice(0, 10), answered: 10, missed: [1, 3, 5, 8] });
     },
-    shows: 'to brush up on',
+    shows: 'Another go at what you missed',
   },
   {
     name: 'today-after-pause',

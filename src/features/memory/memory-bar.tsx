@@ -1,15 +1,14 @@
 import type { ConceptMemory } from '#scheduling/concept-memory.ts';
 import { Rail } from '#ui/charts/rail.tsx';
 import css from './memory-bar.module.css';
-import { basisWords, memoryWords } from './memory-words.ts';
+import { lengthWords, memoryWords } from './memory-words.ts';
 
 /** Shows how long the learner will remember a concept. The bar grows with each successful review of one of its cards. */
 export function MemoryBar({ memory }: { readonly memory: ConceptMemory }) {
   return (
     <span class={css.memory} data-fading={memory.isFading}>
       <Rail value={memory.filled} />
-      {memoryWords(memory)}
-      {memory.basedOn && <small>{basisWords(memory)}</small>}
+      {memory.stage === 'durable' ? lengthWords(memory.days) : memoryWords(memory)}
     </span>
   );
 }

@@ -7,15 +7,12 @@ import { weekdayName } from '#features/words/date-words.ts';
 const WEEK_DAYS = 7;
 const MONTH_DAYS = 30.44;
 
-/** How long the memory of a concept lasts: "new", "9 days", "3 weeks", "durable", "fading". */
+/** How long the memory of a concept lasts: "new", "learning", "9 days", "3 weeks", "durable", "fading". */
 export function memoryWords({ stage, days, isFading }: ConceptMemory): string {
   if (isFading) return 'fading';
+  if (stage === 'hours') return 'learning';
   return stage === 'new' || stage === 'durable' ? stage : lengthWords(days);
 }
-
-/** " for 1 of 4 cards", or nothing once enough cards have been graded to speak for the whole concept. */
-export const basisWords = ({ basedOn }: ConceptMemory): string =>
-  basedOn ? ` for ${basedOn.cards} of ${basedOn.of} cards` : '';
 
 /** "a few hours", "9 days", "3 weeks" */
 export function lengthWords(days: number): string {

@@ -1,7 +1,7 @@
 import type { Deck, ModuleSummary } from '#content/compiled.ts';
 import { Rail } from '#ui/charts/rail.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
-import { basisWords, lengthWords } from '#features/memory/memory-words.ts';
+import { lengthWords } from '#features/memory/memory-words.ts';
 import type { ConceptGain } from './review-gains.ts';
 
 interface GainListProps {
@@ -22,8 +22,7 @@ export function GainList({ gains, concepts, modules }: GainListProps) {
           return (
             <li key={id} class="stack tight" data-hue={modules.find((each) => each.id === concept?.module)?.hue}>
               <p>
-                {concept?.name}: <strong>{lengthWords(after.days)}</strong>
-                {basisWords(after)}{' '}
+                {concept?.name}: <strong>{lengthWords(after.days)}</strong>{' '}
                 <span class="quiet">({before.days > 0 ? `was ${lengthWords(before.days)}` : 'new'})</span>
               </p>
               <Rail value={after.filled} />

@@ -1,21 +1,27 @@
 import { sectionOfItem } from '#assessment/mixed-draw.ts';
-import type { Item } from '#content/item.ts';
 import { majorOf } from '#content/revision.ts';
 import { chooseStandIns } from '#drills/stand-ins.ts';
+import { knownSections } from '#progress/known-sections.ts';
 import { loadDrills } from '#services/content/load-drills.ts';
 import type { Services } from '#services/services.ts';
+import { loadQuestion } from '#services/study/load-question.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
+import type { StandIn } from './stand-in.ts';
 
 /**
  * Makes the drills of a review while its first card is open, so that card is never replaced. The code of the families
  * and of the view is only loaded if a drill needs it.
  */
 export async function loadStandIns(
-  { progress, newSeed }: Pick<Services, 'progress' | 'newSeed'>,
+  { progress, content, newSeed }: Pick<Services, 'progress' | 'content' | 'newSeed'>,
   { entries, cards, rows, deck }: TodaysQueue,
-): Promise<readonly Item[]> {
-  const sections = await progress.rows('section');
-  const read = new Set(sections.ok ? sections.value.flatMap(({ section, isRead }) => (isRead ? [section] : [])) : []);
+): Promise<readonly StandIn[]> {
+  const [{ modules }, sections, checks] = await Promise.all([
+    content.track(),
+    progress.rows('section'),
+    progress.rows('check'),
+  ]);
+  const read = knownSections(modules, sections.ok ? sections.value : [], checks.ok ? checks.value : []);
   const due = entries.slice(1).flatMap(({ card }) => {
     const row = rows.get(card);
     // A card that was revised or reworded may no longer ask what the learner knew, or what the drill asks.
@@ -29,5 +35,19 @@ export async function loadStandIns(
   );
   if (heads.length === 0) return [];
   const [drillOf] = await Promise.all([loadDrills(), import('./review-drill.tsx')]);
-  return drillOf ? heads.map(drillOf) : [];
+  return drillOf ? heads.map((head) => ({ card: head.card, items: [drillOf(head)], isMissed: false })) : [];
+}
+
+/** The questions that the learner missed on an earlier day, grouped by their cards. */
+export async function loadMissed(
+  { content }: Pick<Services, 'content'>,
+  { missed }: TodaysQueue,
+): Promise<readonly StandIn[]> {
+  const [found] = await Promise.all([
+    Promise.all(missed.map(({ module, item }) => loadQuestion(content, module, item))),
+    import('./review-drill.tsx'),
+  ]);
+  const items = found.filter((item) => item !== undefined);
+  const cards = new Set(items.map(({ card }) => card));
+  return [...cards].map((card) => ({ card, items: items.filter((item) => item.card === card), isMissed: true }));
 }

@@ -1,13 +1,13 @@
-import { useState } from 'preact/hooks';
-import type { Item } from '#content/item.ts';
+import { useRef, useState } from 'preact/hooks';
 import type { Grade } from '#scheduling/memory.ts';
 import { describeDue } from '#scheduling/study-day.ts';
 import { UnscoredQuestion } from '#features/item/unscored-question.tsx';
 import type { GradePreview } from '#services/study/grading.ts';
 import { Button } from '#ui/controls/button.tsx';
+import type { StandIn } from './stand-in.ts';
 
 interface ReviewDrillProps {
-  readonly drill: Item;
+  readonly drill: StandIn;
   /** The due days of the card, without which it cannot be graded yet. */
   readonly preview: GradePreview | null;
   readonly onGrade: (grade: Grade) => unknown;
@@ -15,28 +15,35 @@ interface ReviewDrillProps {
   readonly onClose: () => void;
 }
 
-/** A drill in the place of a card. Its answer grades the card at once, and the explanation stays until the learner goes on. */
-export function ReviewDrill({ drill, preview, onGrade, onClose }: ReviewDrillProps) {
+/** Questions in the place of a card. The last answer grades the card at once, and the explanation stays until the learner goes on. */
+export function ReviewDrill({ drill: { items, isMissed }, preview, onGrade, onClose }: ReviewDrillProps) {
+  const [at, setAt] = useState(0);
   const [outcome, setOutcome] = useState<string | null>(null);
-  const answer = (grade: 'again' | 'good') => {
-    if (!preview) return;
+  const grade = useRef<'again' | 'good'>('good');
+  const item = items[at];
+  const isLast = at === items.length - 1;
+  const answer = (isRight: boolean) => {
+    if (!isRight) grade.current = 'again';
+    if (!preview || !isLast) return;
     setOutcome(
-      grade === 'good'
+      grade.current === 'good'
         ? `That counts as Good, so the card comes back ${describeDue(preview.dueDays.good, preview.today)}.`
-        : 'That counts as Again, so the card itself comes back in this review.',
+        : `${isRight ? 'The earlier miss' : 'That'} counts as Again, so the card itself comes back in this review.`,
     );
-    onGrade(grade);
+    onGrade(grade.current);
   };
+  if (!item) return null;
   return (
     <UnscoredQuestion
-      item={drill}
-      kicker="A drill in place of a card you know"
+      key={item.id}
+      item={item}
+      kicker={isMissed ? 'A question that you missed' : 'A drill in place of a card you know'}
       comesBack={null}
       isWaiting={!preview}
       hint={outcome ?? 'Your answer grades the card.'}
-      onRight={() => answer('good')}
-      onMissed={() => answer('again')}
-      onNext={onClose}
+      onRight={() => answer(true)}
+      onMissed={() => answer(false)}
+      onNext={isLast ? onClose : () => setAt(at + 1)}
     >
       {outcome === null && (
         <Button variant="quiet" onClick={onClose}>

@@ -1,6 +1,6 @@
 import type { DeckCard } from '#content/compiled.ts';
 import type { CardRow } from '#progress/rows.ts';
-import { type ConceptMemory, typicalMemory } from '#scheduling/concept-memory.ts';
+import { type ConceptMemory, countToLearn, typicalMemory } from '#scheduling/concept-memory.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { counted } from '#features/words/counted.ts';
 import { lengthWords } from '#features/memory/memory-words.ts';
@@ -18,15 +18,17 @@ const MOST_GAINS = 3;
 
 /** The concepts whose bars grew most. A gain that is too small to show in words is left out. */
 export function biggestGains(
-  cards: readonly Pick<DeckCard, 'id' | 'concept'>[],
+  cards: readonly Pick<DeckCard, 'id' | 'concept' | 'isDeeper'>[],
   graded: ReadonlyMap<string, Grade>,
   before: RowsByCard,
   after: RowsByCard,
 ): readonly ConceptGain[] {
   const memoryOf = (concept: string, rows: RowsByCard) => {
-    const own = cards.filter((card) => card.concept === concept).map(({ id }) => rows.get(id));
-    const days = own.flatMap((row) => (row?.memory && !row.isSuspended ? row.memory.stability : []));
-    return typicalMemory(days, own.length);
+    const own = cards.filter((card) => card.concept === concept);
+    const days = own
+      .map(({ id }) => rows.get(id))
+      .flatMap((row) => (row?.memory && !row.isSuspended ? row.memory.stability : []));
+    return typicalMemory(days, countToLearn(own, rows));
   };
   const growth = (gain: ConceptGain) => gain.after.filled - gain.before.filled;
   return [...new Set(cards.filter(({ id }) => graded.has(id)).map(({ concept }) => concept))]

@@ -1,7 +1,6 @@
 /** The state of one review and its commands, which show the next card at once and write to the log. */
 import { computed } from '@preact/signals';
 import type { DeckCard } from '#content/compiled.ts';
-import type { Item } from '#content/item.ts';
 import { majorOf } from '#content/revision.ts';
 import type { EventBody, LogEvent } from '#progress/event.ts';
 import type { CardRow } from '#progress/rows.ts';
@@ -24,6 +23,7 @@ import { isDoubleTap } from '#features/cards/double-tap.ts';
 import { gradesUndone } from '#features/cards/grades-undone.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { stateOf } from '#features/page/screen-model.ts';
+import type { StandIn } from './stand-in.ts';
 
 /** The events that undo one step. */
 type Undo = readonly EventBody[];
@@ -39,7 +39,7 @@ interface ReviewState {
   /** The due days on the grade buttons of the open card, or `null` until they are known. */
   readonly preview: GradePreview | null;
   /** The drill that is shown in place of a card. It stays after its answer, when the session has already moved on. */
-  readonly drill: Item | undefined;
+  readonly drill: StandIn | undefined;
   /** Whether the answer of the open card is shown. */
   readonly isShown: boolean;
   /** The numbers in the header. They change when an answer is saved, which is a little after the next card appears. */
@@ -55,6 +55,7 @@ interface ReviewState {
 }
 
 const empty = startSession([]);
+const loadFile = () => import('./load-stand-ins.ts');
 
 export type ReviewModel = ReturnType<typeof createReviewModel>;
 
@@ -74,7 +75,7 @@ export function createReviewModel(services: Services) {
   });
   let cardShownAtMs = 0;
   let answerShownAtMs = 0;
-  let standIns: readonly Item[] = [];
+  let standIns: readonly StandIn[] = [];
   const askedCards = new Set<string | undefined>();
 
   /** Begins to ask the open card of `session`. Returns its drill, unless the card was asked before in this review. */
@@ -132,8 +133,17 @@ export function createReviewModel(services: Services) {
 
   /** If the drills cannot be loaded, the review simply asks the cards themselves. */
   const prepareDrills = async (queue: TodaysQueue) => {
-    standIns = await import('./load-stand-ins.ts').then((file) => file.loadStandIns(services, queue)).catch(() => []);
+    const drills = await loadFile()
+      .then((file) => file.loadStandIns(services, queue))
+      .catch(() => []);
+    standIns = [...standIns, ...drills];
   };
+
+  /** Missed questions come first, so the review has to wait for them. */
+  const missedOf = (queue: TodaysQueue) =>
+    loadFile()
+      .then((file) => file.loadMissed(services, queue))
+      .catch(() => []);
 
   const canAnswer = () => !state.value.isWriting && card.peek() !== undefined;
   /** The row in the preview is newer, because the rows in the queue were read at the start. */
@@ -159,11 +169,12 @@ export function createReviewModel(services: Services) {
     writeQueue.add(async () => {
       const queue = await todaysQueue(services);
       if (!queue.ok) return queue;
+      standIns = queue.value.missed.length > 0 ? await missedOf(queue.value) : [];
       const session = startSession(queue.value.entries.slice(0, mostCards), queue.value.leftMs);
       const counts = sessionCounts(session);
-      set({ queue: queue.value, rowsAtStart: queue.value.rows, mostCards, session, counts, undos: [] });
       askedCards.clear();
-      ask(session);
+      const drill = ask(session);
+      set({ queue: queue.value, rowsAtStart: queue.value.rows, mostCards, session, counts, undos: [], drill });
       if (currentCard(session)) void writeQueue.add(readNext).then(() => prepareDrills(queue.value));
       return queue;
     });

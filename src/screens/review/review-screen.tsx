@@ -94,7 +94,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
       )}
       {drill && (
         <Deferred
-          key={drill.id}
+          key={drill.card}
           load={loadReviewDrill}
           props={{ drill, preview, onGrade: model.grade, onClose: model.closeDrill }}
         />

@@ -25,7 +25,7 @@ interface Shelf extends PuzzleIndex {
  */
 export function practiceOffers(
   shelf: Shelf,
-  sections: readonly SectionRow[],
+  sections: readonly Pick<SectionRow, 'section' | 'isRead' | 'lastAt'>[],
   rows: readonly PuzzleRow[],
   now: Instant,
 ): readonly PracticeOffer[] {

@@ -5,7 +5,6 @@ import type { StorageFault } from '#services/study/progress-service.ts';
 import { RecentDaysRow } from '#features/memory/recent-days-row.tsx';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { OfferSheet } from './offer-sheet.tsx';
-import { ComingSheet, MemorySheet } from './progress-sheets.tsx';
 import styles from './returning.module.css';
 import { BestStepSheet, CardsDone, OtherSteps } from './step-sheets.tsx';
 import { createTodayModel, type TodayState } from './today-model.ts';
@@ -25,7 +24,7 @@ interface ReturningProps {
   readonly onVisitor: (visitor: Visitor, answered: string | null) => void;
 }
 
-/** What a returning learner sees: what to do today, and beside it what the earlier days have achieved. */
+/** What a returning learner sees: what to do today, and beside it something to try and the days of study. */
 export function Returning({ track, placeholder, onVisitor }: ReturningProps) {
   const model = useWatched((services) => createTodayModel(services, track));
   const state = model.state.value;
@@ -43,11 +42,9 @@ export function Returning({ track, placeholder, onVisitor }: ReturningProps) {
             <CardsDone day={state.day} />
             <BestStepSheet day={state.day} />
             <OtherSteps day={state.day} />
-            <OfferSheet key={state.day.today} day={state.day} />
           </div>
           <div class="stack loose">
-            {state.day.queue && <MemorySheet day={state.day} />}
-            <ComingSheet day={state.day} />
+            <OfferSheet key={state.day.today} day={state.day} />
             <section class="stack">
               <RecentDaysRow rows={state.day.days} today={state.day.today} />
             </section>

@@ -1,37 +1,21 @@
-import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { Icon } from '#ui/styles/icon.tsx';
-import { hiddenBlank } from '#ui/text/markup.tsx';
 import { Rail } from '#ui/charts/rail.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
-import { counted } from '#features/words/counted.ts';
 import styles from './returning.module.css';
 import { bestWords, otherWords } from './step-words.ts';
 import type { Day } from './today-model.ts';
 
 /** The best next step with its reason, and the only large button of the page. */
 export function BestStepSheet({ day }: { readonly day: Day }) {
-  const { hue, kicker, title, reason, returning = [], read, action, otherAction } = bestWords(day);
-  const cards = returning.flatMap((card) => day.queue?.cards.get(card) ?? []);
+  const { hue, kicker, title, reason, read, action, otherAction } = bestWords(day);
   return (
     <Sheet as="section" tone="wash" hue={hue}>
       <p class="kicker">{kicker}</p>
       <h2>{title}</h2>
       <p class={styles.reason}>{reason}</p>
       {read !== undefined && <Rail value={read} label="Progress in this section" />}
-      {cards.length > 0 && (
-        <Disclosure summary={counted(cards.length, 'question to retry', 'questions to retry')}>
-          <ul class="bullets quiet">
-            {cards.map(({ id, prompt }) => (
-              <li key={id}>
-                <Prose text={prompt} blank={hiddenBlank} />
-              </li>
-            ))}
-          </ul>
-        </Disclosure>
-      )}
       {action && (
         <div class={`ways ${styles.actions}`}>
           <Button variant="go" href={href(action[1])}>

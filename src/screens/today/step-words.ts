@@ -14,8 +14,6 @@ export interface StepWords {
   readonly kicker: string;
   readonly title: string;
   readonly reason?: string;
-  /** Missed cards, whose questions the learner can unfold. */
-  readonly returning?: readonly string[];
   /** How much of a begun section is read, from 0 to 1. */
   readonly read?: number | undefined;
   readonly action?: Action;
@@ -30,15 +28,14 @@ export function bestWords(day: Day): StepWords {
     case 'review':
       return reviewWords(best, day);
     case 'course':
-      return { ...courseWords(best.step), reason: courseReason(best, day) };
+      return { ...courseWords(best.step, day), reason: courseReason(best, day) };
     case 'justFailed': {
-      const { returning, module, attempt } = best.check;
+      const { module, attempt, right, of } = best.check;
       return {
         ...retryWords(best.check, day),
         title: 'Now you know what to work on',
-        reason: 'Tomorrow’s review covers what you missed, so try the check again after that.',
-        returning,
-        action: ['Go through your answers', `/check/${module.id}/#${attempt}`],
+        reason: `Tomorrow’s review starts with the ${counted(of - right, 'question')} that you missed, so try the check again after that.`,
+        action: ['Go through your answers', `/check/${module.id}/#${attempt}/answers`],
       };
     }
     case 'retry':
@@ -63,7 +60,7 @@ export function otherWords(day: Day): StepWords[] {
   const cards = day.queue?.entries ?? [];
   const subject = best.kind === 'review' ? best.reason : best;
   const others: StepWords[] = [];
-  if (course && best.kind !== 'course') others.push(courseWords(course));
+  if (course && best.kind !== 'course') others.push(courseWords(course, day));
   if (cards.length > 0 && best.kind !== 'review' && best.kind !== 'welcome')
     others.push({ kicker: reviewSize(day), title: 'Today’s review', action: ['Review', '/review/'] });
   if (failed && !('check' in subject && subject.check === failed)) {
@@ -77,7 +74,7 @@ export function otherWords(day: Day): StepWords[] {
 }
 
 /** The names of the concepts that these cards belong to, each once. */
-export function conceptNames(cards: readonly string[], { queue }: Day): string[] {
+function conceptNames(cards: readonly string[], { queue }: Day): string[] {
   const concepts = new Set(cards.map((card) => queue?.cards.get(card)?.concept));
   return [...concepts].flatMap((concept) => queue?.deck.concepts.find(({ id }) => id === concept)?.name ?? []);
 }
@@ -126,29 +123,33 @@ function reviewWords({ reason, part }: Extract<BestStep, { kind: 'review' }>, da
     case 'missedInCheck': {
       const after = reason.check === day.plan.failed ? ' It will prepare you for another try at the check.' : '';
       return {
-        ...words('Something to brush up on', `Today’s review includes what you missed.${after}`),
+        ...words('Another go at what you missed', `Today’s review starts with ${missedWords(day)}.${after}`),
         kicker: retryWords(reason.check, day).kicker,
-        returning: cards,
       };
     }
     case 'missed':
-      return {
-        ...words(
-          'Another go at what you missed',
-          `You missed ${cards.length} of these cards last time. Trying again soon helps the answers stick.`,
-        ),
-        returning: cards,
-      };
+      return words(
+        'Another go at what you missed',
+        `You missed ${cards.length} of these cards last time. Trying again soon helps the answers stick.`,
+      );
     case 'fading': {
       const seen = when(day.queue?.rows.get(cards[0] ?? '')?.lastDay ?? day.today, day.today);
       return words(`Refresh ${topic}`, `“${concept}” is starting to fade. You last saw it ${seen}.`);
     }
     case 'new':
-      return words(`Make ${topic} stick`, 'Today’s cards are new and cover what you have been reading.');
+      return words(
+        `Make ${topic} stick`,
+        'Today’s cards are new. A first review helps you to keep what you have learned.',
+      );
   }
 }
 
-function courseWords(step: CourseStep): StepWords {
+function missedWords({ queue }: Day): string {
+  const count = queue?.missed.length ?? 0;
+  return count > 1 ? `the ${count} questions that you missed` : 'what you missed';
+}
+
+function courseWords(step: CourseStep, { plan }: Day): StepWords {
   const { id, hue, sections } = step.module;
   const label = step.isBegun ? 'Continue' : 'Start';
   if (step.kind === 'check') {
@@ -161,31 +162,39 @@ function courseWords(step: CourseStep): StepWords {
     };
   }
   const { section, number, screen } = step;
+  const canTestOut = step.module.items > 0 && plan.failed?.module.id !== id;
   return {
     hue,
     kicker: `${id} · ${number === null ? 'Go deeper' : `Section ${number} of ${sections.length}`} · ${section.minutes} min`,
     title: section.title,
     read: step.isBegun ? screen / (section.screens + 2) : undefined,
     action: [label, `/learn/${id}/${section.id}/`],
+    otherAction:
+      number === 1 && !step.isBegun && canTestOut ? ['Know this? Take the check first', `/check/${id}/`] : undefined,
   };
 }
 
-function courseReason({ step, reason }: Extract<BestStep, { kind: 'course' }>, { today }: Day): string {
+function courseReason({ step, reason }: Extract<BestStep, { kind: 'course' }>, { today, modules }: Day): string {
   switch (reason.kind) {
     case 'leftOpen':
       return `You were working on this ${when(reason.day, today)}. Pick up where you left off.`;
     case 'passed': {
       const { module, right, of, day } = reason.check;
-      return `You passed ${module.id} with ${right} of ${of} ${when(day, today)}, so you are ready for this.`;
+      const passed = `You passed ${module.id} with ${right} of ${of} ${when(day, today)}`;
+      const placeOf = ({ id }: ModuleSummary) => modules.findIndex((each) => each.id === id);
+      if (step.kind === 'section' && step.number === null) return `${passed}. This optional section goes further.`;
+      return placeOf(step.module) > placeOf(module)
+        ? `${passed}, so you are ready for this.`
+        : `${passed}, and ${step.module.id} is still open.`;
     }
     case 'fits':
       return `This section is next, and it fits into your usual ${reason.minutes} minutes.`;
     case 'next': {
       if (step.kind === 'check') return `Ten questions show how much of “${step.module.title}” has stuck.`;
-      if (step.number === null) return 'You have read the core of the course, and this optional section goes further.';
-      const before = step.module.sections[step.number - 2];
-      return before
-        ? `You have read “${before.title}”, and this section comes next.`
+      if (step.number === null)
+        return 'You have finished the core of the course, and this optional section goes further.';
+      return step.number > 1
+        ? `This is the next section of “${step.module.title}”.`
         : `This is where “${step.module.title}” begins.`;
     }
   }

@@ -1,9 +1,9 @@
 import { signal } from '@preact/signals';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
 import { dayPlan, type DayPlan } from '#progress/day-plan.ts';
-import type { DayRow } from '#progress/rows.ts';
+import { knownSections } from '#progress/known-sections.ts';
+import type { CheckRow, DayRow, SectionRow } from '#progress/rows.ts';
 import type { ConceptMemory } from '#scheduling/concept-memory.ts';
-import type { MemoryGrowth } from '#scheduling/memory-growth.ts';
 import { DAY_MS, studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
 import { memoriesOf } from '#services/study/concept-memories.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
@@ -30,7 +30,6 @@ export interface Day {
   readonly offers: readonly PracticeOffer[];
   /** The concept that was practised last comes first. */
   readonly concepts: readonly StudiedConcept[];
-  readonly growth: MemoryGrowth | null;
   readonly days: readonly DayRow[];
 }
 
@@ -76,7 +75,7 @@ export function createTodayModel(services: Services, { modules }: TrackIndex) {
     if (!sections.ok || !checks.ok || !days.ok || !concepts.ok || !puzzles.ok || !hook.ok) return;
     fault.value = null;
     const answered = hook.value?.choice ?? null;
-    if ([sections, days, concepts].every(({ value }) => value.length === 0)) {
+    if ([sections, checks, days, concepts].every(({ value }) => value.length === 0)) {
       state.value = { answered, day: null };
       return;
     }
@@ -97,8 +96,11 @@ export function createTodayModel(services: Services, { modules }: TrackIndex) {
       modules,
       plan: dayPlan({ modules, sections: visited, checks: checks.value, days: days.value, cards, review, now }),
       queue,
-      offers: queue && index ? practiceOffers({ ...queue.deck, ...index }, visited, played, now) : [],
-      ...(queue ? remembered(queue, modules) : { concepts: [], growth: null }),
+      offers:
+        queue && index
+          ? practiceOffers({ ...queue.deck, ...index }, covered(modules, visited, checks.value), played, now)
+          : [],
+      concepts: queue ? studiedConcepts(queue, modules) : [],
       days: days.value,
     };
     state.value = { answered, day };
@@ -119,14 +121,22 @@ export function createTodayModel(services: Services, { modules }: TrackIndex) {
   };
 }
 
-function remembered({ deck, cards, rows, today, settings }: TodaysQueue, modules: readonly ModuleSummary[]) {
+/** The sections of a passed module count as read, but not as read recently. */
+function covered(modules: readonly ModuleSummary[], rows: readonly SectionRow[], checks: readonly CheckRow[]) {
+  return [...knownSections(modules, rows, checks)].map((section) => ({
+    section,
+    isRead: true,
+    lastAt: rows.find((row) => row.section === section)?.lastAt ?? 0,
+  }));
+}
+
+function studiedConcepts({ deck, cards, rows, today, settings }: TodaysQueue, modules: readonly ModuleSummary[]) {
   const latestFirst = [...rows.values()].sort((one, other) => (other.lastDay ?? 0) - (one.lastDay ?? 0));
   const memories = memoriesOf(deck.cards, latestFirst, today, settings.retention);
-  const concepts = [...new Set(latestFirst.map(({ card }) => cards.get(card)?.concept))].flatMap((id) => {
+  return [...new Set(latestFirst.map(({ card }) => cards.get(card)?.concept))].flatMap((id) => {
     const concept = deck.concepts.find((each) => each.id === id);
     const memory = concept && memories.concepts.get(concept.id);
     if (!memory || memory.stage === 'new') return [];
     return { ...concept, memory, hue: modules.find((module) => module.id === concept.module)?.hue };
   });
-  return { concepts, growth: memories.growth };
 }

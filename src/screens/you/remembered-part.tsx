@@ -15,16 +15,12 @@ const CONCEPTS_SHOWN = 10;
 export function RememberedPart({ model }: { readonly model: YouModel }) {
   const state = model.state.value;
   return (
-    <Part title="What you remember">
+    <Part title="How long you will remember">
       <Sheet>
         {state?.remembered && <Remembered state={state} remembered={state.remembered} />}
         {state?.remembered === null && (
           <p>The course’s cards are not on this device yet. Go online to download them.</p>
         )}
-        <p class="quiet">
-          Each bar shows how long you are likely to remember a concept, and fades when a review is overdue. A concept is
-          durable once you have recalled its cards three reviews in a row and should still know them in three weeks.
-        </p>
       </Sheet>
     </Part>
   );

@@ -1,7 +1,7 @@
 import type { DeckCard } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
 import type { CardRow } from '#progress/rows.ts';
-import { conceptMemory, type ConceptMemory } from '#scheduling/concept-memory.ts';
+import { conceptMemory, countToLearn, type ConceptMemory } from '#scheduling/concept-memory.ts';
 import { memoryGrowth, type MemoryGrowth } from '#scheduling/memory-growth.ts';
 import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
@@ -23,8 +23,9 @@ export function memoriesOf(
   retention: number,
 ): Memories {
   const cards = new Map(deck.map((card) => [card.id, card]));
-  const inCourse = new Map<string, number>();
-  for (const { concept } of deck) inCourse.set(concept, (inCourse.get(concept) ?? 0) + 1);
+  const rowOf = new Map(rows.map((row) => [row.card, row]));
+  const toLearn = new Map<string, number>();
+  for (const card of deck) toLearn.set(card.concept, (toLearn.get(card.concept) ?? 0) + countToLearn([card], rowOf));
   const byConcept = new Map<string, CardRow[]>();
   for (const row of rows) {
     const card = cards.get(row.card);
@@ -37,7 +38,7 @@ export function memoriesOf(
     concepts: new Map(
       Array.from(
         byConcept,
-        ([concept, begun]) => [concept, conceptMemory(begun, today, retention, inCourse.get(concept) ?? 0)] as const,
+        ([concept, begun]) => [concept, conceptMemory(begun, today, retention, toLearn.get(concept) ?? 0)] as const,
       ),
     ),
     growth: memoryGrowth([...byConcept.values()].flat(), today),

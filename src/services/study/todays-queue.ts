@@ -6,7 +6,8 @@ import { ok, type Result } from '#base/result.ts';
 import type { Deck, DeckCard } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
 import type { Settings } from '#progress/settings.ts';
-import type { CardRow } from '#progress/rows.ts';
+import { isPassed } from '#progress/next-step.ts';
+import type { CardRow, MissedQuestion } from '#progress/rows.ts';
 import { isImpossible, isBuried } from '#scheduling/next-day.ts';
 import { forgettingRatio } from '#scheduling/own-forgetting.ts';
 import { type QueuedCard, reviewQueue } from '#scheduling/queue.ts';
@@ -14,11 +15,14 @@ import { newCardsOn } from '#scheduling/ready-by.ts';
 import { hasTimeForCard, SECONDS_PER_CARD } from '#scheduling/review-time.ts';
 import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
 import type { StorageFault } from '#storage/progress-store.ts';
+import { returningFirst, returningQuestions, withReturning } from './missed-questions.ts';
 import { readSettings } from './settings.ts';
 import type { Services } from '../services.ts';
 
 export interface TodaysQueue {
   readonly entries: readonly QueuedCard[];
+  /** Questions from earlier days that are asked first, in place of their cards. */
+  readonly missed: readonly MissedQuestion[];
   /** How long the review takes, in minutes, rounded up. */
   readonly minutes: number;
   /** What is left of the day's minutes. */
@@ -43,7 +47,7 @@ export async function todaysQueue(
 ): Promise<Result<TodaysQueue, StorageFault>> {
   const { content, progress, clock } = services;
   const today = studyDayOf(clock.now());
-  const [deck, settings, due, cardRows, sections, concepts, puzzles, days] = await Promise.all([
+  const [deck, settings, due, cardRows, sections, concepts, puzzles, days, checks, practice] = await Promise.all([
     content.deck(),
     readSettings(progress),
     progress.dueCards(today, MOST_DUE),
@@ -52,6 +56,8 @@ export async function todaysQueue(
     progress.rows('concept'),
     progress.rows('puzzle'),
     progress.rows('day'),
+    progress.rows('check'),
+    progress.row('practice', 'all'),
   ]);
   if (!due.ok) return due;
   if (!cardRows.ok) return cardRows;
@@ -59,6 +65,8 @@ export async function todaysQueue(
   if (!concepts.ok) return concepts;
   if (!puzzles.ok) return puzzles;
   if (!days.ok) return days;
+  if (!checks.ok) return checks;
+  if (!practice.ok) return practice;
 
   const cards = new Map(deck.cards.map((card) => [card.id, card]));
   const rows = new Map(cardRows.value.map((row) => [row.card, row]));
@@ -71,11 +79,15 @@ export async function todaysQueue(
     const isHidden = row.isSuspended || isBuried(row.buriedUntil, today);
     return !isHidden && (row.memory === null || row.major < majorOf(card));
   };
-  const isAvailable = (card: DeckCard) =>
+  const isStudied = (card: DeckCard) =>
     (card.section !== undefined && readSections.has(card.section)) ||
     keptConcepts.has(card.concept) ||
     cardsFromPuzzles.has(card.id) ||
     (rows.get(card.id)?.major ?? 0) > 0;
+  const passed = new Set(checks.value.map(({ module }) => module).filter((id) => isPassed(checks.value, id)));
+  const isTestedOut = (card: DeckCard) => card.section !== undefined && !card.isDeeper && passed.has(card.module);
+  const missed = returningQuestions(practice.value?.missed ?? [], rows, today);
+  const returning = new Set(missed.map(({ card }) => card));
   const studied = days.value.filter(({ graded, day }) => graded > 0 && !isImpossible(day, today)).map(({ day }) => day);
   // These cards were graded while a clock was ahead. `dueCards` does not return them, because their due days are too
   // late.
@@ -87,25 +99,40 @@ export async function todaysQueue(
   const spentMsToday = todaysRow?.reviewMs ?? 0;
   const leftMs = settings.reviewMinutesPerDay * 60_000 - spentMsToday;
   const unseen = deck.cards.filter(isNew);
-  const toLearn = unseen.filter((card) => !card.isDeeper || isAvailable(card)).length;
+  const toLearn = unseen.filter((card) => !card.isDeeper || isStudied(card)).length;
   const newCardsPerDay = newCardsOn(today, toLearn + introducedToday, settings);
 
   const queue = reviewQueue({
-    cards: [...due.value, ...gradedAhead].filter((row) => {
+    cards: withReturning([...due.value, ...gradedAhead], returning, rows).filter((row) => {
       const card = cards.get(row.card);
       return card !== undefined && row.major >= majorOf(card);
     }),
-    newCards: unseen.filter(isAvailable).map(({ id }) => id),
+    // What the learner is reading now comes before what they knew already.
+    newCards: [...new Set([...unseen.filter(isStudied), ...unseen.filter(isTestedOut)])].map(({ id }) => id),
     deck,
     settings: { ...settings, newCardsPerDay },
     today,
     introducedToday,
-    spentMsToday,
+    // Quick answers do not make room for more cards, or a finished review would fill up again.
+    spentMsToday: Math.max(spentMsToday, (todaysRow?.graded ?? 0) * SECONDS_PER_CARD * 1000),
     lastStudyDay: studied.length > 0 ? Math.max(...studied) : null,
     secondsPerCard: SECONDS_PER_CARD,
   });
-  const entries = hasTimeForCard(leftMs) ? queue : [];
+  const entries = hasTimeForCard(leftMs) ? returningFirst(queue, returning) : [];
   const forgetting = forgettingRatio(cardRows.value);
   const minutes = Math.ceil((entries.length * SECONDS_PER_CARD) / 60);
-  return ok({ entries, minutes, leftMs, forgetting, toLearn, introducedToday, deck, cards, rows, today, settings });
+  return ok({
+    entries,
+    missed,
+    minutes,
+    leftMs,
+    forgetting,
+    toLearn,
+    introducedToday,
+    deck,
+    cards,
+    rows,
+    today,
+    settings,
+  });
 }

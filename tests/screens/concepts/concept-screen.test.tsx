@@ -144,6 +144,6 @@ test('after the first grade, the page shows how long the memory lasts, how it fa
   const card = (await services.content.deck()).cards.find(({ concept }) => concept === 'crossing');
   await record(services, cardGraded(await valueOf(previewGrades(services, card?.id ?? '', 1)), 'good', 'review', 0));
   await screen.findByText(/about 100 % today\. Without a review, it would be 81 % in 7 days/);
-  expect(screen.getByRole('link', { name: /^Your memory/ }).textContent).toContain('2 days');
+  expect(screen.getByRole('link', { name: /^Your memory/ }).textContent).toContain('learning');
   expect(screen.getAllByRole('cell').map((cell) => cell.textContent)).toEqual(['today', 'good', '2 days']);
 });

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { basisWords } from '#features/memory/memory-words.ts';
 import { biggestGains, knownWords } from '#screens/review/review-gains.ts';
 
 type Days = Readonly<Record<string, number>>;
@@ -23,16 +22,16 @@ function gains(before: Days, after: Days) {
 test('the end of a review names the three concepts that gained most', () => {
   expect(gains({ a1: 1, a2: 4, c: 1, d: 3 }, { a1: 4, a2: 16, b: 2, c: 2, d: 12 })).toEqual([
     'd 3 12',
-    'a 2 8',
     'b 0 2',
+    'a 2 8',
   ]);
 });
 
-test('one card does not speak for a whole concept, so a concept with several graded cards comes first', () => {
+test('one card does not speak for a whole concept, so it is not named as a gain', () => {
   const cards = ['a1', 'a2', 'a3', 'a4', 'b1', 'b2', 'b3'].map((id) => ({ id, concept: id.charAt(0) }));
   const after = rows({ a1: 8, b1: 3, b2: 3, b3: 3 });
   const found = biggestGains(cards, new Map([...after.keys()].map((id) => [id, 'good'])), rows({}), after);
-  expect(found.map((gain) => gain.concept + basisWords(gain.after))).toEqual(['b', 'a for 1 of 4 cards']);
+  expect(found.map((gain) => gain.concept)).toEqual(['b']);
 });
 
 test('it claims no more growth than there was', () => {

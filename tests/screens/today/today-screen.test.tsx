@@ -202,7 +202,7 @@ test('if the answer to the first question cannot be saved, it is saved later', a
   expect(await valueOf(services.progress.row('prompt', 'hook'))).toMatchObject({ choice: 'no' });
 });
 
-test('the day after a failed check shows the score, the question that returns, and the memory of its concept', async () => {
+test('the day after a failed check shows the score, and leads to what was missed', async () => {
   const item = (await services.content.check('9.1'))?.items[0];
   assert(item !== undefined, 'the fixture has a check');
   const { card, objective } = item;
@@ -232,10 +232,9 @@ test('the day after a failed check shows the score, the question that returns, a
   );
   services.pass({ days: 1 });
   await show();
-  expect(await screen.findByRole('heading', { name: 'Something to brush up on' })).toBeTruthy();
+  expect(await screen.findByRole('heading', { name: 'Another go at what you missed' })).toBeTruthy();
   expect(screen.getByText('9.1 · Check · 3 of 10 yesterday')).toBeTruthy();
-  expect(screen.getByText('1 question to retry')).toBeTruthy();
-  expect(screen.getByRole('link', { name: /Crossing.*a few hours/ })).toBeTruthy();
+  expect(screen.getByText(/^Today’s review starts with what you missed/)).toBeTruthy();
 });
 
 test('after a long pause, Today welcomes the learner and offers five cards, without counting the others', async () => {
@@ -262,7 +261,7 @@ test('"Not now" keeps a suggestion away for a week', async () => {
     cleanup();
     services.pass({ days });
     await show({ ...services, content: { ...services.content, puzzles: async () => ({ puzzles: [puzzle] }) } });
-    await screen.findByText('What you remember');
+    await screen.findByText(/^(You have studied|Your first day)/);
     return screen.queryByText('In the fog') !== null;
   };
   await record(read);

@@ -65,9 +65,9 @@ test('from the second day on, the learner sees how much longer cards are remembe
   services.pass({ days: 1 });
   await record(grade('ferry-needs-two'));
   await open();
-  const remembered = part('What you remember');
+  const remembered = part('How long you will remember');
   remembered.getByText('You now remember 1 card for longer than a week. Yesterday, there were none.');
-  expect(remembered.getByRole('link', { name: /Crossing/ }).textContent).toBe('Crossing4 days for 2 of 3 cards');
+  expect(remembered.getByRole('link', { name: /Crossing/ }).textContent).toBe('Crossing2 days');
 });
 
 test('each attempt at a check is listed with its day and its result, and links to the check', async () => {

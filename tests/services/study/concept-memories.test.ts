@@ -25,7 +25,7 @@ const stageOfCrossing = async (services: FakeServices) =>
 test('a concept is durable once two of its cards are, and no longer when one of them is forgotten', async () => {
   const services = fakeServices();
   await known(services, ['ferry-needs-two']);
-  expect(await stageOfCrossing(services)).toBe('months');
+  expect(await stageOfCrossing(services)).toBe('days');
   const both = fakeServices();
   await known(both, ['ferry-needs-two', 'reply-is-lost']);
   expect(await stageOfCrossing(both)).toBe('durable');

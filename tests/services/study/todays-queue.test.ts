@@ -34,7 +34,7 @@ test('new cards come only from sections that were read and concepts that were ke
 });
 
 test('a learner who has read all sections of a module gets all of its cards', async () => {
-  const { content } = contentFromDisk(join(import.meta.dirname, '../..')).visit();
+  const { content } = contentFromDisk(join(import.meta.dirname, '../../..')).visit();
   const [{ modules }, deck] = await Promise.all([content.track(), content.deck()]);
   for (const { id, sections: core, deeper } of modules) {
     const sections = [...core, ...deeper];
@@ -171,4 +171,35 @@ test('if the store cannot be read, there is a fault', async () => {
   const services = fakeServices();
   services.breakStorage({ kind: 'blocked' });
   expect(await todaysQueue(services)).toEqual({ ok: false, fault: { kind: 'blocked' } });
+});
+
+test('a passed check offers the cards of its module, and a failed one does not', async () => {
+  const services = fakeServices();
+  const finished = { kind: 'checkFinished', module: '9.1', right: 8, of: 10 } as const;
+  await record(services, { ...finished, attempt: 'one', passed: false });
+  expect(await asked(services)).toEqual([]);
+  await record(services, { ...finished, attempt: 'two', passed: true });
+  expect(await asked(services)).toHaveLength(3);
+});
+
+test('a missed question comes first on the next day, even if its card was postponed since', async () => {
+  const services = many(10);
+  const card = 'watch-7';
+  await record(services, sectionRead, { kind: 'questionAnswered', item: 'why', module: '9.1', card, isRight: false });
+  await grade(services, card, 'easy');
+  expect(await asked(services)).not.toContain(card);
+  services.pass({ days: 1 });
+  expect((await asked(services))[0]).toBe(card);
+  await grade(services, card);
+  services.pass({ days: 1 });
+  expect((await valueOf(todaysQueue(services))).missed).toEqual([]);
+});
+
+test('a full review that was answered quickly does not fill up again', async () => {
+  const services = many(12);
+  await record(services, sectionRead, { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 2 });
+  const cards = await asked(services);
+  expect(cards).toHaveLength(6);
+  for (const card of cards) await grade(services, card);
+  expect(await asked(services)).toEqual([]);
 });

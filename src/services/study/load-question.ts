@@ -1,0 +1,15 @@
+import type { CheckBank } from '#content/compiled.ts';
+import type { Item } from '#content/item.ts';
+import { drillHead, parseDrillId } from '#drills/drill-head.ts';
+import type { ContentService } from '#services/content/content-service.ts';
+import { loadDrills } from '#services/content/load-drills.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+
+/** Finds a question or a drill by its id. It is `undefined` if it has left the course or is not on this device. */
+export async function loadQuestion(content: ContentService, module: string, id: string): Promise<Item | undefined> {
+  const written = (bank: CheckBank | null | undefined) => bank?.items.find((item) => item.id === id);
+  const core = await content.check(module).catch(nullIfUnavailable);
+  const drill = parseDrillId(id, core?.drills ?? []);
+  if (drill) return (await loadDrills())?.(drillHead(drill.family, drill.level, drill.seed));
+  return written(core) ?? written((await content.deeper(module).catch(nullIfUnavailable))?.bank);
+}

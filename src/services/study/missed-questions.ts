@@ -1,0 +1,34 @@
+/** Keeps the promise that a missed question comes back the next day. It is asked in the review, in place of its card. */
+import type { CardRow, MissedQuestion } from '#progress/rows.ts';
+import { isBuried } from '#scheduling/next-day.ts';
+import type { QueuedCard } from '#scheduling/queue.ts';
+import type { StudyDay } from '#scheduling/study-day.ts';
+
+/** The questions that were missed before today, and whose cards have not been graded on a later day. */
+export function returningQuestions(
+  missed: readonly MissedQuestion[],
+  rows: ReadonlyMap<string, CardRow>,
+  today: StudyDay,
+): readonly MissedQuestion[] {
+  return missed.filter(({ card, day }) => {
+    const row = rows.get(card);
+    if (!row || row.isSuspended || isBuried(row.buriedUntil, today)) return false;
+    return day < today && (row.lastDay ?? Infinity) <= day;
+  });
+}
+
+/**
+ * Adds the cards of returning questions to the due ones, even if a later grade on the day of the miss has postponed
+ * them. They count as the longest overdue, so that a full review does not leave them out.
+ */
+export function withReturning(
+  due: readonly CardRow[],
+  returning: ReadonlySet<string>,
+  rows: ReadonlyMap<string, CardRow>,
+): readonly CardRow[] {
+  const overdue = [...returning].flatMap((card) => rows.get(card) ?? []).map((row) => ({ ...row, dueDay: 0 }));
+  return [...overdue, ...due.filter(({ card }) => !returning.has(card))];
+}
+
+export const returningFirst = (queue: readonly QueuedCard[], returning: ReadonlySet<string>): readonly QueuedCard[] =>
+  queue.toSorted((one, other) => Number(returning.has(other.card)) - Number(returning.has(one.card)));
