@@ -1,5 +1,7 @@
 import preact from '@preact/preset-vite';
 import { defineConfig } from 'vite';
+import { browserCheck, browserFallbacks } from './build/browsers/browsers-plugin.ts';
+import { buildTargets } from './build/browsers/oldest-browsers.ts';
 import { buildId } from './build/build-id.ts';
 import { content } from './build/content-plugin.ts';
 import { preview } from './build/preview-plugin.ts';
@@ -19,11 +21,19 @@ export default defineConfig(({ command }) => {
   return {
     root,
     base,
-    plugins: [preact({ reactAliasesEnabled: false }), content(), preview(), sharedWorkers(), site(id)],
+    plugins: [
+      preact({ reactAliasesEnabled: false }),
+      content(),
+      preview(),
+      sharedWorkers(),
+      browserCheck(root),
+      browserFallbacks(root),
+      site(id),
+    ],
     define: { 'import.meta.env.BUILD_ID': JSON.stringify(id) },
     css: { modules: { generateScopedName: cssNames(root, command !== 'build') } },
     build: {
-      target: 'es2022',
+      target: buildTargets,
       // One stylesheet, which every page carries itself.
       cssCodeSplit: false,
       // A page names its own preloads; what a route needs later comes from the device in no time.
@@ -40,6 +50,10 @@ export default defineConfig(({ command }) => {
       reportCompressedSize: false,
     },
     // A worker needs nearly all of its code at once, so it gets a single file.
-    worker: { format: 'es', rolldownOptions: { output: { codeSplitting: false } } },
+    worker: {
+      format: 'es',
+      plugins: () => [browserCheck(root)],
+      rolldownOptions: { output: { codeSplitting: false } },
+    },
   };
 });

@@ -13,6 +13,7 @@ const files = [
   'shell.html',
   'boot.js',
   'repair.js',
+  'fallbacks.js',
   'manifest.webmanifest',
   'icons/icon.svg',
   'icons/icon-192.png',

@@ -69,7 +69,7 @@ export function siteBytes(dist: string): SiteBytes {
     return [...found].map(weigh);
   };
 
-  const isOptional = ({ file }: Weight) => file.startsWith('content/optional/');
+  const isOptional = ({ file }: Weight) => file.startsWith('content/optional/') || file === 'fallbacks.js';
   const kept = keptUrls(read('sw.js')).map(weigh);
 
   return {

@@ -1,11 +1,11 @@
 // Applies the learner's settings before the first paint, and starts the app only after it, so that nothing competes
-// with the page on a slow network.
+// with the page on a slow network. Browsers that are too old for the app run this too, so it avoids `?.` and `??`.
 {
   const all = (what) => document.querySelectorAll(what);
   try {
     const base = new URL('.', document.currentScript.src).pathname;
-    // The suffix of everything that this deployment stores, as `src/services/storage-names.ts` has chosen it.
-    const suffix = localStorage.getItem('quorum.names' + base) ?? '';
+    // The suffix of everything that this deployment stores, as `src/services/device/storage-names.ts` has chosen it.
+    const suffix = localStorage.getItem('quorum.names' + base) || '';
     const { isReturning, textSize: text, ...look } = JSON.parse(localStorage.getItem('quorum.first' + suffix));
     const page = document.documentElement.dataset;
     Object.assign(page, look, text && { text });
@@ -13,15 +13,28 @@
     const paper = { light: '#faf8f3', dark: '#15161a' }[look.theme];
     if (paper) for (const meta of all('[name=theme-color]')) meta.content = paper;
   } catch {}
+  const say = (words) => {
+    const notice = document.createElement('p');
+    notice.setAttribute('role', 'alert');
+    notice.style.cssText = 'position:relative;z-index:9;margin:0;padding:16px;background:#fbe9e5;color:#000';
+    notice.append(words);
+    document.body.prepend(notice);
+  };
   const start = () => {
     const late = all('[data-late]');
+    // The two features came with exactly the versions that the sentence names.
+    if (!CSS.supports('selector(:has(a))') || !CSS.supports('height', '1dvh')) {
+      say('This browser is too old for Quorum, which needs at least Safari or iOS 15.4, Chrome 108 or Firefox 121.');
+      // With layers, most of the app still works, so that a learner can at least save a backup.
+      if (!self.CSSLayerBlockRule) return;
+    }
     for (const link of late) link.rel = link.dataset.late;
     if (late[0])
-      import(late[0].href)
+      // The build puts a test in place of this name (`build/browsers/browsers-plugin.ts`).
+      Promise.resolve(self.__NEEDS_FALLBACKS && import('./fallbacks.js'))
+        .then(() => import(late[0].href))
         .catch(() => import('./repair.js'))
-        .catch(() =>
-          document.body.prepend('Quorum cannot start. Your progress is safe. Reload this page once you are online.'),
-        );
+        .catch(() => say('Quorum cannot start. Your progress is safe. Reload this page once you are online.'));
   };
   addEventListener('DOMContentLoaded', () => requestAnimationFrame(() => setTimeout(start)));
 }

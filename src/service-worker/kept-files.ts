@@ -10,7 +10,11 @@ import { PrecacheController } from 'workbox-precaching/PrecacheController.js';
 import type { PrecacheEntry } from 'workbox-precaching/_types.js';
 import { forgetRefusedFile, noteRefusedFile } from './refused-file.ts';
 
-declare const self: ServiceWorkerGlobalScope & { readonly __WB_MANIFEST: PrecacheEntry[] };
+declare const self: ServiceWorkerGlobalScope & {
+  readonly __WB_MANIFEST: PrecacheEntry[];
+  /** The build puts a test of the browser's built-ins in place of this name. */
+  readonly __NEEDS_FALLBACKS: boolean;
+};
 
 let lastFailure: Request | undefined;
 
@@ -29,8 +33,11 @@ const precache = new PrecacheController({
 });
 const optional = new PrecacheController({ cacheName: `quorum-optional ${self.registration.scope}` });
 
-/** The cache that a file belongs to. The recorded runs and the deeper sections are optional. */
-const cacheOf = (url: string): PrecacheController => (url.includes('content/optional/') ? optional : precache);
+const isFallback = (url: string): boolean => url.endsWith('fallbacks.js');
+
+/** The cache that a file belongs to. Recorded runs, deeper sections and the fallbacks for old browsers are optional. */
+const cacheOf = (url: string): PrecacheController =>
+  url.includes('content/optional/') || isFallback(url) ? optional : precache;
 
 for (const entry of self.__WB_MANIFEST) cacheOf(entry.url).addToCacheList([entry]);
 
@@ -40,7 +47,11 @@ for (const entry of self.__WB_MANIFEST) cacheOf(entry.url).addToCacheList([entry
  */
 export async function installFiles(event: ExtendableEvent): Promise<void> {
   try {
-    await oneAtATime(() => precache.install(event));
+    await oneAtATime(async () => {
+      await precache.install(event);
+      // An old browser cannot start the app without the fallbacks, so they cannot wait until a page is idle.
+      if (self.__NEEDS_FALLBACKS) await downloadMissing(optional, event, isFallback);
+    });
   } catch (error) {
     if (lastFailure !== undefined) await noteRefusedFile(lastFailure);
     throw error;
@@ -61,13 +72,17 @@ export function tidyFiles(event: ExtendableEvent, isAlone: () => Promise<boolean
 
 /** Downloads the optional content of this version that is not on the device yet. */
 export const keepOptionalFiles = (event: ExtendableEvent): Promise<void> =>
-  oneAtATime(() => downloadMissing(optional, event));
+  oneAtATime(() => downloadMissing(optional, event, (url) => !isFallback(url)));
 
-async function downloadMissing(controller: PrecacheController, event: ExtendableEvent): Promise<void> {
+async function downloadMissing(
+  controller: PrecacheController,
+  event: ExtendableEvent,
+  isWanted = (_url: string) => true,
+): Promise<void> {
   const cache = await caches.open(controller.strategy.cacheName);
   const kept = new Set((await cache.keys()).map(({ url }) => url));
   for (const [url, cacheKey] of controller.getURLsToCacheKeys()) {
-    if (kept.has(cacheKey)) continue;
+    if (kept.has(cacheKey) || !isWanted(url)) continue;
     const params = { cacheKey, integrity: controller.getIntegrityForCacheKey(cacheKey) };
     await Promise.all(controller.strategy.handleAll({ event, request: new Request(url), params }));
   }
@@ -77,7 +92,7 @@ async function downloadMissing(controller: PrecacheController, event: Extendable
 export async function keptFile(url: string, request: Request): Promise<Response> {
   const cache = await caches.open(cacheOf(url).strategy.cacheName);
   // An older version may still run in another tab. It asks for files that are no longer listed, but still in the cache.
-  return (await cache.match(precache.getCacheKeyForURL(url) ?? url)) ?? fetch(request);
+  return (await cache.match(cacheOf(url).getCacheKeyForURL(url) ?? url)) ?? fetch(request);
 }
 
 export const isListed = (url: string): boolean => precache.getCacheKeyForURL(url) !== undefined;

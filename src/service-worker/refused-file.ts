@@ -22,7 +22,7 @@ export async function noteRefusedFile(request: Request): Promise<void> {
   const notes = await openNotes();
   const earlier = (await (await notes.match(address))?.json()) as RefusedFile | undefined;
   const note: RefusedFile = { url, failures: (earlier?.failures ?? 0) + 1 };
-  await notes.put(address, Response.json(note));
+  await notes.put(address, new Response(JSON.stringify(note)));
 }
 
 const isAnswered = (request: Request): Promise<boolean> =>

@@ -62,7 +62,13 @@ export function passageFor(passages: Passages, entry: SearchEntry, query: string
   const bestOf = (all: readonly Passage[]) => all.toSorted((one, other) => fit(other) - fit(one))[0];
   const best = bestOf(passages.get(entry.path) ?? []);
   if (!best || fit(best) === 0) return;
-  const sentence = bestOf(best.text.split(/(?<=[.?!]) /).map((text) => passage(best.id, text))) ?? best;
+  const sentence =
+    bestOf(
+      best.text
+        .replaceAll(/([.?!]) /g, '$1\0')
+        .split('\0')
+        .map((text) => passage(best.id, text)),
+    ) ?? best;
   const rest = best.text.slice(best.text.indexOf(sentence.text));
   return { id: best.id, text: cutBefore(rest, sentence.stems.includes(phrase) ? [phrase] : wanted.flat()) };
 }

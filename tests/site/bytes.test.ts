@@ -44,7 +44,9 @@ test('the app and the core course take at most 1.1 MB on the device, and 1.5 MB 
 
 test('only the pages that show recorded runs or deeper sections wait for these optional files', () => {
   expect(
-    site.optional.map(({ file }) => file).filter((file) => !/^content\/optional\/(records|deeper)-/.test(file)),
+    site.optional
+      .map(({ file }) => file)
+      .filter((file) => !/^(content\/optional\/(records|deeper)-|fallbacks\.js$)/.test(file)),
   ).toEqual([]);
   const waitingFor = (file: string) =>
     site.pages.filter((page) => site.read(page).includes(`content/optional/${file}`));

@@ -95,9 +95,12 @@ function useWay({ roundInPlay: { round }, attempt }: PlaceProps) {
   };
   const search = async (): Promise<WayOutcome> => {
     setSearching(true);
-    const signal = AbortSignal.timeout(PATIENCE_MS);
+    const patience = new AbortController();
+    const { signal } = patience;
+    const timer = setTimeout(() => patience.abort(), PATIENCE_MS);
     const question = { system: round.system, goal: round.goal, limit: MOST_STATES, made: indexes };
     const way = await searches.findWay(question, { signal, onProgress: () => undefined }).catch(brokenOff);
+    clearTimeout(timer);
     setSearching(false);
     return way;
   };

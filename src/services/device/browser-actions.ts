@@ -17,10 +17,8 @@ export async function storageState(): Promise<StorageState> {
 export const persist = async (): Promise<boolean> => (await navigator.storage?.persist?.()) ?? false;
 
 export function setBadge(count: number): void {
-  if (!('setAppBadge' in navigator)) return;
-  const set = count > 0 ? navigator.setAppBadge(count) : navigator.clearAppBadge();
   // Ignore it if the browser refuses the badge, because the learner could do nothing about it.
-  set.catch(() => {});
+  navigator.setAppBadge?.(count).catch(() => {});
 }
 
 export function saveFile(name: string, type: string, text: string): void {
@@ -37,7 +35,7 @@ export async function sendFile(name: string, text: string): ReturnType<DeviceSer
   const files = [new File([text], name, { type: 'text/plain' })];
   try {
     if (navigator.canShare?.({ files })) {
-      await navigator.share({ files });
+      await navigator.share?.({ files });
       return 'shared';
     }
   } catch (error) {

@@ -1,0 +1,75 @@
+/** Stops the build if the app uses something that the oldest browsers lack, and builds the fallbacks for them. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { build, type Plugin, type Rolldown } from 'vite';
+import { fallbacks, type Finding } from './oldest-browsers.ts';
+import { scriptFindings } from './script-features.ts';
+import { styleFindings } from './style-features.ts';
+
+/** Libraries that do without a feature in a way that the check cannot see, each with the feature. */
+const testedByLibraries: readonly (readonly [string, string])[] = [
+  ['preact/dist/', 'moveBefore'],
+  ['signals-core/', 'Symbol.dispose'],
+];
+
+/** For every program that runs in a browser: the pages, each worker and the service worker. */
+export function browserCheck(root: string): Plugin {
+  const styles: Finding[] = [];
+  return {
+    name: 'quorum:browser-check',
+    apply: 'build',
+    enforce: 'pre',
+    applyToEnvironment: ({ config }) => config.consumer === 'client',
+    transform: {
+      filter: { id: /\.css$/ },
+      handler: (css, id) => void styles.push(...styleFindings(relative(root, id), css)),
+    },
+    generateBundle(_, bundle) {
+      const scripts = Object.values(bundle)
+        .flatMap((output) => (output.type === 'chunk' ? Object.entries(output.modules) : []))
+        .map(([id, { code }]) => ({ file: relative(root, id), code: code ?? '' }));
+      const findings = [...styles.splice(0), ...scriptFindings(scripts)].filter(
+        ({ file, feature }) => !testedByLibraries.some(([name, tested]) => file.includes(name) && feature === tested),
+      );
+      if (findings.length > 0) this.error(describeFindings(findings));
+    },
+  };
+}
+
+function describeFindings(findings: readonly Finding[]): string {
+  const parts = [...new Set(findings.map(({ advice }) => advice))].flatMap((advice) => [
+    ...findings
+      .filter((finding) => finding.advice === advice)
+      .map(({ file, feature, browser }) => `  ${file} uses ${feature}, which ${browser} lacks.`),
+    advice,
+  ]);
+  return ['Quorum would not work in the oldest browsers that it supports.', ...parts].join('\n');
+}
+
+const MARK = 'self.__NEEDS_FALLBACKS';
+const withTest = (code: string) => code.replaceAll(MARK, `!(${Object.values(fallbacks).join('&&')})`);
+
+/** Writes `fallbacks.js`, and tells `boot.js` and the service worker how to recognize a browser that needs it. */
+export function browserFallbacks(root: string): Plugin {
+  return {
+    name: 'quorum:browser-fallbacks',
+    apply: 'build',
+    transform: { filter: { code: MARK }, handler: withTest },
+    async writeBundle({ dir = '' }) {
+      if (this.environment.name !== 'client') return;
+      const { output } = (await build({
+        root,
+        configFile: false,
+        logLevel: 'warn',
+        build: {
+          write: false,
+          target: this.environment.config.build.target,
+          modulePreload: false,
+          rolldownOptions: { input: join(root, 'src/fallbacks/fallbacks.ts') },
+        },
+      })) as Rolldown.RolldownOutput;
+      writeFileSync(join(dir, 'fallbacks.js'), output[0].code);
+      writeFileSync(join(dir, 'boot.js'), withTest(readFileSync(join(dir, 'boot.js'), 'utf8')));
+    },
+  };
+}

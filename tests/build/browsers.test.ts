@@ -1,0 +1,78 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { fallbacks, oldestBrowsers } from '#build/browsers/oldest-browsers.ts';
+import { scriptFindings } from '#build/browsers/script-features.ts';
+import { styleFindings } from '#build/browsers/style-features.ts';
+
+const inScript = (code: string) => scriptFindings([{ file: 'a.ts', code }]).map(({ feature }) => feature);
+const inStyle = (css: string) => styleFindings('a.css', css).map(({ feature }) => feature);
+
+test.each([
+  ['Object.groupBy(list, kind)', 'Object.groupBy'],
+  ['Response.json(note)', 'Response.json'],
+  ['AbortSignal.timeout(5)', 'AbortSignal.timeout'],
+  ['new OffscreenCanvas(1, 1)', 'OffscreenCanvas'],
+  ['window.requestIdleCallback(run)', 'requestIdleCallback'],
+  ['navigator.setAppBadge(1)', 'navigator.setAppBadge'],
+  ['text.isWellFormed()', 'isWellFormed'],
+  ['form.requestSubmit()', 'requestSubmit'],
+  ['text.split(/(?<=a) /)', 'lookbehind_assertion'],
+  ['new RegExp(`(?<!a)${word}`)', 'lookbehind_assertion'],
+  ['/[a]/v.test(text)', 'unicodeSets'],
+])('the build refuses the script %s', (code, feature) => {
+  expect(inScript(code)).toContain(feature);
+});
+
+test.each([
+  'list.at(-1); structuredClone(list); URL.createObjectURL(blob); /(?<name>a)(?:b)/.test(text)',
+  'list.toSorted(); new CompressionStream("gzip")',
+  'if ("requestIdleCallback" in window) requestIdleCallback(run)',
+  'if (typeof OffscreenCanvas !== "undefined") new OffscreenCanvas(1, 1)',
+  'navigator.setAppBadge?.(1)',
+  'class Highlight { isWellFormed() {} } new Highlight().isWellFormed()',
+])('the build accepts the script %s', (code) => {
+  expect(inScript(code)).toEqual([]);
+});
+
+test.each([
+  ['a { color: color-mix(in oklab, red, blue) }', 'color-mix()'],
+  ['a { color: red; color: color-mix(in oklab, var(--a), blue) }', 'color-mix()'],
+  ['a { overflow: clip }', 'overflow: clip'],
+  ['a { height: 2lh }', 'lh'],
+  ['a { anchor-name: --a }', 'anchor-name'],
+  ['a { &:user-invalid { color: red } }', ':user-invalid'],
+  ['@starting-style { a { color: red } }', '@starting-style'],
+])('the build refuses the style %s', (css, feature) => {
+  expect(inStyle(css)).toContain(feature);
+});
+
+test.each([
+  'a:has(b) { height: 100dvh; color: light-dark(#000, #fff); text-wrap: balance }',
+  'a { overflow: hidden; overflow: clip }',
+  '@supports (height: 1lh) { a { height: 2lh } }',
+])('the build accepts the style %s', (css) => {
+  expect(inStyle(css)).toEqual([]);
+});
+
+test('a finding names the line, the browser and what to do', () => {
+  expect(styleFindings('a.css', 'a {\n  overflow: clip;\n}')).toEqual([
+    {
+      file: 'a.css:2',
+      feature: 'overflow: clip',
+      browser: 'Safari 15.4',
+      advice: expect.stringContaining('@supports'),
+    },
+  ]);
+});
+
+test('boot.js names the oldest browsers, in syntax that even older ones can read', () => {
+  const { safari, chrome, firefox } = oldestBrowsers;
+  const code = readFileSync('public/boot.js', 'utf8').replaceAll(/^\s*\/\/.*$/gm, '');
+  expect(code).toContain(`Safari or iOS ${safari}, Chrome ${chrome} or Firefox ${firefox}`);
+  expect(code).not.toMatch(/\?[.?]/);
+});
+
+test.each(Object.keys(fallbacks))('the fallback for %s, which the check relies on, is really supplied', (name) => {
+  const source = ['fallbacks', 'compression-streams'].map((file) => readFileSync(`src/fallbacks/${file}.ts`, 'utf8'));
+  expect(source.join().replaceAll('-', '').toLowerCase()).toMatch(new RegExp(`[ .]${name.toLowerCase()}(:|\\.js)`));
+});
