@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 /**
- * These names may repeat. Every protocol exports its `expectations`, and the props of a component are named after the
+ * These names may repeat. The props of a component are named after the
  * component.
  */
-const mayRepeat = (name: string): boolean => name === 'expectations' || name.endsWith('Props');
+const mayRepeat = (name: string): boolean => name.endsWith('Props');
 
 test('no two files of the app export the same name, so that each name has one meaning', () => {
   const filesOf = new Map<string, string[]>();

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { catalog } from '#protocols/catalog.ts';
 import { SEEDS } from '../../support/protocol-runs.ts';
 import { unsettledRun } from '../../support/unsettled-run.ts';
-import { expectationsOf } from '../../support/expectations-of.ts';
+import { expectationsOf } from './expectations.ts';
 
 describe.each(Object.entries(catalog))(`%s, in each of ${SEEDS} seeded runs`, async (id, load) => {
   const { example, sizes = [undefined] } = await load();

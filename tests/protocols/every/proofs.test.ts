@@ -5,7 +5,7 @@ import { apply, initialWorld } from '#simulator/apply.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';
 import { search } from '#simulator/search.ts';
 import { systemOf } from '#simulator/system.ts';
-import { expectationsOf } from '../../support/expectations-of.ts';
+import { expectationsOf } from './expectations.ts';
 import { violationIn } from '../../support/protocol-runs.ts';
 import { transcript } from '../../support/transcript.ts';
 

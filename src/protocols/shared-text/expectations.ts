@@ -1,6 +1,0 @@
-import type { Expectations } from '#protocols/kit/expectations.ts';
-
-export const expectations: Expectations = {
-  promise: 'agrees everywhere, though a fifth of all packets is lost',
-  settlesBy: 200,
-};
