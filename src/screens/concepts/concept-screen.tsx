@@ -168,7 +168,7 @@ function Below({ data: { below } }: { readonly data: ConceptData }) {
 }
 
 function Records({ records }: Pick<ConceptData, 'records'>) {
-  if (records.length === 0) return null;
+  if (import.meta.env.WITHOUT_LAB || records.length === 0) return null;
   return (
     <section>
       <h2>Seen on real servers</h2>

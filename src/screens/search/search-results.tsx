@@ -14,7 +14,7 @@ const kindNames: Record<SearchEntry['kind'], string> = {
   puzzle: 'Puzzles',
   question: 'Questions to ask',
   module: 'Modules',
-  record: 'Seen on real servers',
+  record: import.meta.env.WITHOUT_LAB ? '' : 'Seen on real servers',
   page: 'Pages',
 };
 

@@ -57,7 +57,7 @@ function ReadingSample() {
   return (
     <div class={`stack loose ${styles.sample}`} role="group" aria-label="Text preview">
       <p class="read">This is how the text of a lesson looks.</p>
-      <p class="read">Choose the size and the typeface that you can read for ten minutes without effort.</p>
+      <p class="read">Choose a size and a spacing that you can read for ten minutes without effort.</p>
     </div>
   );
 }

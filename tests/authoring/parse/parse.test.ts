@@ -58,13 +58,13 @@ test('all faults are reported at once, each with its path', () => {
   const faults = faultsAfter((fixture) => {
     Object.assign(fixture.cards[1] ?? {}, { angle: 'sideways', extra: true });
     Object.assign(fixture.concepts[0] ?? {}, { name: 7 });
-    fixture.questions.pop();
+    fixture.questions.length = 0;
   });
   expect(faults).toEqual([
     `${paths.cards}: cards[1].angle: Invalid option: expected one of "definition"|"case"|"contrast"|"why"`,
     `${paths.cards}: cards[1]: Unrecognized key: "extra"`,
     `${paths.concepts}: concepts[0].name: Invalid input: expected string, received number`,
-    `${paths.questions}: questions: Too small: expected array to have exactly 6 items`,
+    `${paths.questions}: questions: Too small: expected array to have >=1 items`,
   ]);
 });
 
