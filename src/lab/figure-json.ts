@@ -1,11 +1,11 @@
 /** A run of the lab as an author writes it into a section: the `simulation` of a figure. */
 import { scriptLine } from '#simulator/script-line.ts';
-import type { RunProgress } from './lab-model.ts';
-import type { LabRun } from '#lab/lab-run.ts';
-import { movesOf, type LabSetUp } from '#lab/lab-set-up.ts';
+import type { LabRun } from './lab-run.ts';
+import { movesOf, type LabSetUp } from './lab-set-up.ts';
+import type { StartedRun } from './start-run.ts';
 
 /** `until` is the last moment that is drawn. */
-export function figureJson({ setUp, run }: Pick<RunProgress, 'setUp' | 'run'>, until: number): string {
+export function figureJson({ setUp, run }: StartedRun, until: number): string {
   const { settings, setup } = setUp;
   const { protocol, broken, size, options, rounds, clients, requests, names } = settings;
   const violation = run.violation();

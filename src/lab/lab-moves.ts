@@ -1,19 +1,22 @@
 /** What the reader can do on the lab's table, at a given moment. */
-import type { TableMove } from '#figures/table/table-move.ts';
 import type { Move } from '#simulator/move.ts';
 import { moves } from '#simulator/moves.ts';
 import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
 import { moveSentence } from '#simulator/sentence.ts';
-import { handlesOf } from '#simulator/table.ts';
+import { handlesOf, type Handle } from '#simulator/table.ts';
 import { isCut, type World } from '#simulator/world.ts';
-import { healing, linksOf, reconnecting, type NodePair } from '#lab/cut-links.ts';
-import type { LabSetUp } from '#lab/lab-set-up.ts';
+import { healing, linksOf, reconnecting, type NodePair } from './cut-links.ts';
+import type { LabSetUp } from './lab-set-up.ts';
 
 type AnyMove = Move<AnyProtocol>;
 type AnyWorld = World<AnyProtocol>;
 
 /** One tap may take several moves: whoever cuts off a server cuts all of its links. */
-export interface LabMove extends TableMove {
+export interface LabMove {
+  /** The index of the move among all that are possible now. */
+  readonly index: number;
+  readonly sentence: string;
+  readonly handles: readonly Handle[];
   readonly moves: readonly AnyMove[];
 }
 

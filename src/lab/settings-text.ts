@@ -1,5 +1,4 @@
 /** A set-up as the text of a link, and back. Short, and readable by whoever gets it: `protocol=raft&size=5&loss=0.1`. */
-import { href } from '#services/device/navigation-service.ts';
 import type { NetworkFault } from '#simulator/schedule-options.ts';
 import {
   faultKinds,
@@ -10,12 +9,10 @@ import {
   type LabSettings,
   type SharedPosition,
   type Span,
-} from '#lab/settings.ts';
+} from './settings.ts';
 
 /** A script has no more moves. */
 const MOST_LISTED = 300;
-
-export const labHref = (text: string): string => href(`/lab/#${text}`);
 
 export function linkText(settings: LabSettings): string {
   const { protocol, broken, size, options, seed, latency, loss, duplication, thinkTime } = settings;
@@ -44,9 +41,8 @@ export function linkText(settings: LabSettings): string {
     .join('&');
 }
 
-/** `undefined` where the text names no protocol. What it says and is no setting is left out. */
-export function settingsIn(text: string): LabSettings | undefined {
-  const parts = new URLSearchParams(text.replace(/^#/, ''));
+/** `undefined` where the parts of the link name no protocol. What they say and is no setting is left out. */
+export function settingsOf(parts: { get(name: string): string | null }): LabSettings | undefined {
   const read = <Value>(name: string, parse: (value: string) => Value | undefined): Value | undefined => {
     const value = parts.get(name);
     return value === null ? undefined : parse(value);

@@ -3,7 +3,7 @@
  * the puzzle has changed since.
  */
 import { failed, ok, type Result } from '#base/result.ts';
-import { canonicalJson, digestText, hash64 } from '#simulator/digest.ts';
+import { shortDigest } from '#simulator/digest.ts';
 import { replayAll, lastState, type Replay } from '#simulator/replay.ts';
 import type { System } from '#simulator/system.ts';
 
@@ -58,7 +58,3 @@ export function openShared<State, Step>(
 
 const endOf = <State, Step>(system: System<State, Step>, replay: Replay<State, Step>): string =>
   shortDigest(system, lastState(replay));
-
-/** Eight digits that change with the state. */
-export const shortDigest = <State>(system: Pick<System<State, never>, 'toJson'>, state: State): string =>
-  digestText(hash64(canonicalJson(system.toJson?.(state) ?? state))).slice(0, 8);

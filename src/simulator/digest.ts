@@ -74,3 +74,9 @@ export function addDigests(one: Digest, other: Digest): Digest {
 
 export const digestText = ({ high, low }: Digest): string =>
   high.toString(16).padStart(8, '0') + low.toString(16).padStart(8, '0');
+
+/** Eight digits that change with the state. */
+export const shortDigest = <State>(
+  system: { readonly toJson?: ((state: State) => unknown) | undefined },
+  state: State,
+): string => digestText(hash64(canonicalJson(system.toJson?.(state) ?? state))).slice(0, 8);

@@ -9,7 +9,7 @@ import { Controls } from './controls.tsx';
 import { FaultsPart } from './faults-part.tsx';
 import { HistoryDialog, HistoryPart } from './history-part.tsx';
 import type { LabModel } from './lab-model.ts';
-import { labMoves } from './lab-moves.ts';
+import { labMoves } from '#lab/lab-moves.ts';
 import styles from './lab-screen.module.css';
 import { SetUpDialog } from './set-up-dialog.tsx';
 import { useFrames } from './use-frames.ts';

@@ -2,7 +2,8 @@ import { Icon } from '#ui/styles/icon.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { activeFaults, type ActiveFault } from '#lab/active-faults.ts';
 import styles from './lab-screen.module.css';
-import type { LabModel, RunProgress } from './lab-model.ts';
+import type { LabModel } from './lab-model.ts';
+import type { RunProgress } from './lab-state.ts';
 
 interface FaultsPartProps {
   readonly model: LabModel;

@@ -5,10 +5,12 @@ import { Button } from '#ui/controls/button.tsx';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { IconButton } from '#ui/controls/icon-button.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
-import { figureJson } from './figure-json.ts';
-import type { LabModel, RunProgress } from './lab-model.ts';
+import { figureJson } from '#lab/figure-json.ts';
+import type { LabModel } from './lab-model.ts';
+import type { RunProgress } from './lab-state.ts';
 import styles from './lab-screen.module.css';
-import { labHref, linkText, settingsIn } from './settings-link.ts';
+import { labHref, settingsIn } from './settings-link.ts';
+import { linkText } from '#lab/settings-text.ts';
 
 interface KeepPartProps {
   readonly model: LabModel;

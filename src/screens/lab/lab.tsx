@@ -5,7 +5,8 @@ import { useServices } from '#services/services.ts';
 import { useMedia } from '#ui/layout/use-media.ts';
 import { Bench } from './bench.tsx';
 import { createLabModel, type LabModel } from './lab-model.ts';
-import { linkText, settingsIn } from './settings-link.ts';
+import { settingsIn } from './settings-link.ts';
+import { linkText } from '#lab/settings-text.ts';
 
 /** The lab itself, once all protocols have been loaded. */
 export function Lab() {

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
-import type { RunProgress } from './lab-model.ts';
+import type { RunProgress } from './lab-state.ts';
 import styles from './lab-screen.module.css';
 import { tapeOf, type Stroke } from '#lab/tape.ts';
 

@@ -1,7 +1,8 @@
 import { useEffect } from 'preact/hooks';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
-import type { LabModel, RunProgress } from './lab-model.ts';
+import type { LabModel } from './lab-model.ts';
+import type { RunProgress } from './lab-state.ts';
 import styles from './lab-screen.module.css';
 import type { HistoryViolation } from '#lab/verdict.ts';
 import { operationLabel } from '#lab/words.ts';

@@ -5,7 +5,8 @@ import { plainText } from '#content/markup.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { useEffect } from 'preact/hooks';
-import type { Asked, LabModel } from './lab-model.ts';
+import type { LabModel } from './lab-model.ts';
+import type { Asked } from './lab-state.ts';
 import styles from './lab-screen.module.css';
 import page from '#features/page/table-page.module.css';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { simulation } from '#content/simulation.ts';
 import { simulate } from '#figures/runs/simulate.ts';
 import { catalog } from '#protocols/catalog.ts';
-import { figureJson } from '#screens/lab/figure-json.ts';
+import { figureJson } from '#lab/figure-json.ts';
 import { createLabRun } from '#lab/lab-run.ts';
 import { labSetUp } from '#lab/lab-set-up.ts';
 

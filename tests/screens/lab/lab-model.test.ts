@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { WhatIf } from '#content/what-if.ts';
 import type { LabModel } from '#screens/lab/lab-model.ts';
-import { labMoves } from '#screens/lab/lab-moves.ts';
+import { labMoves } from '#lab/lab-moves.ts';
 import { createLabRun } from '#lab/lab-run.ts';
 import { firstSettings, type LabSettings } from '#lab/settings.ts';
 import { moves } from '#simulator/moves.ts';

@@ -1,9 +1,11 @@
 /** Opens the lab without a screen, on this device and on another one. */
 import { catalog } from '#protocols/catalog.ts';
-import { createLabModel, type LabModel, type RunProgress } from '#screens/lab/lab-model.ts';
+import { createLabModel, type LabModel } from '#screens/lab/lab-model.ts';
+import type { RunProgress } from '#screens/lab/lab-state.ts';
 import type { LabRun } from '#lab/lab-run.ts';
 import { labSetUp, type LabSetUp } from '#lab/lab-set-up.ts';
-import { linkText, settingsIn } from '#screens/lab/settings-link.ts';
+import { settingsIn } from '#screens/lab/settings-link.ts';
+import { linkText } from '#lab/settings-text.ts';
 import type { LabSettings } from '#lab/settings.ts';
 import { canonicalJson } from '#simulator/digest.ts';
 

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { linkText, settingsIn } from '#screens/lab/settings-link.ts';
+import { settingsIn } from '#screens/lab/settings-link.ts';
+import { linkText } from '#lab/settings-text.ts';
 import { faultKinds, type LabSettings } from '#lab/settings.ts';
 
 const time = fc.integer({ min: 0, max: 1000 }).map((tenths) => tenths / 10);

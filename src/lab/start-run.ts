@@ -1,0 +1,57 @@
+import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
+import { shortDigest } from '#simulator/digest.ts';
+import { moves } from '#simulator/moves.ts';
+import { scriptLine } from '#simulator/script-line.ts';
+import { systemOf } from '#simulator/system.ts';
+import { createLabRun, type LabRun } from './lab-run.ts';
+import { labSetUp, type LabSetUp } from './lab-set-up.ts';
+import type { LabSettings } from './settings.ts';
+
+export interface StartedRun {
+  readonly setUp: LabSetUp;
+  readonly run: LabRun;
+}
+
+interface Start {
+  /** The settings without those that only said where the run should stand. */
+  readonly settings: LabSettings;
+  /** `null` if the settings make no cluster. */
+  readonly started: StartedRun | null;
+  /** Why the settings make no cluster, or why a link does not lead where it did, in a sentence. */
+  readonly fault: string | null;
+}
+
+/** Starts a run from the settings, and stops it where they say. */
+export function startRun(entries: readonly CatalogEntry[], wanted: LabSettings): Start {
+  const { position, script, time, told, ...settings } = wanted;
+  const entry = entries.find(({ id }) => id === wanted.protocol);
+  if (entry === undefined) return { settings, started: null, fault: `There is no protocol “${wanted.protocol}”.` };
+  const made = labSetUp(entry, wanted);
+  if (!made.ok) return { settings, started: null, fault: made.fault };
+
+  const setUp = made.value;
+  let run = createLabRun(setUp, position);
+  let fault: string | null = null;
+  if (position && shortDigest(systemOf(setUp.setup), run.world()) !== position.end) {
+    fault = 'The lab has changed since this link was made, so the run starts from its beginning.';
+    run = createLabRun(setUp);
+  }
+  if (script && !playScript(setUp, run, script))
+    fault = 'The lab has changed since this link was made, so not all of its moves could be made.';
+  if (time !== undefined) takeTo(run, time);
+  return { settings: told ? { ...settings, faults: setUp.faults } : settings, started: { setUp, run }, fault };
+}
+
+/** Takes the run to a time. It stops once on the way if a rule is broken, and then goes on. */
+export function takeTo(run: LabRun, time: number): void {
+  if (!run.advance(time, () => true)) run.advance(time, () => true);
+}
+
+/** Makes the moves of a script, and returns whether all of them were possible. */
+function playScript({ setup }: LabSetUp, run: LabRun, script: readonly string[]): boolean {
+  return script.every((line) => {
+    const move = moves(setup, run.world()).find((possible) => scriptLine(setup, run.world(), possible) === line);
+    if (move) run.make(move);
+    return move !== undefined;
+  });
+}

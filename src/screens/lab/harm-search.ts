@@ -1,0 +1,50 @@
+import { signal } from '@preact/signals';
+import { harmfulRun } from '#lab/unlucky-run.ts';
+import type { Move } from '#simulator/move.ts';
+import type { AnyProtocol } from '#simulator/protocol.ts';
+import type { LabState } from './lab-state.ts';
+
+/** A phone tries this many in some ten seconds. */
+const SEEDS_TRIED = 20_000;
+
+/** Finds and shows runs in which the rule that is switched off does harm. */
+export function createHarmSearch({ entries, settings, fault, progress, looked, begin, show }: LabState) {
+  /** Whether seeds are being tried. */
+  const isSearching = signal(false);
+
+  /** Shows a run from its beginning. */
+  const showHarm = (script: readonly string[], made: readonly Move<AnyProtocol>[] = [], seed?: number): void => {
+    const { protocol, broken, seed: own } = settings.peek();
+    begin({ protocol, broken, seed: seed ?? own, rounds: 1, script });
+    for (const move of made) progress.peek()?.run.make(move);
+    show();
+    looked.value = -1;
+  };
+
+  /** Looks for another run. If the reader changes the settings in the meantime, the search ends without a word. */
+  const findHarm = async (isLate: () => boolean, rest: () => Promise<void>): Promise<void> => {
+    const from = settings.peek();
+    const { broken, protocol } = from;
+    const entry = entries.find(({ id }) => id === protocol);
+    const told = entry?.harmfulRuns?.[broken ?? ''];
+    if (told) return showHarm(told);
+    if (!entry) return;
+    isSearching.value = true;
+    const example = entry.example(broken);
+    const last = from.seed + SEEDS_TRIED;
+    let found: readonly Move<AnyProtocol>[] | null = null;
+    let { seed } = from;
+    while (found === null && seed < last) {
+      found = harmfulRun(example, ++seed);
+      if (found !== null || !isLate()) continue;
+      await rest();
+      if (settings.peek() !== from) break;
+    }
+    isSearching.value = false;
+    if (settings.peek() !== from) return;
+    if (found) showHarm([], found, seed);
+    else fault.value = 'None of the other runs that were tried breaks it. It takes an unlucky order of events.';
+  };
+
+  return { isSearching, showHarm, findHarm };
+}

@@ -1,0 +1,9 @@
+import type { LabSettings } from '#lab/settings.ts';
+import { settingsOf } from '#lab/settings-text.ts';
+import { href } from '#services/device/navigation-service.ts';
+
+export const labHref = (text: string): string => href(`/lab/#${text}`);
+
+/** The settings in the fragment of a link, or `undefined` if it names no protocol. */
+export const settingsIn = (text: string): LabSettings | undefined =>
+  settingsOf(new URLSearchParams(text.replace(/^#/, '')));
