@@ -17,7 +17,10 @@ export interface CheckResult {
   readonly objectives: readonly ObjectiveResult[];
 }
 
-/** To pass, a learner needs at least eight right answers, and at least one for each objective. */
+/**
+ * To pass, a learner needs at least eight right answers, and at least one for each objective that was asked about. An
+ * update can add an objective while an attempt is open.
+ */
 export function checkResult(
   answers: readonly { readonly objective: string; readonly isRight: boolean }[],
   objectives: readonly { readonly id: string }[],
@@ -27,7 +30,7 @@ export function checkResult(
     const own = answers.filter(({ objective }) => objective === id);
     return { objective: id, right: own.filter(({ isRight }) => isRight).length, of: own.length };
   });
-  const passed = right >= PASS_RIGHT && byObjective.every((result) => result.right > 0);
+  const passed = right >= PASS_RIGHT && byObjective.every((result) => result.right > 0 || result.of === 0);
   return { right, of: answers.length, passed, objectives: byObjective };
 }
 

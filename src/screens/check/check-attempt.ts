@@ -5,7 +5,7 @@
 import { asksTheSame, drawCheck, variantOf } from '#assessment/check-draw.ts';
 import { checkResult, type CheckResult } from '#assessment/check-result.ts';
 import { confidences, type Confidence } from '#assessment/response.ts';
-import { hashText } from '#base/random.ts';
+import { hashText, randomFrom, shuffled } from '#base/random.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item, ItemHead } from '#content/item.ts';
 import { drillAfterMiss, drillHead, parseDrillId } from '#drills/drill-head.ts';
@@ -47,6 +47,25 @@ export function startAttempt(
 export function headOf(id: string, { items, drills }: CheckBank): ItemHead | undefined {
   const drill = parseDrillId(id, drills);
   return drill ? drillHead(drill.family, drill.level, drill.seed) : items.find((item) => item.id === id);
+}
+
+/**
+ * Puts other items in the place of those that an update has removed from the bank, so that an open attempt still has
+ * ten. The log only learns of a substitute when it is answered, so the choice depends on nothing but the attempt.
+ */
+export function withSubstitutes(attempt: CheckRow, bank: CheckBank): CheckRow {
+  if (attempt.result !== null) return attempt;
+  const answered = attempt.answers.map(({ item }) => item);
+  const left = attempt.items.filter((id) => !answered.includes(id)).flatMap((id) => headOf(id, bank) ?? []);
+  const kept = [...answered, ...left.map(({ id }) => id)];
+  const asked = new Set([...attempt.answers, ...left].map(({ objective }) => objective));
+  const spare = shuffled(bank.items, randomFrom(hashText(attempt.attempt))).filter(({ id }) => !kept.includes(id));
+  // An objective that has lost all its items gets one first.
+  const needed = bank.objectives.flatMap(({ id }) =>
+    asked.has(id) ? [] : (spare.find((item) => item.objective === id) ?? []),
+  );
+  const substitutes = [...new Set([...needed, ...spare])].slice(0, Math.max(0, attempt.items.length - kept.length));
+  return { ...attempt, items: [...kept, ...substitutes.map(({ id }) => id)] };
 }
 
 /** The first item that has no answer yet. Items that were removed from the bank since the attempt began are skipped. */

@@ -22,6 +22,7 @@ import {
   startAttempt,
   variantAfter,
   withAnswer,
+  withSubstitutes,
 } from './check-attempt.ts';
 import { type AnswerDraft, draftOf, emptyDraft } from '#features/item/draft.ts';
 import { responseOf, withKey } from '#features/item/kinds.ts';
@@ -114,7 +115,7 @@ export function createCheckModel(services: Services, bank: CheckBank) {
     set({ open: item === undefined ? null : show(attempt, item, false) });
   };
 
-  /** Ends an attempt whose remaining items were removed from the bank. Only the answers that were given count. */
+  /** Ends an attempt for whose removed items the bank has no substitutes. Only the answers that were given count. */
   const finish = (attempt: CheckRow) => {
     const finished = withResult(attempt);
     put(finished.attempt);
@@ -153,7 +154,8 @@ export function createCheckModel(services: Services, bank: CheckBank) {
     const [rows, sections] = await Promise.all([progress.rows('check'), progress.rows('section')]);
     if (sections.ok)
       set({ readSections: new Set(sections.value.filter(({ isRead }) => isRead).map(({ section }) => section)) });
-    if (rows.ok) set({ attempts: attemptsAt(bank.module.id, rows.value), fault: null });
+    if (rows.ok)
+      set({ attempts: attemptsAt(bank.module.id, rows.value).map((row) => withSubstitutes(row, bank)), fault: null });
     // The learner can take a check even if the log cannot be read. A notice explains the fault.
     else set({ attempts: [], fault: rows.fault });
   };
