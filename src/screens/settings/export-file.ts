@@ -27,7 +27,7 @@ async function ankiFile({ progress, content }: Dependencies): Promise<Result<Exp
   const [deck, rows] = await Promise.all([content.deck(), progress.rows('card')]);
   if (!rows.ok) return rows;
   const name = 'quorum-cards.txt';
-  const words = `Saved ${counted(deck.cards.length, 'card')} as ${name}. In Anki: File, Import.`;
+  const words = `Saved ${counted(deck.cards.length, 'card')} as ${name}. In Anki, choose File, Import, and the note type with a front and a back.`;
   return ok({ name, type: 'text/plain', text: ankiText(deck.cards, rows.value), words });
 }
 

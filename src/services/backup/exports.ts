@@ -6,29 +6,36 @@ import type { CardRow } from '#progress/rows.ts';
 import { isKnown } from '#progress/subjects.ts';
 import { rivalsOf, type WritingRow } from '#progress/writing.ts';
 import { DAY_MS, studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
+import { harmlessMarkdown } from './harmless-markdown.ts';
 
 /**
  * The deck in Anki's text format, with the learner's own wording of a card if there is one. Each note has the id of its
  * card, so that a later import updates the notes instead of adding new ones.
+ *
+ * Anki translates the names of its note types, and skips a row whose type it cannot find. So there is no column for the
+ * type, and a card with a blank becomes a question and an answer too. If Anki has no type called Basic, it ignores that
+ * line and offers its own. The deck is a column, because older versions create only a deck that is named there.
  */
 export function ankiText(cards: readonly DeckCard[], rows: readonly CardRow[]): string {
   const rowOf = new Map(rows.map((row) => [row.card, row]));
   const head = [
     '#separator:tab',
     '#html:true',
+    '#notetype:Basic',
     '#guid column:1',
-    '#notetype column:2',
-    '#deck:Quorum',
+    '#deck column:2',
     '#tags column:5',
   ];
   const notes = cards.map((card) => {
     const { reworded, isSuspended } = rowOf.get(card.id) ?? { reworded: null, isSuspended: false };
     const words = reworded ?? { prompt: card.prompt, answer: card.answer ?? '' };
-    const prompt = htmlOf(words.prompt);
-    const back = [htmlOf(words.answer), card.note === undefined ? '' : htmlOf(card.note)].filter((part) => part !== '');
+    const front = htmlOf(words.prompt, true);
+    const filledIn = htmlOf(words.prompt);
+    const back = [filledIn === front ? '' : filledIn, htmlOf(words.answer), htmlOf(card.note ?? '')].filter(
+      (part) => part !== '',
+    );
     const tags = [`quorum::${card.module}`, `quorum::${card.concept}`, ...(isSuspended ? ['quorum::suspended'] : [])];
-    const type = prompt.includes('{{c1::') ? 'Cloze' : 'Basic';
-    return [`quorum-${card.id}`, type, prompt, back.join('<br><br>'), tags.join(' ')].map(tabField).join('\t');
+    return [`quorum-${card.id}`, 'Quorum', front, back.join('<br><br>'), tags.join(' ')].map(tabField).join('\t');
   });
   return [...head, ...notes].map((line) => `${line}\n`).join('');
 }
@@ -64,7 +71,7 @@ export function reviewLogCsv(events: readonly LogEvent[]): string {
 export function designReviewMarkdown(review: WritingRow, questions: QuestionPages['questions']): string {
   const versionsOf = (field: string) =>
     rivalsOf(review, field)
-      .map(({ text }) => harmless(text.trim()))
+      .map(({ text }) => harmlessMarkdown(text.trim()))
       .filter((text) => text !== '');
   const parts = questions.map(({ id, text, why }) => {
     const answer = versionsOf(id).join('\n\n*Another version, from a different device:*\n\n');
@@ -75,14 +82,6 @@ export function designReviewMarkdown(review: WritingRow, questions: QuestionPage
   return [`# Design review: ${system}\n\nLast saved on ${dateOf(Math.floor(localMs / DAY_MS))}.\n`, ...parts].join(
     '\n',
   );
-}
-
-/**
- * Keeps the learner's Markdown, but disables HTML tags and images. A preview might run scripts in the tags, and by
- * loading an image it would tell another site about the reader.
- */
-function harmless(text: string): string {
-  return text.replaceAll(/<(?=[a-z/!?])/gi, '&lt;').replaceAll('![', '&#33;[');
 }
 
 function gradeIn(event: ProgressEvent) {
@@ -116,20 +115,20 @@ function csvField(value: string | number | boolean): string {
 
 /** Anki treats quotes as CSV does. A tab would end the field, so tabs become spaces. */
 function tabField(value: string): string {
-  const line = value.replaceAll('\t', ' ').replaceAll(/\r?\n/g, '<br>');
+  const line = value.replaceAll('\t', ' ').replaceAll(/\r\n?|\n/g, '<br>');
   return line.includes('"') || line.startsWith('#') ? `"${line.replaceAll('"', '""')}"` : line;
 }
 
 /** Converts markup to HTML, without citations and the space before them. */
-function htmlOf(markup: string): string {
+function htmlOf(markup: string, hidesBlanks = false): string {
   return parseMarkup(markup.replaceAll(/\s*\[@[a-z0-9-]+\]/g, ''))
-    .map(nodeHtml)
+    .map((node) => nodeHtml(node, hidesBlanks))
     .join('')
     .trim();
 }
 
-function nodeHtml(node: MarkupNode): string {
-  const within = 'children' in node ? node.children.map(nodeHtml).join('') : '';
+function nodeHtml(node: MarkupNode, hidesBlanks: boolean): string {
+  const within = 'children' in node ? node.children.map((child) => nodeHtml(child, hidesBlanks)).join('') : '';
   switch (node.kind) {
     case 'text':
       return escaped(node.text);
@@ -146,7 +145,7 @@ function nodeHtml(node: MarkupNode): string {
     case 'citation':
       return '';
     case 'blank':
-      return `{{c1::${htmlOf(node.text)}}}`;
+      return hidesBlanks ? '[…]' : `<b>${htmlOf(node.text)}</b>`;
   }
 }
 

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { DeckCard } from '#content/compiled.ts';
 import type { LogEvent } from '#progress/event.ts';
 import { applyEdit } from '#progress/writing-edits.ts';
@@ -20,7 +20,7 @@ const card = (id: string, words: Partial<DeckCard>): DeckCard => ({
   ...words,
 });
 
-test('the deck is exported as notes with ids, so that Anki recognizes them in a later export', () => {
+test('the deck is exported as notes with ids and without note types, so that Anki imports it in any language', () => {
   const log: LogEvent[] = [];
   for (const body of [
     { kind: 'cardReworded', card: 'mine', prompt: 'My\twords', answer: 'Two\nlines' },
@@ -43,13 +43,13 @@ test('the deck is exported as notes with ids, so that Anki recognizes them in a 
   expect(text.split('\n')).toEqual([
     '#separator:tab',
     '#html:true',
+    '#notetype:Basic',
     '#guid column:1',
-    '#notetype column:2',
-    '#deck:Quorum',
+    '#deck column:2',
     '#tags column:5',
-    'quorum-what\tBasic\tWhat is a <i>lease</i>?\t"A <b>lock</b> that ends by itself when <code>t &lt; now</code>.<br><br>See <a href=""https://example.org/a?b=1&amp;c=2"">more</a>."\tquorum::5.2 quorum::lease',
-    'quorum-gap\tCloze\tA lease is {{c1::a lock that ends}}.\t\tquorum::5.2 quorum::lease',
-    'quorum-mine\tBasic\tMy words\tTwo<br>lines\tquorum::5.2 quorum::lease quorum::suspended',
+    'quorum-what\tQuorum\tWhat is a <i>lease</i>?\t"A <b>lock</b> that ends by itself when <code>t &lt; now</code>.<br><br>See <a href=""https://example.org/a?b=1&amp;c=2"">more</a>."\tquorum::5.2 quorum::lease',
+    'quorum-gap\tQuorum\tA lease is […].\tA lease is <b>a lock that ends</b>.\tquorum::5.2 quorum::lease',
+    'quorum-mine\tQuorum\tMy words\tTwo<br>lines\tquorum::5.2 quorum::lease quorum::suspended',
     '',
   ]);
 });
@@ -181,4 +181,11 @@ It retries.
 
 Not answered yet.
 `);
+});
+
+test('a design review has the date of the learner’s own calendar', () => {
+  vi.stubEnv('TZ', 'America/Los_Angeles');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const evening = Date.parse('2026-03-01T18:00:00-08:00');
+  expect(designReviewMarkdown(review({ system: 'Shop' }, evening), [])).toContain('Last saved on 2026-03-01.');
 });
