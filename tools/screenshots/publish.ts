@@ -25,7 +25,7 @@ export async function publish(studio: Studio, scenes: readonly Scene[]): Promise
       await showAs(page, form);
       await page.locator('figure').first().evaluate(bringUp);
       const png = await page.screenshot({ animations: 'disabled', caret: 'hide' });
-      const small = palettePng(png, form.width * pixelRatio, form.height * pixelRatio);
+      const small = palettePng(png);
       writeFileSync(join(folder, file), small);
       console.log(`${join(folder, file)}: ${(small.length / 1024).toFixed(0)} KB`);
     };
