@@ -45,4 +45,5 @@ export const longSteps = [
   ],
   ['every engine: webkit', () => testWhereInstalled('webkit')],
   ['every engine: firefox', () => testWhereInstalled('firefox')],
+  ['a short run of the bench', () => run('npm', ['run', '--silent', 'bench', '--', '--short'])],
 ];

@@ -12,7 +12,7 @@ import { expect, installed, open, test } from '../e2e/support/app-test.ts';
 import { violationsOn } from '../e2e/support/axe.ts';
 import { puzzlesOf } from '../e2e/support/course.ts';
 import { press } from '../e2e/support/keyboard.ts';
-import { openRound, refute } from '../e2e/support/puzzle-player.ts';
+import { openRound, refute, skipPractice } from '../e2e/support/puzzle-player.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
@@ -61,8 +61,7 @@ async function playPuzzle(page: Page, puzzle: ProvenPuzzle): Promise<void> {
 
 for (const module of ['5.1', '5.2', '5.3'])
   test(`the puzzles of ${module} can be solved offline with the keyboard`, async ({ page, context }) => {
-    await open(page, 'puzzles/charged-or-not/');
-    await button(page, 'Skip this').click();
+    await skipPractice(page, 'puzzles/charged-or-not/');
     await installed(page);
     await context.setOffline(true);
     for (const puzzle of puzzlesOf(module)) await playPuzzle(page, puzzle);

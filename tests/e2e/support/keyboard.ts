@@ -9,7 +9,8 @@ const hasFocus = (target: Locator): Promise<boolean> =>
 
 /** Presses Tab until `target` has the focus, and fails if it cannot be reached. */
 export async function tabTo(page: Page, target: Locator): Promise<void> {
-  await expect(target.first()).toBeVisible();
+  // Unlike `expect`, this waits long enough in the bench too, which has no configuration of Playwright.
+  await target.first().waitFor();
   for (let stops = 0; stops < MOST_STOPS; stops++) {
     if (await hasFocus(target)) return;
     await page.keyboard.press('Tab');

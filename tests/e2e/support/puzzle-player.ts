@@ -6,6 +6,12 @@ import { press } from './keyboard.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
+/** Skips the practice table, which comes before the first puzzle on a device. */
+export async function skipPractice(page: Page, url: string): Promise<void> {
+  await openApp(page, url);
+  await button(page, 'Skip this').click();
+}
+
 /** Opens a round, counted from 0, and skips the guess. */
 export async function openRound(page: Page, url: string, place: number): Promise<void> {
   await openApp(page, url);
@@ -20,6 +26,7 @@ async function tryHard(page: Page): Promise<void> {
   const undo = button(page, 'Undo');
   /** For each position on the way here, how many of its moves have been tried. */
   const tried = [0];
+  await moves.first().waitFor();
   while (!(await button(page, 'Impossible').isVisible())) {
     const next = tried.at(-1) ?? 0;
     if (next < (await moves.count())) {
@@ -29,7 +36,7 @@ async function tryHard(page: Page): Promise<void> {
       await press(page, undo);
       tried.pop();
     }
-    await expect(page.getByText(new RegExp(`^${tried.length - 1} moves?( · |$)`))).toBeVisible();
+    await page.getByText(new RegExp(`^${tried.length - 1} moves?( · |$)`)).waitFor();
   }
 }
 
@@ -43,8 +50,9 @@ export async function refute(page: Page, { reasons }: ProvenRound): Promise<void
     .nth(reasons.findIndex(({ why }) => why === undefined))
     .check();
   await press(page, button(page, 'It is impossible'));
+  await page
+    .getByRole('main')
+    .getByText(/^Your device has tried all .* and the goal is not among them\.$/)
+    .waitFor();
   await expect(page.getByRole('heading', { name: 'Right, it cannot be done.' })).toBeFocused();
-  await expect(
-    page.getByRole('main').getByText(/^Your device has tried all .* and the goal is not among them\.$/),
-  ).toBeVisible();
 }
