@@ -23,8 +23,9 @@ function isFirstTry() {
 }
 
 async function repair() {
-  await caches.delete(`workbox-precache-v2-${scope}`);
-  await (await navigator.serviceWorker.getRegistration(scope))?.unregister();
+  // A page without HTTPS has neither caches nor a service worker.
+  await globalThis.caches?.delete(`workbox-precache-v2-${scope}`);
+  await (await navigator.serviceWorker?.getRegistration(scope))?.unregister();
   location.reload();
 }
 

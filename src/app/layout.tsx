@@ -19,6 +19,7 @@ const tabs = [
 ] as const;
 
 const loadEmptiedNotice = () => import('#features/backup/emptied-notice.tsx').then((file) => file.EmptiedNotice);
+const loadInstallOffer = () => import('#features/saving/install-offer.tsx').then((file) => file.InstallOffer);
 const loadRebuildNotice = () => import('./rebuild-notice.tsx').then((file) => file.RebuildNotice);
 const loadWayBack = () => import('./way-back.tsx').then((file) => file.WayBack);
 const loadUpdatePrompt = () => import('./update-prompt.tsx').then((file) => file.UpdatePrompt);
@@ -35,6 +36,7 @@ interface LayoutProps {
 
 /** The frame around every screen: a bottom bar on a phone, a rail at the left from 900 px. */
 export function Layout({ tab: current, isFocused, updates, cameFrom, children }: LayoutProps) {
+  const needsHttps = useServices().device.install.value === 'needsHttps';
   return (
     <div class={styles.frame} data-focused={isFocused}>
       <a class={styles.skip} href="#main">
@@ -55,6 +57,7 @@ export function Layout({ tab: current, isFocused, updates, cameFrom, children }:
       <main id="main" class={styles.main}>
         {rebuildFraction.value < 1 && <Deferred load={loadRebuildNotice} props={{}} />}
         <Emptied />
+        {needsHttps && current === 'today' && !isFocused && <Deferred load={loadInstallOffer} props={{}} />}
         {cameFrom && <Deferred load={loadWayBack} props={{ cameFrom }} />}
         {children}
       </main>

@@ -14,7 +14,7 @@ export function InstallOffer() {
   return isClosed ? null : <WayToInstall onDismiss={close} />;
 }
 
-/** Tells how to install the app in this browser. Shows nothing if it cannot, or if the app is installed. */
+/** Tells how to install the app in this browser. Shows nothing if the browser cannot, or if the app is installed. */
 export function WayToInstall({ onDismiss }: { readonly onDismiss?: () => void }) {
   const { device, backup } = useServices();
 
@@ -35,6 +35,14 @@ export function WayToInstall({ onDismiss }: { readonly onDismiss?: () => void })
         <Notice onDismiss={onDismiss} actions={<Button onClick={() => void saveBackup()}>Save a backup</Button>}>
           To install: tap Share, then Add to Home Screen. The installed app starts empty, because iOS gives it its own
           storage. Save a backup first, then restore it there in the settings.
+        </Notice>
+      );
+    case 'needsHttps':
+      return (
+        <Notice onDismiss={onDismiss}>
+          This address has no HTTPS. You can read, review and take checks, and your progress is saved here. But you
+          cannot install the app, use it offline or copy with a button, and it makes no automatic copies of your
+          progress. A backup from the settings takes your progress to another address.
         </Notice>
       );
     case 'unavailable':

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { BackupModel } from '#features/backup/backup-model.ts';
+import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
@@ -49,12 +50,14 @@ const NOT_KEPT =
   'The browser has not agreed yet. It often does once Quorum is installed or has been used for a few days. Until then, keep a backup.';
 
 function Kept({ model, isPersisted }: { readonly model: KeepingModel; readonly isPersisted: boolean }) {
+  const needsHttps = useServices().device.install.value === 'needsHttps';
   const { isKeepingGranted, isBusy } = model.state.value;
   const keep = async () => {
     await model.keep();
     announce(model.state.value.storage?.isPersisted ? KEPT : NOT_KEPT);
   };
   if (isPersisted) return <p>{KEPT}</p>;
+  if (needsHttps) return <p>Without HTTPS, the browser cannot promise to keep your progress, so keep a backup.</p>;
   return (
     <>
       <p>The browser may clear your progress if the device runs out of space.</p>

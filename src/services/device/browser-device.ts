@@ -44,6 +44,7 @@ export function createBrowserDevice(): BrowserDevice {
 }
 
 function installAtStart(): Install {
+  if ('isSecureContext' in globalThis && !isSecureContext) return 'needsHttps';
   const isStandalone =
     matchMedia('(display-mode: standalone)').matches || ('standalone' in navigator && navigator.standalone === true);
   if (isStandalone) return 'installed';

@@ -32,9 +32,9 @@ export interface DeviceService extends Pick<KnownLog, 'acceptLog' | 'forgetLog'>
   readonly wasEmptied: ReadonlySignal<boolean>;
   /**
    * How the app can be installed: with the browser's prompt, by following instructions on iOS, or not at all.
-   * `installed` means that this has already happened.
+   * `installed` means that this has already happened, and `needsHttps` that the page came over plain HTTP.
    */
-  readonly install: ReadonlySignal<'prompt' | 'ios' | 'unavailable' | 'installed'>;
+  readonly install: ReadonlySignal<'prompt' | 'ios' | 'unavailable' | 'installed' | 'needsHttps'>;
   readonly promptInstall: () => Promise<void>;
   readonly storage: () => Promise<StorageState>;
   /** Asks the browser never to delete the storage on its own. Resolves with true if it agrees. */

@@ -1,8 +1,12 @@
 import { announce } from '#ui/layout/live-region.tsx';
 
 /** Copies a text, and says whether the browser has allowed it. The text should also be on the screen. */
-export const copyText = (text: string): Promise<void> =>
-  navigator.clipboard.writeText(text).then(
-    () => announce('Copied.'),
-    () => announce('This browser does not copy. Select the text instead.'),
-  );
+export async function copyText(text: string): Promise<void> {
+  try {
+    // This also throws on a page without HTTPS, which has no clipboard.
+    await navigator.clipboard.writeText(text);
+    announce('Copied.');
+  } catch {
+    announce('This browser does not copy. Select the text instead.');
+  }
+}
