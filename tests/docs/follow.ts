@@ -26,9 +26,10 @@ const root = resolve(import.meta.dirname, '../..');
 /** Copies the sources into a temporary folder, which shares the installed packages. */
 export function copyRepository(): string {
   const copy = mkdtempSync(join(tmpdir(), 'how-to-'));
-  const isSource = (path: string) => !/^(node_modules|dist|\.git)$/.test(path.slice(root.length + 1));
+  const isSource = (path: string) => !/^(node_modules|dist|dist-package|\.git)$/.test(path.slice(root.length + 1));
   cpSync(root, copy, { recursive: true, filter: isSource });
-  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
+  // Windows lets everybody make a junction, unlike a symbolic link. Other systems ignore the kind.
+  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
   return copy;
 }
 
@@ -71,7 +72,10 @@ async function followBlock(
 export async function run(copy: string, command: string): Promise<string> {
   // Vitest tells the processes that it starts that they are tests.
   const environment = Object.entries(process.env).filter(([name]) => !/^(VITEST|TEST|NODE_ENV|VITE_)/.test(name));
-  const shell = spawn('bash', ['-c', command], { cwd: copy, env: Object.fromEntries(environment) });
+  // The shell of Windows knows neither variables before a command nor comments after it.
+  const [, variables = '', rest = ''] = /^((?:[A-Z_]+=\S+ )*)(.*?)(?: +#.*)?$/.exec(command) ?? [];
+  for (const [, name = '', value] of variables.matchAll(/([A-Z_]+)=(\S+)/g)) environment.push([name, value]);
+  const shell = spawn(rest, { shell: true, cwd: copy, env: Object.fromEntries(environment) });
   let printed = '';
   for (const stream of [shell.stdout, shell.stderr]) stream.on('data', (text) => (printed += String(text)));
   const [code] = (await once(shell, 'close')) as [number | null];

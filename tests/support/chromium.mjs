@@ -1,7 +1,9 @@
 // Finds the browser for the tests. In this order, it is the one that CHROME_PATH names, one that is installed, Debian's
-// package, or the one that Playwright downloads. `node tests/support/chromium.mjs` prints its path.
+// package (as root or with CI set), or the one that Playwright downloads.
+// `node tests/support/chromium.mjs` prints its path.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { findProgram, installPackages, isExecutable } from './programs.mjs';
 
@@ -27,8 +29,8 @@ export async function ensureChromium() {
   const installed = (installPackages(['chromium']) && installedChromium()) || (await installPlaywrights());
   if (installed) return installed;
   throw new Error(
-    'The end-to-end tests need a Chromium. None was found, and none could be installed: neither with apt-get nor with ' +
-      '"npx playwright install chromium". Install Chromium or Chrome, or set CHROME_PATH to one.',
+    'The end-to-end tests need a Chromium. None was found, and "npx playwright install chromium" failed. ' +
+      'Install Chromium or Chrome, or set CHROME_PATH to one.',
   );
 }
 
@@ -47,11 +49,8 @@ const installedChromium = () => findProgram(names, places);
 
 async function installPlaywrights() {
   console.error('Installing the Chromium of Playwright.');
-  const npx = process.platform === 'win32' ? 'npx.cmd' : 'npx';
-  const result = spawnSync(npx, ['playwright', 'install', 'chromium'], {
-    stdio: ['ignore', 2, 2],
-    shell: process.platform === 'win32',
-  });
+  const playwright = createRequire(import.meta.url).resolve('@playwright/test/cli');
+  const result = spawnSync(process.execPath, [playwright, 'install', 'chromium'], { stdio: ['ignore', 2, 2] });
   return result.status === 0 ? playwrights() : undefined;
 }
 

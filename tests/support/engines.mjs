@@ -35,8 +35,9 @@ export function ensureEngine(name) {
   if (isHere()) return true;
   if (installPackages(packages) && isHere()) return true;
   console.error(
-    `The app was not tested in ${name}, because it is not here and could not be installed. ` +
-      `On Debian or Ubuntu, run "sudo apt-get install ${packages.join(' ')}", and then this command again.`,
+    `The app was not tested in ${name}, because it is not installed. ` +
+      `On Debian or Ubuntu, run "sudo apt-get install ${packages.join(' ')}", and then this command again. ` +
+      'With CI=1, the tests do that themselves.',
   );
   return false;
 }

@@ -15,13 +15,21 @@ export function isExecutable(path) {
 /** The path of the first program that has one of these names on PATH, or that is at one of these paths. */
 export function findProgram(names, places = []) {
   const folders = (process.env.PATH ?? '').split(delimiter);
-  return [...folders.flatMap((folder) => names.map((name) => join(folder, name))), ...places].find(isExecutable);
+  const ending = process.platform === 'win32' ? '.exe' : '';
+  return [...folders.flatMap((folder) => names.map((name) => join(folder, name + ending))), ...places].find(
+    isExecutable,
+  );
 }
 
-/** Installs packages with apt-get, if that exists and we may use it. Returns whether the packages were installed. */
+/**
+ * Installs packages with apt-get, and returns whether that worked. Root needs no sudo for this. For anybody else, only
+ * setting CI counts as asking for it.
+ */
 export function installPackages(names) {
   if (findProgram(['apt-get']) === undefined) return false;
-  const asRoot = process.getuid?.() === 0 ? [] : ['sudo', '-n'];
+  const isRoot = process.getuid?.() === 0;
+  if (!isRoot && !process.env.CI) return false;
+  const asRoot = isRoot ? [] : ['sudo', '-n'];
   const run = (...words) => {
     const [command, ...rest] = [...asRoot, ...words];
     const options = { stdio: ['ignore', 2, 2], env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } };
