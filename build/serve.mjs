@@ -6,6 +6,7 @@ import { createServer } from 'node:http';
 import { extname, join, normalize, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
+import { siteHeaders } from './hosting/site-headers.mjs';
 
 const types = {
   '.html': 'text/html; charset=utf-8',
@@ -23,35 +24,49 @@ const isText = (type) => /^text|json|xml|javascript/.test(type);
 
 /**
  * Starts serving the folder `root` under the path `base`, which begins and ends with a slash. Port 0 takes any free
- * port. `noStore` forbids caching, so that a test always gets its answers from the server. Resolves to the site's
- * address and to `close`, which stops the server and closes open connections at once.
+ * port. `noStore` forbids caching, so that a test always gets its answers from the server. Every file is sent with the
+ * headers of an export. Resolves to the site's address and to `close`, which stops the server and closes open
+ * connections at once.
+ * @param {{ root: string, base?: string, port?: number, host?: string, noStore?: boolean,
+ *   readFile?: (file: string) => Buffer }} options
  */
-export async function serve({ root, base = '/', port = 0, noStore = false }) {
-  const site = { root: resolve(root), base, noStore, bodies: new Map() };
+export async function serve({
+  root,
+  base = '/',
+  port = 0,
+  host = 'localhost',
+  noStore = false,
+  readFile = readFileSync,
+}) {
+  const site = { root: resolve(root), base, noStore, readFile, bodies: new Map() };
   const server = createServer((request, response) => {
     try {
       answer(site, request, response);
     } catch (error) {
-      response.writeHead(500, { 'content-type': 'text/plain' }).end(String(error));
+      // The reason may name folders of this computer, so other devices do not get it.
+      console.error(`${JSON.stringify(request.url)} could not be answered: ${String(error)}`);
+      response.writeHead(500, { 'content-type': 'text/plain' }).end('Server error');
     }
   });
   await new Promise((done, fail) => {
     server.once('error', fail);
-    server.listen(port, 'localhost', done);
+    server.listen(port, host, done);
   });
   const close = () =>
     new Promise((done) => {
       server.close(done);
       server.closeAllConnections();
     });
-  return { url: `http://localhost:${server.address().port}${base}`, close };
+  return { url: `http://${host.includes(':') ? `[${host}]` : host}:${server.address().port}${base}`, close };
 }
 
 function answer(site, request, response) {
   if (request.method !== 'GET' && request.method !== 'HEAD') return void response.writeHead(405).end();
   const { pathname, search } = new URL(request.url, 'http://localhost');
   const found = find(site, pathname);
-  if (found.folder) return void response.writeHead(301, { location: pathname + '/' + search }).end();
+  // Two slashes at the beginning would name another host.
+  const location = `${pathname.replace(/^\/+/, '/')}/${search}`;
+  if (found.folder) return void response.writeHead(301, { location }).end();
   if (!found.file) return void response.writeHead(404, { 'content-type': 'text/plain' }).end('Not found');
   send(site, request, response, found);
 }
@@ -64,10 +79,11 @@ function answer(site, request, response) {
  */
 function find({ root, base }, pathname) {
   const path = decode(pathname);
+  if (`${path}/` === base) return { folder: true };
   if (path === undefined || !path.startsWith(base)) return {};
   const file = normalize(join(root, path.slice(base.length)));
   if (file !== root && !file.startsWith(root + sep)) return {};
-  const stat = statSync(file, { throwIfNoEntry: false });
+  const stat = existsSync(file) ? statSync(file) : undefined;
   if (stat?.isFile() && !path.endsWith('/')) return { file, status: 200 };
   if (stat?.isDirectory() && !path.endsWith('/')) return { folder: true };
   const page = path.endsWith('/') ? join(file, 'index.html') : `${file}.html`;
@@ -92,8 +108,7 @@ function send(site, request, response, { file, status }) {
     'content-type': type,
     'cache-control': site.noStore ? 'no-store' : 'max-age=600',
     vary: 'accept-encoding',
-    // Browsers ignore `frame-ancestors` in the pages' own policy, and obey it only in a header.
-    'content-security-policy': "frame-ancestors 'none'",
+    ...siteHeaders,
     etag,
     ...(mayZip && { 'content-encoding': 'gzip' }),
   };
@@ -103,11 +118,11 @@ function send(site, request, response, { file, status }) {
 }
 
 /** The bytes of a file. They are kept, so a file is compressed again only after it has changed. */
-function read({ bodies }, file, isZipped) {
+function read({ bodies, readFile }, file, isZipped) {
   const key = `${file} ${statSync(file).mtimeMs} ${isZipped}`;
   const known = bodies.get(key);
   if (known) return known;
-  const bytes = readFileSync(file);
+  const bytes = readFile(file);
   const etag = `"${createHash('sha256').update(bytes).digest('base64url').slice(0, 16)}${isZipped ? '-gzip' : ''}"`;
   const entry = { body: isZipped ? gzipSync(bytes, { level: 9 }) : bytes, etag };
   bodies.set(key, entry);

@@ -8,15 +8,21 @@ import { fileURLToPath } from 'node:url';
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
+/** On Windows, npm and the programs of packages are batch files, which only a shell can start. */
+const needsShell = process.platform === 'win32';
+const quoted = (word) => (/^[\w./:=-]+$/.test(word) ? word : `"${word}"`);
+
 /** Runs a command, shows its output, and returns its exit code. */
 export function run(command, args, env) {
   const options = {
     cwd: root,
     stdio: 'inherit',
     env: Object.assign({}, process.env, env),
-    shell: process.platform === 'win32',
+    shell: needsShell,
   };
-  const { status, error } = spawnSync(command, args, options);
+  const { status, error } = needsShell
+    ? spawnSync([command, ...args].map(quoted).join(' '), options)
+    : spawnSync(command, args, options);
   if (error) console.error(`${command} could not be started: ${error.message}`);
   return status === null ? 1 : status;
 }
@@ -41,7 +47,8 @@ function requirePackages() {
   const mark = join(root, 'node_modules', '.cache', 'installed-lock');
   if (existsSync(mark) && readFileSync(mark, 'utf8') === lock) return;
   console.log('Installing the packages…');
-  const status = run('npm', ['ci', '--no-audit', '--no-fund']);
+  // The build needs its tools here, whatever NODE_ENV or the npm command that has called us says.
+  const status = run('npm', ['ci', '--include=dev', '--no-global', '--no-dry-run', '--no-audit', '--no-fund']);
   if (status !== 0) {
     console.error('npm ci failed: the packages could not be installed. Is the network there?');
     process.exit(status);

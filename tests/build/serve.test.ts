@@ -3,6 +3,7 @@ import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { headersFile } from '#build/hosting/site-headers.mjs';
 import { serve, type ServedSite } from '#build/serve.mjs';
 
 let root: string;
@@ -26,8 +27,11 @@ afterAll(async () => {
 });
 
 /** Sends a request like a browser, but does not follow redirects or normalize the path. */
-function ask(path: string): Promise<{ status: number | undefined; headers: Record<string, unknown>; text: string }> {
-  const { hostname, port } = new URL(site.url);
+function ask(
+  path: string,
+  { url } = site,
+): Promise<{ status: number | undefined; headers: Record<string, unknown>; text: string }> {
+  const { hostname, port } = new URL(url);
   return new Promise((done, fail) => {
     const asked = request({ hostname, port, path }, (response) => {
       let text = '';
@@ -58,6 +62,26 @@ test('an address that does not exist gets the 404 page with status 404', async (
 test('no other site can show a page in a frame', async () => {
   const { headers } = await ask('/quorum/');
   expect(headers['content-security-policy']).toBe("frame-ancestors 'none'");
+});
+
+test('every file is sent with the headers of an export, which let a worker reach other hosts', async () => {
+  const { headers } = await ask('/quorum/boot.js');
+  const [rule, ...lines] = headersFile('/quorum/').trimEnd().split('\n');
+  expect(rule).toBe('/quorum/*');
+  const exported = lines.map((line) => line.trim().split(': '));
+  expect(exported).toContainEqual(['Content-Security-Policy', "frame-ancestors 'none'"]);
+  for (const [name = '', value] of exported) expect(headers[name.toLowerCase()]).toBe(value);
+});
+
+test('the base path without its slash leads to the site, and no redirect leads to another host', async () => {
+  expect((await ask('/quorum')).headers['location']).toBe('/quorum/');
+  const atRoot = await serve({ root: join(root, 'site') });
+  const { headers } = await ask('/.//other.test/..%2flearn', atRoot).finally(atRoot.close);
+  expect(headers['location']).toBe('/other.test/..%2flearn/');
+});
+
+test.each(['/quorum/%00', '/quorum/boot.js/more'])('a path that no file can have is not found: %s', async (path) => {
+  expect((await ask(path)).status).toBe(404);
 });
 
 test('nothing is served outside the base path', async () => {

@@ -18,10 +18,15 @@ export const commandsIn = (markdown: string): readonly string[] =>
 export function commandFault(root: string, command: string): string | null {
   const words = command.split(' ').filter((word) => !/^[A-Z_]+=/.test(word));
   const [program, second = '', third = ''] = words;
-  const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { scripts: object };
+  const { scripts, bin } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Record<
+    'scripts' | 'bin',
+    object
+  >;
   const script = second === 'run' ? third : second;
-  if (program === 'npm' && !Object.hasOwn(scripts, script)) return `package.json has no script ${script}`;
-  if (program === 'npx' && !existsSync(join(root, 'node_modules/.bin', second))) return `no package has ${second}`;
+  const isBuiltIn = ['ci', 'install', 'pack'].includes(second);
+  if (program === 'npm' && !isBuiltIn && !Object.hasOwn(scripts, script)) return `package.json has no script ${script}`;
+  if (program === 'npx' && !Object.hasOwn(bin, second) && !existsSync(join(root, 'node_modules/.bin', second)))
+    return `no package has ${second}`;
   const missing = words.find((word) => isPath(word) && !existsSync(join(root, word)));
   return missing === undefined ? null : `there is no ${missing}`;
 }

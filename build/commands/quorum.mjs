@@ -1,0 +1,14 @@
+#!/usr/bin/env node
+// The command of the installed package. It serves or exports the site that was built when the package was packed.
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { runCommandLine } from '../hosting/command-line.mjs';
+import { packagedSite } from '../hosting/packaged-site.mjs';
+
+await runCommandLine(process.argv.slice(2), () => {
+  if (existsSync(join(packagedSite, 'sw.js'))) return packagedSite;
+  throw new Error(
+    'This copy of Quorum has no built site. In a clone, use "npm start" or "npm run export". ' +
+      'Otherwise install it again without --ignore-scripts, or from a file made by "npm pack".',
+  );
+});

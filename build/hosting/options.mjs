@@ -1,0 +1,69 @@
+// Reads the arguments of `quorum` and of `npm start`.
+import { parseArgs } from 'node:util';
+
+export const help = `Usage:
+  quorum [--port <number>] [--host [<address>]] [--base </path/>]
+  quorum export <folder> [--base </path/>]
+
+Without a command, Quorum serves the course. "export" writes it into a folder for any static host.
+
+  --port <number>     the port to serve on (default: $PORT or 4173; 0 takes a free one)
+  --host [<address>]  let other devices connect, at one address or at all (default: only this computer)
+  --base </path/>     the folder of the host that the site is in (default: $BASE_PATH or /)
+  -h, --help          show this text
+  -v, --version       show the version`;
+
+const options = /** @type {const} */ ({
+  port: { type: 'string' },
+  host: { type: 'string' },
+  base: { type: 'string' },
+  help: { type: 'boolean', short: 'h' },
+  version: { type: 'boolean', short: 'v' },
+});
+
+/**
+ * @typedef {{ command: 'help' } | { command: 'version' } | { command: 'export', folder: string, base: string }
+ *   | { command: 'serve', port: number, host: string, base: string }} Wanted
+ */
+
+/**
+ * Throws an error that says what is wrong with the arguments.
+ * @param {readonly string[]} words
+ * @param {Record<string, string | undefined>} env
+ * @returns {Wanted}
+ */
+export function readOptions(words, env) {
+  // `parseArgs` knows no option whose value may be left out.
+  const args = words.map((word, place) =>
+    word === '--host' && (words[place + 1] ?? '-').startsWith('-') ? '--host=0.0.0.0' : word,
+  );
+  const unknown = parseArgs({ args, options, strict: false, tokens: true }).tokens.find(
+    (token) => token.kind === 'option' && !Object.hasOwn(options, token.name),
+  );
+  if (unknown) throw new Error(`There is no option ${args[unknown.index]}. --help lists the options.`);
+  const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
+  if (values.help) return { command: 'help' };
+  if (values.version) return { command: 'version' };
+  const base = baseOf(values.base ?? env.BASE_PATH ?? '/');
+  const [command, folder, ...more] = positionals;
+  if (command === undefined) {
+    const port = portOf(values.port ?? (env.PORT || '4173'));
+    return { command: 'serve', port, host: values.host || 'localhost', base };
+  }
+  if (command !== 'export') throw new Error(`There is no command ${command}. --help lists the commands.`);
+  if (!folder || more.length > 0) throw new Error('The export needs one folder, as in "quorum export site".');
+  if (values.port ?? values.host) throw new Error('The export serves nothing, so it takes neither --port nor --host.');
+  return { command, folder, base };
+}
+
+function portOf(text) {
+  if (/^\s*\d+\s*$/.test(text) && Number(text) <= 65_535) return Number(text);
+  throw new Error(`The port must be a whole number from 0 to 65535, unlike "${text}".`);
+}
+
+/** The slashes at both ends may be left out. */
+function baseOf(text) {
+  const names = text.split('/').filter((name) => name !== '');
+  if (names.every((name) => /^[\w.~-]+$/.test(name) && !/^\.+$/.test(name))) return ['', ...names, ''].join('/');
+  throw new Error(`The base must be a path such as /quorum/, made of letters, digits and . _ ~ -, unlike "${text}".`);
+}

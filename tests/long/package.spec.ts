@@ -1,0 +1,134 @@
+/**
+ * Installs Quorum outside the checkout, as its users do, and studies with what was installed. npm takes the packages
+ * from its cache, and asks its registry only for what is missing there.
+ */
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, relative } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
+import { test as base, type Page } from '@playwright/test';
+import { filesIn } from '#build/hosting/packaged-site.mjs';
+import { serve, type ServedSite } from '#build/serve.mjs';
+import { openApp } from '#tests/support/browser.ts';
+import { dist, root } from '#tests/support/built-site.ts';
+import { expect, firstMorning, installed, morningAfter } from '../e2e/support/app-test.ts';
+import { gradeCard, openCard, readSection } from '../e2e/support/learner.ts';
+import { stored } from '../e2e/support/stored.ts';
+
+const test = base.extend<{ readonly folder: string }>({
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of what a fixture needs from here
+  folder: async ({}, use) => {
+    const folder = mkdtempSync(join(tmpdir(), 'quorum package '));
+    await use(folder);
+    await rm(folder, { recursive: true, force: true });
+  },
+});
+
+/** A user's shell knows nothing of the npm script that runs this test, or of the programs of the checkout. */
+const env = {
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(([name]) => !/^(npm_[^c]|INIT_CWD|npm_config_local)/.test(name)),
+  ),
+  PATH: process.env.PATH?.replaceAll(join(root, 'node_modules'), 'nowhere'),
+};
+
+const run = async (cwd: string, program: string, ...words: string[]): Promise<string> =>
+  (await promisify(execFile)(program, words, { cwd, env })).stdout.trim();
+
+/** Installs a package into an empty folder, and returns the path of its command. */
+async function install(folder: string, source: string): Promise<string> {
+  const home = mkdtempSync(join(folder, 'home-'));
+  await run(home, 'npm', 'install', '--prefix', '.', '--prefer-offline', '--no-audit', '--no-fund', source);
+  const tools = ['vite', 'typescript', 'workbox-build'].filter((name) => existsSync(join(home, 'node_modules', name)));
+  expect(tools).toEqual([]);
+  return join(home, 'node_modules/.bin/quorum');
+}
+
+async function start(folder: string, quorum: string, words: string[], variables = {}): Promise<ServedSite> {
+  const server = spawn(quorum, words, { cwd: folder, env: { ...env, ...variables }, stdio: ['ignore', 'pipe', 2] });
+  const ended = once(server, 'exit');
+  const [printed] = await Promise.race([once(server.stdout as NodeJS.ReadableStream, 'data'), ended]);
+  const url = /^Quorum is at (\S+)/.exec(String(printed))?.[1];
+  const close = async () => {
+    server.kill();
+    await ended;
+  };
+  if (url !== undefined) return { url, close };
+  await close();
+  throw new Error(`quorum did not start: ${String(printed)}`);
+}
+
+/** Opens the site once and stops its server. Then reads a section, and grades a card on the next day. */
+async function studyOffline(page: Page, { url, close }: ServedSite): Promise<void> {
+  try {
+    await page.clock.setFixedTime(firstMorning);
+    await openApp(page, url);
+    await installed(page);
+  } finally {
+    await close();
+  }
+  await page.context().setOffline(true);
+  await readSection(page, `${url}learn/5.1/two-machines-is-enough/`);
+  await page.clock.setFixedTime(morningAfter(1));
+  await openApp(page, `${url}review/`);
+  await expect(openCard(page)).toBeVisible();
+  await gradeCard(page, 'Good');
+  const { events } = await stored(page);
+  expect(events).toContainEqual(expect.objectContaining({ kind: 'cardGraded', during: 'review', grade: 'good' }));
+}
+
+/** The text of each file, without the hashes in the names of scripts, which depend on the base path of the build. */
+function comparable(site: string): readonly string[] {
+  const plain = (text: string) => text.replaceAll(/-[\w-]{8}\.(js|css)\b/g, '.$1');
+  const files = filesIn(site).filter((file) => file !== 'sw.js' && file !== '_headers');
+  return files.map((file) => plain(`${file}\n${readFileSync(join(site, file), 'latin1')}`)).sort();
+}
+
+test('the packed file installs, serves and exports a course that works offline', async ({ folder, page }) => {
+  await run(root, 'npm', 'pack', '--pack-destination', folder);
+  const quorum = await install(folder, join(folder, readdirSync(folder)[0] ?? ''));
+  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string };
+  expect(await run(folder, quorum, '--version')).toBe(version);
+  expect(await run(folder, quorum, '--help')).toContain('quorum export <folder>');
+
+  await test.step('quorum serves the course', async () => {
+    const site = await start(folder, quorum, ['--port', '0', '--host', '127.0.0.1']);
+    const second = await run(folder, quorum, '--port', new URL(site.url).port, '--host', '127.0.0.1').catch(String);
+    await studyOffline(page, site);
+    expect(second).toMatch(/port \d+ is taken/);
+  });
+
+  await test.step('an export is the same as a build', async () => {
+    await run(folder, quorum, 'export', 'top');
+    const [exported, built] = [comparable(join(folder, 'top')), comparable(dist)];
+    const differing = exported.filter((file, place) => file !== built[place]).map((file) => file.split('\n', 1)[0]);
+    expect([exported.length, differing]).toEqual([built.length, []]);
+  });
+
+  await test.step('an export works in a folder of a host', async () => {
+    await run(folder, quorum, 'export', 'host/my/course', '--base', '/my/course/');
+    expect(readFileSync(join(folder, 'host/my/course/_headers'), 'utf8')).toMatch(/^\/my\/course\/\*\n/);
+    const { url, close } = await serve({ root: join(folder, 'host'), noStore: true });
+    await studyOffline(page, { url: `${url}my/course/`, close });
+  });
+});
+
+test('a Git URL installs a course that works offline', async ({ folder, page }) => {
+  // A repository of its own also holds the changes that are not committed yet.
+  const repository = join(folder, 'repository');
+  cpSync(root, repository, {
+    recursive: true,
+    filter: (path) => !/^(node_modules|\.git|dist.*)$/.test(relative(root, path)),
+  });
+  await run(repository, 'git', 'init', '--quiet');
+  await run(repository, 'git', 'add', '.');
+  const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.com', '-c', 'commit.gpgsign=false'];
+  await run(repository, 'git', ...author, 'commit', '--quiet', '--message', 'Add Quorum');
+
+  const quorum = await install(folder, `git+${pathToFileURL(repository).href}`);
+  await studyOffline(page, await start(folder, quorum, [], { PORT: '0' }));
+});
