@@ -1,6 +1,7 @@
 /**
  * Merges events that were written elsewhere into the log. Afterwards, the log holds the old events and the new ones,
- * and the rows are what a replay of it gives.
+ * and the rows are what a replay of it gives. A grade has to wait for every transaction of a merge, so none of them
+ * reads the whole log if that can be avoided.
  */
 import { assert } from '#base/assert.ts';
 import { failed, ok, type Result } from '#base/result.ts';
@@ -9,20 +10,21 @@ import { MOST_CORRECTIONS, MOST_EVENTS } from '#progress/limits.ts';
 import { endAfterMerge } from '#progress/log-end.ts';
 import { isSameData, mergeLogs, type LogConflict } from '#progress/merge.ts';
 import { correctionsIn } from '#progress/order.ts';
-import type { SubjectKind } from '#progress/rows.ts';
-import { isKnown } from '#progress/subjects.ts';
+import { replay, type Replayed } from '#progress/replay.ts';
+import type { Subject, SubjectKind } from '#progress/rows.ts';
+import { isKnown, subjectsOf } from '#progress/subjects.ts';
 import type { Memory } from '#scheduling/memory.ts';
-import { loadMemoryModel } from './memory-model.ts';
-import type { Connection, LogHead } from './schema.ts';
 import { eventsIn } from './log-records.ts';
+import { logInSlices } from './log-slices.ts';
+import { loadMemoryModel } from './memory-model.ts';
+import { mergesAfter } from './merge-marks.ts';
+import { mergeRecent } from './merging-recent.ts';
 import { packRecords } from './packing.ts';
-import { groupBySubject, kindsOf, rebuildAllRows, rebuildRows } from './projecting.ts';
 import type { MergeReport, StorageFault } from './progress-store.ts';
+import { kindsOf, storedRow } from './projecting.ts';
+import type { Connection, LogHead } from './schema.ts';
 import { allSubjectKinds } from './subject-kinds.ts';
 import { unwrappedStore, writeMany, inWriteTransaction, type WriteTransaction } from './transaction.ts';
-
-/** If a merge touches more rows than this, it is quicker to write all rows again than to change these one by one. */
-const MANY_ROWS = 200;
 
 export interface Merged {
   readonly report: MergeReport;
@@ -36,60 +38,138 @@ export interface MergeOptions {
   readonly onProgress?: ((fraction: number) => void) | undefined;
 }
 
+type MergeFault = StorageFault | LogConflict;
+
+/** What a merge is going to write. */
+interface Plan {
+  /** The incoming events that the log lacks. */
+  readonly fresh: readonly LogEvent[];
+  /** The log after the merge. */
+  readonly union: readonly LogEvent[];
+  readonly rows: Replayed;
+}
+
 export async function merge(
   connection: Connection,
   events: readonly LogEvent[],
   options: MergeOptions,
-): Promise<Result<Merged, StorageFault | LogConflict>> {
+): Promise<Result<Merged, MergeFault>> {
   // Merging with an empty log removes duplicates, and finds events that contradict each other.
-  const incoming = mergeLogs(events, []);
-  if (!incoming.ok) return incoming;
+  const distinct = mergeLogs(events, []);
+  if (!distinct.ok) return distinct;
+  const incoming = distinct.value;
   const memory = await loadMemoryModel();
+  const kinds = await mergeRecent(connection, incoming, memory, options.newToken);
+  if (kinds !== null) return ok({ report: reportOf(incoming, incoming), kinds });
+
+  // The log is read and replayed before the transaction begins, so that the learner can go on grading meanwhile.
+  const before = await connection.get('meta', 'head');
+  const stored: LogEvent[] = [];
+  for await (const slice of logInSlices(connection)) for (const event of slice) stored.push(event);
+  const early = planMerge(stored, incoming, memory);
+  if (!early.ok) return early;
   return inWriteTransaction(connection, async (transaction) => {
     const head = await transaction.objectStore('meta').get('head');
-    assert(head !== undefined, 'the log has no head');
-    const stored = eventsIn(await transaction.objectStore('log').getAll());
-    const known = new Map(stored.map((event) => [event.id, event]));
-    const conflicts = incoming.value.filter((event) => known.has(event.id) && !isSameData(known.get(event.id), event));
-    if (conflicts.length > 0) return failed({ kind: 'conflict', ids: conflicts.map(({ id }) => id).sort() });
-    const fresh = incoming.value.filter(({ id }) => !known.has(id));
-    if (head.events + fresh.length > MOST_EVENTS) {
-      return failed({ kind: 'unknown', message: `a log holds at most ${MOST_EVENTS} events` });
-    }
-    const newCorrections = correctionsIn(fresh).length;
-    if (newCorrections > 0 && correctionsIn(stored).length + newCorrections > MOST_CORRECTIONS) {
-      return failed({ kind: 'unknown', message: `a log holds at most ${MOST_CORRECTIONS} clock corrections` });
-    }
-    const kinds = await addEvents(transaction, head, fresh, [...stored, ...fresh], memory, options);
-    const report: MergeReport = {
-      added: fresh.length,
-      addedIds: fresh.map(({ id }) => id),
-      alreadyInLog: incoming.value.length - fresh.length,
-      ofUnknownKind: fresh.filter((event) => !isKnown(event)).length,
-    };
-    return ok({ report, kinds });
+    assert(head !== undefined && before !== undefined, 'the log has no head');
+    const late = await recordedSince(transaction, before, head, stored);
+    const plan =
+      late === null
+        ? planMerge(eventsIn(await transaction.objectStore('log').getAll()), incoming, memory)
+        : ok(withLateEvents(early.value, late, memory));
+    if (!plan.ok) return plan;
+    const changed = await write(transaction, head, plan.value, options);
+    return ok({ report: reportOf(incoming, plan.value.fresh), kinds: changed });
   });
 }
 
-/** `union` is the log after the merge. */
-async function addEvents(
+function planMerge(
+  stored: readonly LogEvent[],
+  incoming: readonly LogEvent[],
+  memory: Memory,
+): Result<Plan, MergeFault> {
+  const known = new Map(stored.map((event) => [event.id, event]));
+  const conflicts = incoming.filter((event) => known.has(event.id) && !isSameData(known.get(event.id), event));
+  if (conflicts.length > 0) return failed({ kind: 'conflict', ids: conflicts.map(({ id }) => id).sort() });
+  const fresh = incoming.filter(({ id }) => !known.has(id));
+  if (stored.length + fresh.length > MOST_EVENTS) {
+    return failed({ kind: 'unknown', message: `a log holds at most ${MOST_EVENTS} events` });
+  }
+  const newCorrections = correctionsIn(fresh).length;
+  if (newCorrections > 0 && correctionsIn(stored).length + newCorrections > MOST_CORRECTIONS) {
+    return failed({ kind: 'unknown', message: `a log holds at most ${MOST_CORRECTIONS} clock corrections` });
+  }
+  const union = [...stored, ...fresh];
+  return ok({ fresh, union, rows: fresh.length === 0 ? new Map() : replay(union, memory) });
+}
+
+/**
+ * The events that this device has recorded since `stored` was read, which began when the head was `before`. Returns
+ * `null` if the log has changed in another way, or if one of them corrects the clock.
+ */
+async function recordedSince(
+  transaction: WriteTransaction,
+  before: LogHead,
+  head: LogHead,
+  stored: readonly LogEvent[],
+): Promise<readonly LogEvent[] | null> {
+  const recorded = head.nextSeq - before.nextSeq;
+  const isSameLog = head.device === before.device && head.merges?.count === before.merges?.count;
+  if (!isSameLog || head.events !== before.events + recorded) return null;
+  const isLate = ({ device, seq }: LogEvent): boolean => device === head.device && seq >= before.nextSeq;
+  const records = await transaction.objectStore('log').getAll(IDBKeyRange.lowerBound([before.nextTick]));
+  const read = new Set(stored.filter(isLate).map(({ id }) => id));
+  const late = eventsIn(records).filter((event) => isLate(event) && !read.has(event.id));
+  return stored.length + late.length === head.events && correctionsIn(late).length === 0 ? late : null;
+}
+
+/** Brings a plan up to date by replaying only the subjects of the late events. */
+function withLateEvents(plan: Plan, late: readonly LogEvent[], memory: Memory): Plan {
+  if (late.length === 0 || plan.fresh.length === 0) return plan;
+  const union = [...plan.union, ...late];
+  const subjects = new Set(late.flatMap(subjectsOf));
+  const matters = (event: LogEvent): boolean =>
+    event.kind === 'clockCorrected' || subjectsOf(event).some((subject) => subjects.has(subject));
+  const replayed = replay(union.filter(matters), memory);
+  const rows = new Map(plan.rows);
+  for (const subject of subjects) {
+    const row = replayed.get(subject);
+    if (row === undefined) rows.delete(subject);
+    else rows.set(subject, row);
+  }
+  return { ...plan, union, rows };
+}
+
+/** Returns the kinds of subjects whose rows have changed. */
+async function write(
   transaction: WriteTransaction,
   head: LogHead,
-  fresh: readonly LogEvent[],
-  union: readonly LogEvent[],
-  memory: Memory,
+  { fresh, union, rows }: Plan,
   { newToken, onProgress }: MergeOptions,
 ): Promise<ReadonlySet<SubjectKind>> {
   if (fresh.length === 0) return new Set();
-  const log = unwrappedStore(transaction, 'log');
+  const [log, rowStore] = [unwrappedStore(transaction, 'log'), unwrappedStore(transaction, 'rows')];
   writeMany(packRecords(fresh), (record) => log.add(record));
-  const touched = [...groupBySubject(fresh).keys()];
   // A clock correction from another device can change the order of any two events.
   const isReordered = correctionsIn(fresh).length > 0;
-  if (isReordered || touched.length > MANY_ROWS) await rebuildAllRows(transaction, union, memory, onProgress);
-  else await rebuildRows(transaction, touched, union, memory);
+  const touched: readonly Subject[] = [...new Set((isReordered ? union : fresh).flatMap(subjectsOf))];
+  writeMany(
+    touched,
+    (subject) => {
+      const row = rows.get(subject);
+      return row === undefined ? rowStore.delete(subject) : rowStore.put(storedRow(subject, row));
+    },
+    (written) => onProgress?.(written / touched.length),
+  );
   // The next tick is computed anew from the whole log, because a clock correction can make it smaller.
   const end = endAfterMerge({ ...head, nextTick: 0 }, union, correctionsIn(union), newToken);
-  await transaction.objectStore('meta').put({ ...head, ...end, events: union.length }, 'head');
+  const merges = mergesAfter(head, union);
+  await transaction.objectStore('meta').put({ ...head, ...end, merges, events: union.length }, 'head');
   return isReordered ? allSubjectKinds : kindsOf(touched);
 }
+
+const reportOf = (incoming: readonly LogEvent[], fresh: readonly LogEvent[]): MergeReport => ({
+  added: fresh.length,
+  addedIds: fresh.map(({ id }) => id),
+  alreadyInLog: incoming.length - fresh.length,
+  ofUnknownKind: fresh.filter((event) => !isKnown(event)).length,
+});

@@ -8,7 +8,7 @@ import { isKnown, partsOf, subjectsOf } from '#progress/subjects.ts';
 import type { Memory } from '#scheduling/memory.ts';
 import type { StoredRow } from './schema.ts';
 import { clockCorrectionsOf, eventsAbout } from './packing.ts';
-import { unwrappedStore, requestEach, writeMany, type WriteTransaction } from './transaction.ts';
+import { unwrappedStore, writeMany, type WriteTransaction } from './transaction.ts';
 
 export function storedRow(subject: Subject, row: Rows[SubjectKind]): StoredRow {
   const { dueDay = null, isSureAndWrong = false } = subject.startsWith('card:') ? (row as CardRow) : {};
@@ -57,38 +57,23 @@ export async function updateRow(
   await putRow(transaction, subject, row);
 }
 
-/**
- * Rebuilds all rows from the whole log, which may be in any order. `onWritten` is called now and then with the fraction
- * of the rows that is written, 0 to 1.
- */
+/** Rebuilds all rows from the whole log, which may be in any order. */
 export async function rebuildAllRows(
   transaction: WriteTransaction,
   log: readonly LogEvent[],
   memory: Memory,
-  onWritten: (fraction: number) => void = () => {},
 ): Promise<void> {
   await transaction.objectStore('rows').clear();
   const rows = unwrappedStore(transaction, 'rows');
-  const replayed = [...replay(log, memory)];
-  writeMany(
-    replayed,
-    ([subject, row]) => rows.put(storedRow(subject, row)),
-    (written) => onWritten(written / replayed.length),
-  );
+  writeMany([...replay(log, memory)], ([subject, row]) => rows.put(storedRow(subject, row)));
 }
 
-/** Rebuilds the rows of `subjects`, also from the whole log. */
-export async function rebuildRows(
+/** Deletes the row if it is `undefined`. */
+export function putRow(
   transaction: WriteTransaction,
-  subjects: Iterable<Subject>,
-  log: readonly LogEvent[],
-  memory: Memory,
-): Promise<void> {
-  const replayed = replay(log, memory);
-  await requestEach(subjects, (subject) => putRow(transaction, subject, replayed.get(subject)));
-}
-
-function putRow(transaction: WriteTransaction, subject: Subject, row: Rows[SubjectKind] | undefined): Promise<unknown> {
+  subject: Subject,
+  row: Rows[SubjectKind] | undefined,
+): Promise<unknown> {
   const rows = transaction.objectStore('rows');
   return row === undefined ? rows.delete(subject) : rows.put(storedRow(subject, row));
 }

@@ -21,6 +21,15 @@ export interface LogHead extends LogEnd {
   readonly events: number;
   /** The version of the projection that made all the rows in `rows`. */
   readonly projection: number;
+  /** Missing until a merge has looked at the whole log. */
+  readonly merges?: Merges;
+}
+
+export interface Merges {
+  /** How many merges have added events. */
+  readonly count: number;
+  /** No event of another device has a larger seq than this says. It is `null` if there are too many devices. */
+  readonly lastSeqs: readonly (readonly [device: string, seq: number])[] | null;
 }
 
 export interface ProgressSchema extends DBSchema {

@@ -1,0 +1,120 @@
+import * as fc from 'fast-check';
+import { afterEach, expect, test, vi } from 'vitest';
+import type { LogEvent } from '#progress/event.ts';
+import { inOrder } from '#progress/order.ts';
+import { replay } from '#progress/replay.ts';
+import { fsrs } from '#scheduling/fsrs.ts';
+import type { ProgressStore } from '#storage/progress-store.ts';
+import { allSubjectKinds } from '#storage/subject-kinds.ts';
+import { gradeOf, histories } from '#tests/support/histories.ts';
+import { freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';
+
+const START_MS = Date.UTC(2026, 2, 1, 12);
+const HOUR_MS = 3_600_000;
+
+afterEach(() => void vi.restoreAllMocks());
+
+async function expectReplayed(store: ProgressStore): Promise<void> {
+  const rows = await Promise.all([...allSubjectKinds].map((kind) => valueOf(store.rows(kind))));
+  const replayed = replay(await valueOf(store.events()), fsrs);
+  const sorted = (values: readonly unknown[]) => values.map((row) => JSON.stringify(row)).sort();
+  expect(sorted(rows.flat())).toEqual(sorted([...replayed.values()]));
+}
+
+const good = gradeOf([], 'any', 'good', START_MS);
+
+/** The grades with the seqs `from` to `to` of a device that grades one of 500 cards every hour. */
+const gradesOf = (device: string, from: number, to: number): readonly LogEvent[] =>
+  Array.from({ length: to - from + 1 }, (_, index) => {
+    const seq = from + index;
+    const at = START_MS + seq * HOUR_MS;
+    return { ...good, card: `card-${seq % 500}`, id: `${device}-${seq}-n`, device, seq, at, offset: 0, tick: at };
+  });
+
+/** Counts the events that are read from the log from now on, by the mode of their transaction. */
+function countReads(onRead: () => void = () => {}): Record<string, number> {
+  const counts: Record<string, number> = { readonly: 0, readwrite: 0 };
+  for (const source of [IDBObjectStore.prototype, IDBIndex.prototype]) {
+    // oxlint-disable-next-line typescript/unbound-method -- it is applied to its object below
+    const { getAll } = source;
+    vi.spyOn(source, 'getAll').mockImplementation(function (this: IDBObjectStore | IDBIndex, ...asked) {
+      const request = getAll.apply(this, asked);
+      request.addEventListener('success', () => {
+        const { mode } = ('objectStore' in this ? this.objectStore : this).transaction;
+        counts[mode] = (counts[mode] ?? 0) + request.result.flatMap((record) => record.events ?? []).length;
+        onRead();
+      });
+      return request;
+    });
+  }
+  return counts;
+}
+
+test('when each device delivers its events in small parts, the rows are always those of a replay', async () => {
+  const parts = fc.array(fc.record({ device: fc.nat(2), size: fc.integer({ min: 1, max: 4 }) }), { minLength: 30 });
+  await fc.assert(
+    fc.asyncProperty(histories, parts, async ({ all }, turns) => {
+      freshBrowser();
+      const store = openStore();
+      const waiting = [0, 1, 2].map((number) => all.filter(({ device }) => device === `device${number}`));
+      for (const { device, size } of turns) {
+        const part = waiting[device]?.splice(0, size) ?? [];
+        if (part.length === 0) continue;
+        expect((await valueOf(store.merge(part))).added).toBe(part.length);
+        await expectReplayed(store);
+      }
+      const [last] = await valueOf(store.record([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }));
+      expect(inOrder(await valueOf(store.events())).at(-1)).toEqual(last);
+    }),
+    { numRuns: 100 },
+  );
+});
+
+test('a day of another device is merged without reading the log', async () => {
+  freshBrowser();
+  const store = openStore();
+  await valueOf(store.merge(gradesOf('phone', 1, 4000)));
+  const reads = countReads();
+  expect((await valueOf(store.merge(gradesOf('phone', 4001, 4100)))).added).toBe(100);
+  expect(reads).toEqual({ readonly: 0, readwrite: 0 });
+  await expectReplayed(store);
+});
+
+test('an undo that arrived before its grade still counts, even with an earlier tick', async () => {
+  freshBrowser();
+  const store = openStore();
+  const [grade] = gradesOf('phone', 1, 1) as readonly [LogEvent];
+  const head = { id: 'laptop-1-n', device: 'laptop', seq: 1, at: 5, offset: 0, tick: 5 };
+  const undo = { ...head, kind: 'gradeUndone', target: grade.id, card: 'card-1', day: Math.floor(grade.at / 864e5) };
+  await valueOf(store.merge([undo]));
+  await valueOf(store.merge([grade]));
+  expect(await valueOf(store.row('card', 'card-1'))).toBeUndefined();
+});
+
+test('a grade is stored in the middle of a large merge, whose transaction does not read the log', async () => {
+  freshBrowser();
+  const store = openStore();
+  await valueOf(store.merge(gradesOf('phone', 1, 4000)));
+  const done: string[] = [];
+  let grading: Promise<unknown> | undefined;
+  const reads = countReads(() => {
+    grading ??= store
+      .record([{ ...good, card: 'card-7' }], { at: START_MS + 5000 * HOUR_MS, offset: 0 })
+      .then(() => done.push('grade'));
+  });
+  await valueOf(store.merge(gradesOf('laptop', 1, 3500)));
+  done.push('merge');
+  expect(done).toEqual(['grade', 'merge']);
+  expect(reads['readwrite']).toBe(1);
+  expect((await valueOf(store.summary())).events).toBe(7501);
+  await expectReplayed(store);
+});
+
+test('two large merges at once give the union', async () => {
+  freshBrowser();
+  const store = openStore();
+  const reports = await Promise.all([1, 101].map((from) => valueOf(store.merge(gradesOf('phone', from, from + 199)))));
+  expect(reports.map(({ added }) => added)).toEqual([200, 100]);
+  expect(await valueOf(store.events())).toHaveLength(300);
+  await expectReplayed(store);
+});
