@@ -22,7 +22,7 @@ interface Start {
 }
 
 /** Starts a run from the settings, and stops it where they say. */
-export function startRun(entries: readonly CatalogEntry[], wanted: LabSettings): Start {
+export function startLabRun(entries: readonly CatalogEntry[], wanted: LabSettings): Start {
   const { position, script, time, told, ...settings } = wanted;
   const entry = entries.find(({ id }) => id === wanted.protocol);
   if (entry === undefined) return { settings, started: null, fault: `There is no protocol “${wanted.protocol}”.` };

@@ -5,7 +5,7 @@
 import { signal } from '@preact/signals';
 import type { WhatIf } from '#content/what-if.ts';
 import type { LabSettings } from '#lab/settings.ts';
-import { startRun, type StartedRun } from '#lab/start-run.ts';
+import { startLabRun, type StartedRun } from '#lab/start-run.ts';
 import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
 
 /** How far a run has come, for what is not drawn in every frame. */
@@ -43,7 +43,7 @@ export function createLabState(entries: readonly CatalogEntry[], first: LabSetti
     isPlaying.value = false;
     asked.value = null;
     looked.value = null;
-    const start = startRun(entries, next);
+    const start = startLabRun(entries, next);
     fault.value = start.fault;
     settings.value = start.settings;
     show(start.started);
