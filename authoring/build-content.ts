@@ -9,9 +9,11 @@ import { families } from '#drills/catalog.ts';
 import { contentPath } from '#services/content/fetched-content.ts';
 import { compile } from './compile/compile.ts';
 import { allSections, type Course } from './course.ts';
+import { hueRules } from './hues.ts';
 import type { ContentIssue } from './issue.ts';
 import { lintCourse } from './lint/lint-course.ts';
 import { parse } from './parse/parse.ts';
+import type { ContentFile } from './parse/parse-json.ts';
 import { readContent } from './parse/read-content.ts';
 import { runSimulation } from './parse/run-simulation.ts';
 import { puzzleIssues } from './prove/puzzle-issues.ts';
@@ -23,6 +25,8 @@ export interface BuiltContent {
   readonly issues: readonly ContentIssue[];
   /** Whether the course needs any of the code about distributed systems: protocols, puzzles, drills or recorded runs. */
   readonly usesLab: boolean;
+  /** The CSS for the course's own colours. */
+  readonly styles: string;
 }
 
 /** One file of the compiled content, as it is served. */
@@ -36,13 +40,13 @@ export interface CompiledFile {
 }
 
 /** Compiles even a course with issues, as far as that is possible, so that an author can look at a draft. */
-export function buildContent(root: string): BuiltContent {
-  const parsed = parse(readContent(root), runSimulation, families);
-  if (!parsed.ok) return { files: [], issues: parsed.fault, usesLab: true };
+export function buildContent(root: string, written: readonly ContentFile[] = readContent(root)): BuiltContent {
+  const parsed = parse(written, runSimulation, families);
+  if (!parsed.ok) return { files: [], issues: parsed.fault, usesLab: true, styles: '' };
   const course = parsed.value;
   const issues = [...lintCourse(course), ...puzzleIssues(course)];
   const files = [...compile(course)].map(([name, value]) => compiledFile(name, value));
-  return { course, files, issues, usesLab: usesLab(course) };
+  return { course, files, issues, usesLab: usesLab(course), styles: hueRules(course.track.value.hues ?? []) };
 }
 
 function usesLab(course: Course): boolean {

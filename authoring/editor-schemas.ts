@@ -9,6 +9,7 @@ import { section } from '#content/section.ts';
 import { conceptsFile, moduleFile, questionsFile, sourcesFile, tombstonesFile, track } from '#content/track.ts';
 import { whatIfsFile } from '#content/what-if.ts';
 import { workedExamplesFile } from '#content/worked-example.ts';
+import { describeKeys } from './key-descriptions/describe-keys.ts';
 
 /** Every kind of file that people write, by the name that its `$schema` key refers to. */
 const written = {
@@ -33,6 +34,9 @@ const written = {
 export function schemaFiles(): ReadonlyMap<string, string> {
   const texts = Object.entries(written).map(([name, schema]) => {
     const json = z.toJSONSchema(schema, { io: 'input', override: ({ jsonSchema }) => withOptionalRun(jsonSchema) });
+    const missing = new Set(describeKeys(json, `${name}.json`));
+    if (missing.size > 0)
+      throw new Error(`Describe these keys in authoring/key-descriptions/: ${[...missing].join(', ')}`);
     return [`${name}.schema.json`, `${JSON.stringify(json, null, 2)}\n`] as const;
   });
   return new Map(texts);

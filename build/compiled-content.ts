@@ -8,7 +8,7 @@ import { buildContent, type BuiltContent } from '#authoring/build-content.ts';
 import { hashWithCourse } from './build-id.ts';
 import { filesLoadedWith } from './import-graph.ts';
 
-export type CompiledContent = Pick<BuiltContent, 'files' | 'issues' | 'usesLab'>;
+export type CompiledContent = Omit<BuiltContent, 'course'>;
 
 const compiler = 'authoring/build-content.ts';
 
@@ -18,12 +18,12 @@ export function compiledContent(root: string): CompiledContent {
   const hash = hashWithCourse(root, ['package-lock.json', ...filesLoadedWith(root, compiler, 'all')]);
   const file = join(root, 'node_modules/.cache/quorum-content', `${hash}.json`);
   if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8')) as CompiledContent;
-  const { files, issues, usesLab } = buildContent(root);
+  const { course: _course, ...compiled } = buildContent(root);
   // Issues name the paths of files, which the hash does not cover.
-  if (issues.length > 0) return { files, issues, usesLab };
+  if (compiled.issues.length > 0) return compiled;
   mkdirSync(dirname(file), { recursive: true });
   // Another build may read the file at any moment, so it gets its name only when it is complete.
-  writeFileSync(`${file}.${process.pid}`, JSON.stringify({ files, issues, usesLab }));
+  writeFileSync(`${file}.${process.pid}`, JSON.stringify(compiled));
   renameSync(`${file}.${process.pid}`, file);
-  return { files, issues, usesLab };
+  return compiled;
 }

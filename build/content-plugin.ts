@@ -6,6 +6,8 @@ import { compiledContent, type CompiledContent } from './compiled-content.ts';
 
 const virtualId = 'virtual:content';
 const resolvedId = `\0${virtualId}`;
+/** The course's own colours are added to this stylesheet. */
+const tokensFile = /\/src\/ui\/styles\/tokens\.css$/;
 
 /**
  * Checks and compiles the course, and serves the files. In the build they are assets under `content/` with a hash in
@@ -48,6 +50,12 @@ export function content(): Plugin {
       return `export const contentFiles = ${JSON.stringify(files)};`;
     },
 
+    transform: {
+      order: 'pre',
+      filter: { id: tokensFile },
+      handler: (code) => code + current().styles,
+    },
+
     /** Only the build for the browser writes the files. The renderer and the service worker just need their names. */
     generateBundle() {
       if (this.environment.name !== 'client') return;
@@ -77,8 +85,8 @@ export function content(): Plugin {
 function reload(server: ViteDevServer, { issues }: CompiledContent): void {
   if (issues.length > 0) server.config.logger.warn(issueReport(issues), { timestamp: true });
   for (const environment of Object.values(server.environments)) {
-    const module = environment.moduleGraph.getModuleById(resolvedId);
-    if (module !== undefined) environment.moduleGraph.invalidateModule(module);
+    for (const [id, module] of environment.moduleGraph.idToModuleMap)
+      if (id === resolvedId || tokensFile.test(id)) environment.moduleGraph.invalidateModule(module);
   }
   server.environments.client.hot.send({ type: 'full-reload' });
 }

@@ -5,8 +5,8 @@ import { amountIssues } from '../lint/amount-rules.ts';
 import { completeModules } from '../lint/known.ts';
 
 /**
- * Prints everything that is wrong with the content. `--amounts` also lists what each module still lacks before it can
- * be declared rewritten.
+ * Prints everything that is wrong with the content. `--amounts` also lists what each module still lacks, even if
+ * its module.json has no `amounts`.
  */
 export function main(root: string): number {
   const { values } = parseArgs({ args: process.argv.slice(3), options: { amounts: { type: 'boolean' } } });
@@ -14,8 +14,7 @@ export function main(root: string): number {
   if (values.amounts && course) {
     for (const module of completeModules(course)) {
       const missing = amountIssues(module);
-      const { id, isRewritten } = module.module.value;
-      console.log(`${id}, ${isRewritten ? 'rewritten' : 'not rewritten yet'}: ${missing.length} amounts are not right`);
+      console.log(`${module.module.value.id}: ${missing.length} amounts are not right`);
       for (const issue of missing) console.log(`  ${issueLine(issue)}`);
     }
   }

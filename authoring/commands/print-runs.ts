@@ -1,5 +1,8 @@
 import { readFileSync } from 'node:fs';
 import type { Simulation } from '#content/simulation.ts';
+import { issueLine } from '../issue.ts';
+import { decodedFile } from '../parse/decoded-file.ts';
+import { parseJson } from '../parse/parse-json.ts';
 import { withSimulatedRuns, type RunSimulation } from '../parse/simulated-runs.ts';
 import { runSimulation } from '../parse/run-simulation.ts';
 
@@ -18,7 +21,12 @@ export function main(): number {
       for (const [index, event] of printable.value.events.entries()) console.log(stepLine(index, event));
     return run;
   };
-  const result = withSimulatedRuns(JSON.parse(readFileSync(file, 'utf8')), printAndRun);
+  const json = parseJson(decodedFile(file, readFileSync(file)));
+  if (!json.ok) {
+    console.error(issueLine(json.fault));
+    return 1;
+  }
+  const result = withSimulatedRuns(json.value, printAndRun);
   if (result.ok) return 0;
   for (const { path, reason } of result.fault)
     console.error(`${path}: ${reason.replaceAll(/; (what can: )?|\| /g, '\n    ')}`);

@@ -1,9 +1,9 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { issueLine } from '../issue.ts';
 import { jsonPath } from '../json-path.ts';
-import type { ContentFile } from '../parse/parse-json.ts';
+import { parseJson, type ContentFile } from '../parse/parse-json.ts';
 import { puzzle, type Puzzle, type Round, type Truth } from '#content/puzzle.ts';
 import type { Board } from '#puzzles/board.ts';
 import { moveSentences, type ProofResult } from '#puzzles/prove.ts';
@@ -44,8 +44,14 @@ export function main(root: string): number {
 }
 
 /** Returns whether everything in the file could be proven. */
-function provePuzzle(root: string, { path: file, text }: ContentFile, options: Options): boolean {
-  const checked = puzzle.safeParse(JSON.parse(text));
+function provePuzzle(root: string, written: ContentFile, options: Options): boolean {
+  const file = written.path;
+  const json = parseJson(written);
+  if (!json.ok) {
+    console.error(issueLine(json.fault));
+    return false;
+  }
+  const checked = puzzle.safeParse(json.value);
   if (!checked.success) {
     for (const { path, message } of checked.error.issues)
       console.error(issueLine({ file, path: jsonPath(path), reason: message }));
@@ -57,7 +63,7 @@ function provePuzzle(root: string, { path: file, text }: ContentFile, options: O
     return false;
   }
   const truths = checked.data.rounds.map((round) => proveAndPrint(checked.data, round, options));
-  writeTruths(root, file, truths);
+  writeTruths(root, written, truths);
   const path = (index: number) => `rounds[${index}]`;
   const issues = checked.data.rounds.flatMap((round, index) => {
     const truth = truths[index];
@@ -106,9 +112,9 @@ function printMoves(board: Board, path: readonly number[]): void {
 }
 
 /** Replaces only what was proven and keeps the rest. A file that already has the same results is not written again. */
-function writeTruths(root: string, file: string, truths: readonly (Truth | undefined)[]): void {
-  const path = join(root, file);
-  const before = JSON.parse(readFileSync(path, 'utf8')) as { rounds: { truth?: unknown }[] };
+function writeTruths(root: string, { path: file, text }: ContentFile, truths: readonly (Truth | undefined)[]): void {
+  const path = resolve(root, file);
+  const before = JSON.parse(text) as { rounds: { truth?: unknown }[] };
   const rounds = before.rounds.map(({ truth: old, ...round }, index) => {
     const truth = truths[index];
     return truth === undefined ? (old === undefined ? round : { ...round, truth: old }) : { ...round, truth };

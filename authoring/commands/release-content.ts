@@ -1,21 +1,33 @@
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { nextLedger } from '../release/releases.ts';
+import { resolve } from 'node:path';
 import { buildContent } from '../build-content.ts';
 import { issueReport } from '../issue.ts';
+import { readContent } from '../parse/read-content.ts';
+import { nextMinor, withRaisedRevision } from '../release/raise-revision.ts';
+import { nextLedger, unmarkedEdits } from '../release/releases.ts';
 
 /**
- * Records what is released now, so that the check can refuse a later edit that does not raise the revision. Writes
- * nothing while the content has issues.
+ * Raises the minor revision of whatever was edited without a new one, and records what is released now. Writes nothing
+ * while the content has other issues.
  */
 export function main(root: string): number {
-  const { course, issues } = buildContent(root);
+  const files = readContent(root);
+  const texts = new Map(files.map(({ path, text }) => [path, text]));
+  const written = buildContent(root, files);
+  const edits = written.course ? unmarkedEdits(written.course) : [];
+  for (const edit of edits) texts.set(edit.file, withRaisedRevision(texts.get(edit.file) ?? '', edit));
+  const raised = files.map((file) => ({ ...file, text: texts.get(file.path) ?? file.text }));
+
+  const { course, issues } = edits.length === 0 ? written : buildContent(root, raised);
   if (course === undefined || issues.length > 0) {
     console.error(issueReport(issues));
     return 1;
   }
+  for (const { path, text } of raised)
+    if (edits.some(({ file }) => file === path)) writeFileSync(resolve(root, path), text);
+  for (const { file, value } of edits) console.log(`${file}: ${value.id} is now at revision ${nextMinor(value)}`);
   const ledger = nextLedger(course);
-  writeFileSync(join(root, course.ledger.file), `${JSON.stringify(ledger, null, 2)}\n`);
+  writeFileSync(resolve(root, course.ledger.file), `${JSON.stringify(ledger, null, 2)}\n`);
   console.log(`Released ${Object.keys(ledger).length} ids.`);
   return 0;
 }

@@ -125,7 +125,8 @@ function trackIndex(course: Course, modules: readonly ModuleSummary[]): TrackInd
 }
 
 function moduleContent(module: CourseModule, summary: ModuleSummary, course: Course): ModuleContent {
-  const content = { module: written(module.module), summary, ...readings(module.sections, course) };
+  const { amounts: _forAuthors, ...shown } = written(module.module);
+  const content = { module: shown, summary, ...readings(module.sections, course) };
   return { ...content, meanings: meaningsIn(content, course), sources: citedBy(content, course) };
 }
 

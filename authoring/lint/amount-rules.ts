@@ -3,31 +3,29 @@ import { countWords } from '#content/markup.ts';
 import { blocksOf, moduleMinutes, moduleWords } from '#content/minutes.ts';
 import { sectionsOf, type CourseModule } from '../course.ts';
 import { type ContentIssue, issueIf } from '../issue.ts';
-import { amountsByModule, isWithin, rangeText, wordsOfFigure, type Range } from './amounts.ts';
+import { isWithin, rangeText, wordsOfFigure, type Range } from './amounts.ts';
 
 /**
- * What a module lacks, or has too much of. The content check enforces this once module.json says that the module is
- * rewritten, and `npm run content:check -- --amounts` lists it for every module.
+ * What a module lacks, or has too much of. The content check enforces this if module.json has `amounts`, and
+ * `npm run content:check -- --amounts` lists it for every module.
  */
 export function amountIssues(each: CourseModule): readonly ContentIssue[] {
   const { module, deeper, cards, items } = each;
   const core = each.sections.map((section) => section.value);
-  const outside = (count: number, range: Range, path: string, noun: string) =>
-    issueIf(!isWithin(count, range), module, path, `${count} ${noun}; the module needs ${rangeText(range)}`);
-  const amounts = amountsByModule[module.value.id];
+  const outside = (count: number, range: Range | undefined, path: string, noun: string) =>
+    range === undefined
+      ? []
+      : issueIf(!isWithin(count, range), module, path, `${count} ${noun}; the module needs ${rangeText(range)}`);
+  const { amounts = {} } = module.value;
   const ownWords = core.flatMap(blocksOf).filter(({ kind }) => kind === 'own-words').length;
   return [
     ...outside(moduleMinutes(module.value, core), module.value.minutes, 'minutes', 'computed minutes'),
-    ...(amounts === undefined
-      ? []
-      : [
-          ...outside(core.length, amounts.sections, 'sections', 'core sections'),
-          ...outside(moduleWords(module.value, core), amounts.words, '', 'words of running text in the core'),
-          ...outside(deeper.length, amounts.deeper, 'deeper', 'deeper sections'),
-          ...outside(cards.length, amounts.cards, '', 'cards'),
-          ...outside(items.length, amounts.items, '', 'check items'),
-          ...outside(ownWords, amounts.ownWords, '', 'questions in the core to answer in one’s own words'),
-        ]),
+    ...outside(core.length, amounts.sections, 'sections', 'core sections'),
+    ...outside(moduleWords(module.value, core), amounts.words, '', 'words of running text in the core'),
+    ...outside(deeper.length, amounts.deeper, 'deeper', 'deeper sections'),
+    ...outside(cards.length, amounts.cards, '', 'cards'),
+    ...outside(items.length, amounts.items, '', 'check items'),
+    ...outside(ownWords, amounts.ownWords, '', 'questions in the core to answer in one’s own words'),
     ...sectionsOf(each).flatMap((section) =>
       blocksOf(section.value).flatMap((block) => {
         const words = block.kind === 'figure' ? wordsIn(block) : 0;

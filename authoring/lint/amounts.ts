@@ -1,50 +1,9 @@
 export interface Range {
   readonly least: number;
-  readonly most: number;
-}
-
-/** How much content a module must have once it is rewritten. */
-interface Amounts {
-  readonly sections: Range;
-  /** In the core, with the opening case. */
-  readonly words: Range;
-  readonly deeper: Range;
-  /** In the core and in the deeper sections. */
-  readonly cards: Range;
-  /** In the bank of the check. */
-  readonly items: Range;
-  /** Questions in the core that readers answer in their own words. */
-  readonly ownWords: Range;
+  readonly most?: number | undefined;
 }
 
 const between = (least: number, most: number): Range => ({ least, most });
-const atLeast = (least: number): Range => ({ least, most: Infinity });
-const inEachModule = { items: atLeast(30), ownWords: between(2, 3) };
-
-/** How much content fills the minutes that module.json plans for each module. */
-export const amountsByModule: Readonly<Record<string, Amounts>> = {
-  '5.1': {
-    sections: between(6, 7),
-    words: between(3200, 4300),
-    deeper: atLeast(3),
-    cards: atLeast(60),
-    ...inEachModule,
-  },
-  '5.2': {
-    sections: between(8, 9),
-    words: between(4500, 5800),
-    deeper: atLeast(8),
-    cards: atLeast(90),
-    ...inEachModule,
-  },
-  '5.3': {
-    sections: between(7, 8),
-    words: between(3900, 5000),
-    deeper: atLeast(3),
-    cards: atLeast(70),
-    ...inEachModule,
-  },
-};
 
 /** A figure takes a minute only if its question, its options and its outcome have at most this many words. */
 export const wordsOfFigure: Range = between(0, 200);
@@ -82,6 +41,7 @@ export const longestIsRightAtMost = 0.4;
 export const lengthGuessBelow = 0.45;
 export const wordsGuessBelow = 0.5;
 
-export const isWithin = (value: number, range: Range): boolean => range.least <= value && value <= range.most;
+export const isWithin = (value: number, range: Range): boolean =>
+  range.least <= value && value <= (range.most ?? Infinity);
 export const rangeText = ({ least, most }: Range): string =>
-  most === Infinity ? `at least ${least}` : `${least} to ${most}`;
+  most === undefined ? `at least ${least}` : `${least} to ${most}`;

@@ -10,6 +10,7 @@ import { cardsAskOneFact } from './card-rules.ts';
 import { claimsNameSources } from './claims.ts';
 import { conceptsCanBeLearnt } from './concept-rules.ts';
 import { drillsFitTheCourse } from './drill-rules.ts';
+import { huesCanBeRead } from './hue-rules.ts';
 import { knownOf, type Rule } from './known.ts';
 import { markupIsBalanced } from './markup-faults.ts';
 import { modelsAreOrdered } from './model-rules.ts';
@@ -28,6 +29,7 @@ import { examplesAnswerEveryQuestion } from './worked-example-rules.ts';
 const rules: readonly Rule[] = [
   referencesResolve,
   namesAreSound,
+  huesCanBeRead,
   sourcesAreFiled,
   markupIsBalanced,
   wordingIsPlain,

@@ -12,7 +12,7 @@ export const modulesAreWhole: Rule = (course) =>
   completeModules(course).flatMap((module) => [
     ...partIssues(module),
     ...coverIssues(module),
-    ...(module.module.value.isRewritten ? amountIssues(module) : []),
+    ...(module.module.value.amounts ? amountIssues(module) : []),
     ...sectionsOf(module).flatMap(sectionIssues),
     ...module.deeper.flatMap((section) => deeperIssues(section, module.deeperItems)),
   ]);

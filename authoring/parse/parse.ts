@@ -2,7 +2,7 @@
  * Turns the text of the files into a well-formed course. It never reads the disk itself, and reports all problems at
  * once.
  */
-import type * as z from 'zod';
+import * as z from 'zod';
 import { failed, ok, type Result } from '#base/result.ts';
 import { cardsFile } from '#content/card.ts';
 import { itemsOf, sectionsOf, type Course, type CourseModule } from '../course.ts';
@@ -55,7 +55,7 @@ export function parse(
     .toSorted(({ value: one }, { value: other }) =>
       `${one.system} ${one.title}`.localeCompare(`${other.system} ${other.title}`, 'en'),
     );
-  const modules = reader.read('module', moduleFile);
+  const modules = reader.read('module', z.preprocess(withoutRetiredKeys, moduleFile));
   const sections = reader.read('section', section);
   const decks = reader.read('cards', cardsFile);
   const checks = reader.read('check', checkFile);
@@ -127,6 +127,13 @@ export function parse(
   };
   const duplicates = duplicateIssues(course);
   return duplicates.length > 0 ? failed(duplicates) : ok(course);
+}
+
+/** Earlier releases had `isRewritten` in module.json. It no longer means anything, but files that have it stay valid. */
+function withoutRetiredKeys(json: unknown): unknown {
+  if (typeof json !== 'object' || json === null || !('isRewritten' in json)) return json;
+  const { isRewritten: _retired, ...rest } = json;
+  return rest;
 }
 
 class Reader {

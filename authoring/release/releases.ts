@@ -9,7 +9,7 @@ import type { Ledger, ReleasedKind } from '#content/ledger.ts';
 import { compareRevisions, majorOf, revisionOf } from '#content/revision.ts';
 import { canonicalJson } from '#simulator/digest.ts';
 
-interface Revised {
+export interface Revised {
   readonly id: string;
   readonly rev?: string | undefined;
   readonly revReason?: string | undefined;
@@ -60,10 +60,23 @@ function thingIssues(thing: Released, ledger: Ledger, tombstones: ReadonlySet<st
     const order = compareRevisions(revision, before.rev);
     if (before.kind !== kind) reasons.push(`the id ${value.id} was released as a ${before.kind}`);
     if (order < 0) reasons.push(`revision ${revision} is below ${before.rev}, which was released`);
-    if (order === 0 && before.digest !== digestOf(value))
-      reasons.push(`it was edited since revision ${before.rev} was released; raise rev`);
+    if (isEditedUnmarked(thing, ledger))
+      reasons.push(
+        `it was edited since revision ${before.rev} was released; raise rev, or let npm run content:release do it`,
+      );
   }
   return reasons.map((reason) => issueAt(thing, 'rev', reason));
+}
+
+/** What was edited since the last release and still has the released revision. */
+export const unmarkedEdits = (course: Course): readonly Located<Revised>[] =>
+  releasable(course).filter((thing) => isEditedUnmarked(thing, course.ledger.value));
+
+function isEditedUnmarked({ value, kind }: Released, ledger: Ledger): boolean {
+  const before = ledger[value.id];
+  return (
+    before?.kind === kind && compareRevisions(revisionOf(value), before.rev) === 0 && before.digest !== digestOf(value)
+  );
 }
 
 function releasable(course: Course): readonly Released[] {

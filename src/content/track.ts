@@ -4,6 +4,8 @@ import { markup, moduleId, paragraphRef, recordIds, revised, schemaKey, slug } f
 import { releasedKind } from './ledger.ts';
 
 const named = z.strictObject({ id: slug, name: z.string(), text: markup });
+const amount = z.strictObject({ least: z.int().min(0), most: z.int().min(0).optional() }).optional();
+const colour = z.string().regex(/^#[0-9a-fA-F]{6}$/, 'a colour is written as #rrggbb');
 const reading = z.strictObject({ source: slug, text: markup });
 
 /** The front page of the track, with everything that does not belong to a module. */
@@ -22,6 +24,8 @@ export const track = z.strictObject({
     .regex(/^(https:\/\/[^\s/?#]+\S*|mailto:[^\s@]+@[^\s@]+)$/, 'an address begins with https:// or mailto:')
     .refine((address) => z.url().safeParse(address).success, 'this is not a valid address')
     .optional(),
+  /** Accent colours for its modules, beside the built-in amber, indigo and teal. */
+  hues: z.array(z.strictObject({ id: slug, light: colour, dark: colour })).optional(),
   /** The paragraphs that open the page. */
   opening: z.array(markup).min(1),
   /** The names of the difficulties, with a text for each. */
@@ -55,19 +59,18 @@ export const moduleFile = z.strictObject({
   ...schemaKey,
   id: moduleId,
   title: z.string(),
-  hue: z.enum(['amber', 'indigo', 'teal']),
+  hue: slug,
   /**
    * A `complete` module can be read and must satisfy every rule. An `outline` only shows objectives, topics and
    * concepts.
    */
   status: z.enum(['complete', 'outline']),
-  /**
-   * Whether the module was written anew, and must have the amounts in `authoring/lint/amounts.ts`. This field goes away
-   * when all modules have it.
-   */
-  isRewritten: z.literal(true).optional(),
   /** For a complete module, the range in which the computed minutes must lie. For an outline, the planned range. */
   minutes: z.strictObject({ least: z.int(), most: z.int() }),
+  /** How much content the module must have. With this key, the check also enforces `minutes` and the length of figures. */
+  amounts: z
+    .strictObject({ sections: amount, words: amount, deeper: amount, cards: amount, items: amount, ownWords: amount })
+    .optional(),
   summary: markup,
   /** The topics that the module's box on the learning path shows. */
   topics: z.array(z.string()).min(1),

@@ -31,3 +31,20 @@ test('every file of the course refers to its schema', () => {
     ).toBe(true);
   }
 });
+
+test('every key has a description, which depends on where the key stands', () => {
+  const keys: [string, { description?: string }][] = [];
+  for (const text of schemaFiles().values())
+    JSON.parse(text, (name, value: Record<string, object>) => {
+      if (name === 'properties') keys.push(...Object.entries(value));
+      return value;
+    });
+  expect(keys.filter(([, { description }]) => description === undefined)).toEqual([]);
+  expect(new Set(keys.flatMap(([key, { description }]) => (key === 'answer' ? [description] : [])))).toEqual(
+    new Set([
+      'The id of the right option.',
+      'The right number.',
+      'The back of the card, in at most 20 words. A cloze has none.',
+    ]),
+  );
+});

@@ -1,11 +1,12 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { build, createServer, type InlineConfig, type Rolldown } from 'vite';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { contentFromDisk } from '#build/content-from-disk.ts';
 import { content } from '#build/content-plugin.ts';
-import { filesOf, paths, soundFixture, type Fixture } from '#tests/authoring/fixture.ts';
+import { writeCourse } from '#tests/authoring/course-on-disk.ts';
+import { paths, soundFixture, type Fixture } from '#tests/authoring/fixture.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'content-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -14,14 +15,8 @@ beforeEach(() => write(() => undefined));
 function write(change: (fixture: Fixture) => void): void {
   const fixture = soundFixture();
   change(fixture);
-  const entry = {
-    path: 'entry.ts',
-    text: `import { contentFiles } from 'virtual:content';\nconsole.log(contentFiles);`,
-  };
-  for (const file of [...filesOf(fixture), entry]) {
-    mkdirSync(dirname(join(root, file.path)), { recursive: true });
-    writeFileSync(join(root, file.path), file.text);
-  }
+  writeCourse(root, fixture);
+  writeFileSync(join(root, 'entry.ts'), `import { contentFiles } from 'virtual:content';\nconsole.log(contentFiles);`);
 }
 
 const config: InlineConfig = { root, configFile: false, logLevel: 'silent', publicDir: false };

@@ -15,17 +15,25 @@ export interface BuildOptions {
   readonly id?: string;
   /** Makes the build believe that its database is one version newer. */
   readonly hasNewerDatabase?: boolean;
+  /** The folder of another course. */
+  readonly course?: string;
 }
 
 /** Builds the app into `outDir` in a separate process. */
-export function buildSite({ outDir, base = '/', id = buildId(root), hasNewerDatabase = false }: BuildOptions): void {
+export function buildSite({
+  outDir,
+  base = '/',
+  id = buildId(root),
+  hasNewerDatabase = false,
+  course,
+}: BuildOptions): void {
   const vite = join(root, 'node_modules/vite/bin/vite.js');
   const config = hasNewerDatabase ? ['--config', join(root, 'tests/support/newer-database.config.ts')] : [];
   const options = ['--outDir', outDir, '--emptyOutDir', '--logLevel', 'warn', ...config];
   const { status } = spawnSync(process.execPath, [vite, 'build', ...options], {
     cwd: root,
     stdio: ['ignore', 2, 2],
-    env: { ...process.env, NODE_ENV: 'production', BASE_PATH: base, BUILD_ID: id },
+    env: { ...process.env, NODE_ENV: 'production', BASE_PATH: base, BUILD_ID: id, ...(course && { COURSE: course }) },
   });
   if (status !== 0) throw new Error(`The build into ${outDir} failed.`);
 }

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { contrast } from '#authoring/lint/hue-rules.ts';
 
 const css = readFileSync('src/ui/styles/tokens.css', 'utf8');
 
@@ -8,20 +9,6 @@ type Tokens = Readonly<Record<string, string>>;
 const colours = [...css.matchAll(/--([\w-]+): light-dark\((#[0-9a-f]{6}), (#[0-9a-f]{6})\);/g)];
 const light: Tokens = Object.fromEntries(colours.map(([, name, value]) => [name, value]));
 const dark: Tokens = Object.fromEntries(colours.map(([, name, , value]) => [name, value]));
-
-/** The relative luminance as defined in WCAG 2.2. */
-function luminance(hex: string): number {
-  const [red, green, blue] = [1, 3, 5].map((place) => {
-    const value = parseInt(hex.slice(place, place + 2), 16) / 255;
-    return value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4;
-  });
-  return 0.2126 * (red ?? 0) + 0.7152 * (green ?? 0) + 0.0722 * (blue ?? 0);
-}
-
-function contrast(one: string, other: string): number {
-  const [darker, lighter] = [luminance(one), luminance(other)].sort((a, b) => a - b);
-  return ((lighter ?? 0) + 0.05) / ((darker ?? 0) + 0.05);
-}
 
 const hues = ['m1', 'm2', 'm3'];
 const washes = [...hues.map((hue) => `${hue}-wash`), 'right-wash', 'wrong-wash'];

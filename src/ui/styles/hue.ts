@@ -1,2 +1,2 @@
-/** Each module has one accent colour. Set as `data-hue` on an element, it applies to everything inside. */
-export type Hue = 'amber' | 'indigo' | 'teal';
+/** The name of a module's accent colour, from `tokens.css` or from the course's `hues`. Set as `data-hue` on an element, it applies to everything inside. */
+export type Hue = string;

@@ -29,7 +29,7 @@ const cases: readonly (readonly [string, (fixture: Fixture) => void, string])[] 
   ],
   [
     'as much content as its minutes promise',
-    ({ module }) => Object.assign(module, { isRewritten: true, minutes: { least: 25, most: 30 } }),
+    ({ module }) => Object.assign(module, { amounts: {}, minutes: { least: 25, most: 30 } }),
     `${paths.module}: minutes: 2 computed minutes; the module needs 25 to 30`,
   ],
   [
@@ -97,19 +97,22 @@ describe('a question that readers answer in their own words', () => {
   });
 });
 
-const asModuleOfTrack = (fixture: Fixture) => {
-  for (const each of [fixture.module, fixture.section, ...fixture.concepts])
-    Object.assign(each, 'covers' in each && !('module' in each) ? { id: '5.1' } : { module: '5.1' });
-  fixture.track.path.modules = ['5.1'];
-};
+test('a module.json of an earlier release, with `isRewritten`, is still valid', () => {
+  expect(issuesAfter(({ module }) => Object.assign(module, { isRewritten: true }))).toEqual([]);
+});
 
-test('a module of the track needs the amounts in `amounts.ts` as soon as it is declared rewritten', () => {
-  expect(issuesAfter(asModuleOfTrack)).toEqual([]);
-  const issues = issuesAfter((fixture) => {
-    asModuleOfTrack(fixture);
-    fixture.module.isRewritten = true;
+test('a module needs the amounts that its module.json asks for', () => {
+  const issues = issuesAfter(({ module }) => {
+    module.amounts = {
+      sections: { least: 6, most: 7 },
+      words: { least: 3200, most: 4300 },
+      deeper: { least: 3 },
+      cards: { least: 60 },
+      items: { least: 30 },
+      ownWords: { least: 2, most: 3 },
+    };
   });
-  const at = paths.module.replace('9.1', '5.1');
+  const at = paths.module;
   expect(issues).toEqual([
     `${at}: sections: 1 core sections; the module needs 6 to 7`,
     `${at}: 131 words of running text in the core; the module needs 3200 to 4300`,

@@ -46,10 +46,7 @@ test('a sound example has no issues, and a course needs none', () => {
 });
 
 test('an example with an answer missing is rejected', () => {
-  const example = soundExample();
-  example.answers.pop();
-  const course = parsed(example);
-  expect(course.ok ? [] : course.fault.map(issueLine)).toEqual([
+  expect(issuesAfter(({ answers }) => void answers.pop())).toEqual([
     expect.stringMatching(/worked-examples\.json: workedExamples\[0\]\.answers: /),
   ]);
 });

@@ -22,7 +22,9 @@ describe('after a release', () => {
   test('an unchanged course has no issues', () => expect(issuesOnceReleased(() => undefined)).toEqual([]));
 
   test('an edit must raise the revision', () => {
-    expect(issuesOnceReleased(edited({}))).toEqual(at('it was edited since revision 1.0 was released; raise rev'));
+    expect(issuesOnceReleased(edited({}))).toEqual(
+      at('it was edited since revision 1.0 was released; raise rev, or let npm run content:release do it'),
+    );
     expect(issuesOnceReleased(edited({ rev: '1.1' }))).toEqual([]);
   });
 
@@ -63,7 +65,7 @@ describe('after a release', () => {
     };
     expect(issues((round) => (round.truth = { kind: 'possible', par: 1, path: [1], states: 2 }))).toEqual([]);
     expect(issues((round) => (round.ask = 'Let three meet.'))).toEqual([
-      `${puzzlePath('both-ways-at-once')}: rev: it was edited since revision 1.0 was released; raise rev`,
+      `${puzzlePath('both-ways-at-once')}: rev: it was edited since revision 1.0 was released; raise rev, or let npm run content:release do it`,
     ]);
   });
 

@@ -1,0 +1,37 @@
+/** The accent colours that a course defines for itself. The policy of the pages allows no style attribute, so they become CSS. */
+import type { Track } from '#content/track.ts';
+
+export const builtInHues: readonly string[] = ['amber', 'indigo', 'teal'];
+
+export const themes = ['light', 'dark'] as const;
+export type Theme = (typeof themes)[number];
+type OwnHue = NonNullable<Track['hues']>[number];
+
+/** `--paper`, `--sheet` and `--sunk` of `tokens.css`, on which accent colours are used for text. */
+export const surfaces: Readonly<Record<Theme, readonly [paper: string, ...string[]]>> = {
+  light: ['#faf8f3', '#ffffff', '#f2eee5'],
+  dark: ['#15161a', '#1d1f25', '#22252c'],
+};
+
+const WASH_SHARE = 0.1;
+
+export const channelsOf = (colour: string): readonly number[] =>
+  [1, 3, 5].map((place) => Number.parseInt(colour.slice(place, place + 2), 16));
+
+/** The pale background of a hue: a little of its colour on the paper. */
+export function washOf(hue: OwnHue, theme: Theme): string {
+  const paper = channelsOf(surfaces[theme][0]);
+  const mixed = channelsOf(hue[theme]).map(
+    (value, place) => value * WASH_SHARE + (paper[place] ?? 0) * (1 - WASH_SHARE),
+  );
+  return `#${mixed.map((value) => Math.round(value).toString(16).padStart(2, '0')).join('')}`;
+}
+
+/** Rules that follow those of `tokens.css`, so a course can also give a built-in name another colour. */
+export const hueRules = (hues: readonly OwnHue[]): string =>
+  hues
+    .map((hue) => {
+      const wash = `light-dark(${washOf(hue, 'light')}, ${washOf(hue, 'dark')})`;
+      return `@layer tokens { [data-hue='${hue.id}'] { --hue: light-dark(${hue.light}, ${hue.dark}); --wash: ${wash}; } }\n`;
+    })
+    .join('');

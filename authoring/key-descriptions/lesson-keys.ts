@@ -1,0 +1,132 @@
+import type { KeyDescriptions } from './describe-keys.ts';
+
+/** The keys of sections, figures, cards and the questions of checks. */
+export const lessonKeys: KeyDescriptions = {
+  'section.json': {
+    covers: 'The ids of the topics in module.json that this section covers.',
+    objectives: 'The ids of the objectives in module.json that this section helps to reach.',
+    guess: 'A question before the text, which the text then answers. It is never scored.',
+    screens: 'The steps of the section, each with 80 to 250 words.',
+    recall: 'The ids of the two or three cards that are asked at the end.',
+    ask: 'Invites readers to put one of the questions to ask to a system of their own.',
+  },
+  guess: {
+    answeredBy: 'The id of the block in this section that answers the question.',
+  },
+  screens: {
+    blocks: 'The paragraphs, figures and other parts of this step, from top to bottom.',
+  },
+  blocks: {
+    isOrdered: 'Whether the list is numbered.',
+    items: 'The entries of the list.',
+    head: 'The headings of the columns.',
+    rows: 'The rows of the table, each with a text for every column.',
+    language: 'The language of the code, or text for anything else.',
+    caption: 'A line that says what the code does. It may cite a source.',
+    lines: 'The lines of the code, indented with spaces. Long lines wrap on the screen.',
+    points: 'What a good answer contains. How many of them a learner had grades the card.',
+    card: 'The id of the card that the answer grades.',
+    again: 'The same story with one thing changed. The prediction is about both runs.',
+    models: 'The consistency models on the map.',
+    ask: 'A question that readers answer before they see how the recorded run goes on.',
+  },
+  'blocks/record': {
+    id: 'The id of the recorded run to show.',
+  },
+  models: {
+    meaning: 'What the model guarantees.',
+    implies: 'The ids of the next weaker models.',
+    history: 'A history that this model allows, and that each of the next stronger models forbids.',
+  },
+  history: {
+    operations: 'What the clients requested and were told. Each register holds 0 at first.',
+    forbiddenBy: 'The ids of all models on the map that forbid this history.',
+    why: 'Why they forbid it.',
+  },
+  operations: {
+    client: 'The name of the client.',
+    transaction: 'A short name that the operations of one transaction share.',
+    op: 'Written as “write x = 1” or “read x: 1”. Several steps are joined by commas.',
+    from: 'When the request was sent.',
+    until: 'When the answer arrived.',
+  },
+  '*': {
+    run: 'The run that the diagram shows. Write either its nodes and events, or a simulation.',
+    nodes: 'The columns of the diagram, from left to right.',
+    events: 'What happens, in order of time.',
+    simulation: 'Lets the simulator make the nodes and events.',
+    shownBefore: 'How many events or steps learners see before the question.',
+    prediction: 'The question that learners answer before they see the result.',
+    outcome: 'What the run has shown, in two or three sentences.',
+    grid: 'A table of what some servers hold, with a row for each of them.',
+  },
+  events: {
+    at: 'When it happens or begins, in whole units of the figure’s own scale.',
+    until: 'When it ends.',
+    arrives: 'When the message arrives, or is lost.',
+    from: 'The id of the node that sends the message.',
+    to: 'The id of the node that the message is for.',
+    node: 'The id of the node at which it happens.',
+    between: 'The ids of the two nodes whose link is cut.',
+    label: 'A few words in the diagram.',
+    text: 'The same step as a sentence, for the list beside the diagram and for screen readers.',
+    isLost: 'Whether the message never arrives.',
+    isUnderWay: 'Whether the message is still in flight when the run ends.',
+    tone: 'Marks the event as good or bad.',
+    cells: 'What the node holds now, such as its log. It is drawn as a row of cells in place of the label.',
+    shows: 'What the node’s clock shows.',
+  },
+  cells: {
+    text: 'What the cell shows, without markup.',
+    mark: 'Highlights the cell.',
+    isCommitted: 'Whether the entry is drawn as committed.',
+  },
+  'cards.json': {
+    cards: 'The flashcards in this file. Each asks for one fact.',
+  },
+  cards: {
+    paragraph: 'The paragraph that teaches the card, as section-id#block-id or concept/concept-id#paragraph-id.',
+    sources: 'The ids of the sources that support the fact. Only empty if it is common knowledge.',
+    angle: 'From which side the card asks about its idea.',
+    prompt: 'The front of the card. A cloze contains its answer once, as {{hidden words}}.',
+    answer: 'The back of the card, in at most 20 words. A cloze has none.',
+    note: 'A sentence that is shown below the answer.',
+  },
+  'check.json': {
+    items: 'The questions in this file, for the check of the module or for the end of a deeper section.',
+  },
+  items: {
+    card: 'The id of the card with the same fact. It comes back the next day after a wrong answer.',
+    style: 'Whether the question asks to recall a fact, to apply it to a scenario, or to predict a run.',
+    solution: 'How to work out the answer, which is shown afterwards.',
+    steps: 'The steps in the right order. The screen shuffles them.',
+    pairs: 'The things that belong together.',
+    spares: 'Right sides that match nothing, so that nobody finds the last pair by elimination.',
+    answer: 'The right number.',
+    tolerance: 'The largest difference from the answer that still counts as right.',
+    unit: 'The unit that is shown beside the field.',
+    traps: 'Likely wrong numbers, each with an explanation of the mistake.',
+    blanks: 'The gaps, each of which stands in the prompt as {{blank-id}}.',
+    spots: 'The places in the run at which learners can point.',
+  },
+  'pairs spares': {
+    left: 'The left side of the pair.',
+    right: 'The right side.',
+  },
+  traps: {
+    value: 'The wrong number.',
+  },
+  spots: {
+    node: 'The id of the node in whose column the spot lies.',
+    at: 'The time of the spot.',
+  },
+  grid: {
+    caption: 'Says what the cells are.',
+    columns: 'A heading above each cell.',
+    rows: 'A row for each server.',
+  },
+  rows: {
+    note: 'A few words beside the name, such as “leader”.',
+    cells: 'What the server holds.',
+  },
+};

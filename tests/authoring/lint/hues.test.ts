@@ -1,0 +1,34 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { builtInHues, surfaces } from '#authoring/hues.ts';
+import { issuesAfter, paths } from '../fixture.ts';
+
+const withRust = (light: string, dark: string) =>
+  issuesAfter(({ track, module }) => {
+    track.hues = [{ id: 'rust', light, dark }];
+    module.hue = 'rust';
+  });
+
+test('a module may have a colour that its course defines', () => {
+  expect(withRust('#8a3b12', '#f0a57a')).toEqual([]);
+});
+
+test('a colour that does not exist is refused with those that do', () => {
+  expect(issuesAfter(({ module }) => void (module.hue = 'rust'))).toEqual([
+    `${paths.module}: hue: there is no hue rust; choose one of amber, indigo, teal, or add it to hues in track.json`,
+  ]);
+});
+
+test('a colour in which text cannot be read is refused', () => {
+  expect(withRust('#faf8f3', '#15161a')).toEqual([
+    `${paths.track}: hues[0].light: its contrast is 1 and text needs 4.5, so choose a darker colour`,
+    `${paths.track}: hues[0].dark: its contrast is 1 and text needs 4.5, so choose a lighter colour`,
+  ]);
+});
+
+test('the check knows the same hues and backgrounds as the stylesheet', () => {
+  const css = readFileSync('src/ui/styles/tokens.css', 'utf8');
+  expect([...css.matchAll(/\[data-hue='(\w+)'\]/g)].map(([, name]) => name)).toEqual(builtInHues);
+  for (const [place, name] of ['paper', 'sheet', 'sunk'].entries())
+    expect(css).toContain(`--${name}: light-dark(${surfaces.light[place]}, ${surfaces.dark[place]});`);
+});

@@ -1,0 +1,61 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { beforeEach, expect, test, vi } from 'vitest';
+import { buildContent } from '#authoring/build-content.ts';
+import { main as release } from '#authoring/commands/release-content.ts';
+import { readContent } from '#authoring/parse/read-content.ts';
+import { writeCourse } from '../course-on-disk.ts';
+import { paths, soundFixture } from '../fixture.ts';
+
+let root = '';
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'course-'));
+  vi.spyOn(console, 'log').mockReturnValue();
+  vi.spyOn(console, 'error').mockReturnValue();
+  const fixture = soundFixture();
+  for (const card of fixture.cards) card.rev = '1.9';
+  writeCourse(root, fixture, (text) => text.replaceAll('\n', '\r\n'));
+  release(root);
+  return () => {
+    vi.restoreAllMocks();
+    rmSync(root, { recursive: true });
+  };
+});
+
+const textOf = (path: string) => readFileSync(join(root, path), 'utf8');
+const edit = (path: string, from: string, to: string) =>
+  writeFileSync(join(root, path), textOf(path).replace(from, to));
+const revisions = () => buildContent(root).course?.modules[0]?.cards.map(({ value }) => value.rev);
+
+test('a release raises the minor revision of each edited card, and of no other', () => {
+  edit(paths.cards, 'The letter or the reply.', 'Either of the two.');
+  edit(paths.cards, 'Why is there a ferry?', 'Why does a ferry run?');
+  expect(release(root)).toBe(0);
+  expect(revisions()).toEqual(['1.9', '1.10', '1.10']);
+  expect(buildContent(root).issues).toEqual([]);
+  const released = readContent(root);
+  expect(release(root)).toBe(0);
+  expect(readContent(root)).toEqual(released);
+});
+
+test('a first revision is added as one line, and the rest of the file stays as it was', () => {
+  edit(paths.section, 'At the quay', 'On the quay');
+  const before = textOf(paths.section);
+  release(root);
+  expect(textOf(paths.section)).toBe(before.replace('"two-harbours",', '"two-harbours",\r\n  "rev": "1.1",'));
+});
+
+test('a revision that the author has raised is kept', () => {
+  edit(paths.cards, '"1.9"', '"2.0", "revReason": "It asks for something else."');
+  edit(paths.cards, '{{two}}', '{{both}}');
+  expect(release(root)).toBe(0);
+  expect(revisions()).toEqual(['2.0', '1.9', '1.9']);
+});
+
+test('nothing is written while the content has another issue', () => {
+  edit(paths.cards, 'The letter or the reply.', 'Either of the two!');
+  const before = readContent(root);
+  expect(release(root)).toBe(1);
+  expect(readContent(root)).toEqual(before);
+});
