@@ -9,21 +9,24 @@ interface TryItProps {
   readonly isOpen?: boolean;
 }
 
+/** The lines before this one only start the servers, and are printed lighter. */
+const experimentBegins = '# The experiment begins here.';
+
 /** Commands that show the same on the reader's own machine. */
 export const TryIt = ({ commands, isOpen = false }: TryItProps) => (
   <Disclosure summary="Try it yourself" isOpen={isOpen}>
     <p>
       {commands[0]?.startsWith('npm ')
         ? 'Run this on Linux, in a copy of Quorum’s repository.'
-        : 'Paste the whole list into bash or zsh. It starts its own servers and removes them afterwards. A single line could reach a server of yours.'}
+        : 'Paste the whole list into bash or zsh. It starts its own servers and removes them afterwards. Do not run single lines, because they could reach a server of your own.'}
     </p>
+    <Button onClick={() => void copyText(commands.join('\n'))}>Copy the commands</Button>
     <ol class={css.commands}>
-      {commands.map((command) => (
-        <li key={command}>
+      {commands.map((command, index) => (
+        <li key={index} data-preparation={index < commands.indexOf(experimentBegins) || undefined}>
           <Command text={command} />
         </li>
       ))}
     </ol>
-    <Button onClick={() => void copyText(commands.join('\n'))}>Copy the commands</Button>
   </Disclosure>
 );

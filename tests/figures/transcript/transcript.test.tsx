@@ -130,3 +130,11 @@ test('the commands to try are copied as they are, one on each line', async () =>
   expect(writeText).toHaveBeenCalledWith('etcd\netcdctl put x 1');
   vi.unstubAllGlobals();
 });
+
+test('a list says how to run it, and sets its preparation apart from the experiment', () => {
+  const { rerender } = render(<TryIt commands={['start', '# The experiment begins here.', 'put']} isOpen />);
+  expect(screen.getByText(/Paste the whole list/)).toBeTruthy();
+  expect(screen.getAllByRole('listitem').map((item) => 'preparation' in item.dataset)).toEqual([true, false, false]);
+  rerender(<TryIt commands={['npm run field half-cut']} isOpen />);
+  expect(screen.getByText(/in a copy of Quorum’s repository/)).toBeTruthy();
+});
