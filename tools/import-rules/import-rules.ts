@@ -78,13 +78,17 @@ export const folders: Readonly<Record<string, Folder>> = {
     owns: 'IndexedDB: its schema, one transaction for each action, merging, rebuilding projections',
     imports: ['progress', 'scheduling', 'assessment', 'content', 'base'],
   },
+  sync: {
+    owns: 'keeping the log in step with a repository or a bucket: the two kinds of storage, encryption, what to transfer',
+    imports: ['storage', 'progress', 'base'],
+  },
   workers: {
     owns: 'entry points of the programs that run off the main thread',
-    imports: ['storage', ...pureFolders],
+    imports: ['sync', 'storage', ...pureFolders],
   },
   services: {
     owns: 'everything that screens may ask of the outside world: content, clock, backup, device, updates, navigation',
-    imports: ['storage', 'workers', ...pureFolders],
+    imports: ['sync', 'storage', 'workers', ...pureFolders],
   },
   ui: {
     owns: 'widgets that know nothing of the course, the space-time diagram, charts, styles',
@@ -130,11 +134,13 @@ export const packages: Readonly<Record<keyof typeof packageJson.dependencies, re
   'preact-iso': ['app'],
   'core-js': ['fallbacks'],
   fflate: ['fallbacks'],
-  idb: ['storage'],
-  zod: ['content', 'storage', 'authoring'],
+  idb: ['storage', 'sync'],
+  zod: ['content', 'storage', 'sync', 'authoring'],
   'ts-fsrs': ['scheduling'],
   'workbox-precaching': ['service-worker'],
   'workbox-window': ['services'],
   // Draws the QR code of the `quorum` command.
-  uqr: [],
+  uqr: ['screens'],
+  qr: ['screens'],
+  aws4fetch: ['sync'],
 };

@@ -1,0 +1,61 @@
+/** Keeps what this device knows about the files of the storage in a database of its own, so no grade waits for it. */
+import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
+import { failed, ok, type Result } from '#base/result.ts';
+import { faultOf } from '#storage/faults.ts';
+import type { StorageFault } from '#storage/progress-store.ts';
+import { idsIn, type KnownFile, type KnownFiles } from './sync-parts.ts';
+
+interface Schema extends DBSchema {
+  files: { key: string; value: KnownFile };
+  meta: { key: 'scope'; value: string };
+}
+
+export interface StoredKnownFiles extends KnownFiles {
+  /** Whether any of these events is in the storage, or may be. */
+  readonly holdsAny: (ids: readonly string[]) => Promise<Result<boolean, StorageFault>>;
+  readonly clear: () => Promise<Result<unknown, StorageFault>>;
+}
+
+export function openKnownFiles(name: string): StoredKnownFiles {
+  async function run<Value>(work: (db: IDBPDatabase<Schema>) => Promise<Value>): Promise<Result<Value, StorageFault>> {
+    let database: IDBPDatabase<Schema> | undefined;
+    try {
+      database = await openDB<Schema>(name, 1, {
+        upgrade: (created) => {
+          created.createObjectStore('files', { keyPath: 'name' });
+          created.createObjectStore('meta');
+        },
+      });
+      return ok(await work(database));
+    } catch (error) {
+      return failed(faultOf(error));
+    } finally {
+      database?.close();
+    }
+  }
+
+  const load: KnownFiles['load'] = (scope) =>
+    run(async (database) => {
+      if ((await database.get('meta', 'scope')) === scope) return database.getAll('files');
+      await database.clear('files');
+      await database.put('meta', scope, 'scope');
+      return [];
+    });
+
+  return {
+    load,
+    change: async (put, forget = []) => {
+      if (put.length + forget.length === 0) return ok(undefined);
+      return run(async (database) => {
+        const { store, done } = database.transaction('files', 'readwrite');
+        await Promise.all([...forget.map((file) => store.delete(file)), ...put.map((file) => store.put(file)), done]);
+      });
+    },
+    holdsAny: (ids) =>
+      run(async (database) => {
+        const stored = new Set((await database.getAll('files')).flatMap(idsIn));
+        return ids.some((id) => stored.has(id));
+      }),
+    clear: () => load(''),
+  };
+}

@@ -1,0 +1,8 @@
+import { openBucket } from './bucket.ts';
+import type { Network } from './http.ts';
+import type { Place } from './pairing.ts';
+import type { Remote } from './remote.ts';
+import { openRepository } from './repository.ts';
+
+export const openRemote = (place: Place, network: Network): Remote =>
+  place.kind === 's3' ? openBucket(place, network) : openRepository(place, network);

@@ -1,0 +1,57 @@
+/** What sync needs from a storage. `tests/support/sync/remote-contract.ts` makes sure that all kinds behave alike. */
+import type { Result } from '#base/result.ts';
+import type { Bytes } from './base64.ts';
+
+/** All files of Quorum are in this folder, and nothing outside it is touched. */
+export const FOLDER = 'quorum/';
+
+export interface RemoteFile {
+  /** Without the folder. */
+  readonly name: string;
+  /** Changes whenever the content does. */
+  readonly version: string;
+  readonly bytes: number;
+}
+
+export type RemoteFault =
+  /** The device has no network. */
+  | { readonly kind: 'offline' }
+  | { readonly kind: 'unreachable' }
+  /** The server answers, but its CORS rule does not let this page read the answer. */
+  | { readonly kind: 'no-cors' }
+  /** The address is neither HTTPS nor on this device. */
+  | { readonly kind: 'insecure' }
+  /** The server points to another address, to which we do not follow it. */
+  | { readonly kind: 'moved' }
+  /** The token or access key is wrong, has expired or was revoked. */
+  | { readonly kind: 'bad-token' }
+  | { readonly kind: 'forbidden' }
+  | { readonly kind: 'not-found' }
+  | { readonly kind: 'public-repository' }
+  | { readonly kind: 'wrong-region' }
+  | { readonly kind: 'wrong-clock' }
+  | { readonly kind: 'rate-limit'; readonly waitMs: number }
+  /** The server failed, or another write came first. Trying again usually helps. */
+  | { readonly kind: 'busy'; readonly status: number }
+  /** The server takes no more data, or no file of this size. */
+  | { readonly kind: 'storage-full' }
+  /** An answer or the list of files is beyond our limits. */
+  | { readonly kind: 'too-large' }
+  /** The answer is not what this kind of storage sends. */
+  | { readonly kind: 'unexpected'; readonly status: number };
+
+export type Answer<Value> = Promise<Result<Value, RemoteFault>>;
+
+export interface Remote {
+  /** Checks once, when sync is set up, what listing and writing would not show. */
+  readonly check?: () => Answer<void>;
+  /** Every file directly in the folder. It never comes from a cache. */
+  readonly list: () => Answer<readonly RemoteFile[]>;
+  /** The content may be newer than the list was, so it comes with its own version. */
+  readonly read: (file: RemoteFile) => Answer<{ readonly content: Bytes; readonly version: string }>;
+  /**
+   * Creates a file, or replaces the version `replaced` of it. Resolves with the new version, or with `null` if the
+   * server does not tell. After a fault, the file may or may not have been written.
+   */
+  readonly write: (name: string, content: Bytes, replaced: string | null) => Answer<string | null>;
+}

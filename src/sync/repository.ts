@@ -1,0 +1,121 @@
+/**
+ * A Git repository on GitHub or Gitea as a storage. Files are listed as a tree, because a list of contents stops at
+ * 1,000 files, and read as blobs, because contents above 1 MB come back empty.
+ */
+import * as z from 'zod/mini';
+import { failed, ok } from '#base/result.ts';
+import { fromBase64, toBase64 } from './base64.ts';
+import { type Asked, faultOfStatus, type Network, rateLimit, type Reply, send, textIn } from './http.ts';
+import { MOST_FILES } from './limits.ts';
+import { addressOf, type Place } from './pairing.ts';
+import { type Answer, FOLDER, type Remote, type RemoteFault, type RemoteFile } from './remote.ts';
+
+const about = z.object({ private: z.boolean(), default_branch: z.string(), empty: z.optional(z.boolean()) });
+const tree = z.object({
+  tree: z.nullable(
+    z.array(z.object({ path: z.string(), type: z.string(), sha: z.string(), size: z.optional(z.number()) })),
+  ),
+  truncated: z.boolean(),
+  /** Only Gitea has pages, and says how many entries there are on all of them. */
+  total_count: z.optional(z.number()),
+});
+const blob = z.object({ content: z.string() });
+const written = z.object({ content: z.object({ sha: z.string() }) });
+
+/** GitHub asks for a second between two writes, which also keeps us below its limit of 80 a minute. */
+const GITHUB_WRITE_GAP_MS = 1000;
+
+export function openRepository(place: Extract<Place, { kind: 'github' | 'gitea' }>, network: Network): Remote {
+  const isGitHub = place.kind === 'github';
+  let hasWritten = false;
+
+  async function ask<Value>(path: string, schema: z.ZodMiniType<Value>, sent?: Omit<Asked, 'headers'>): Answer<Value> {
+    // `X-GitHub-Api-Version` is left out, because it has failed GitHub's own CORS check.
+    const headers = {
+      authorization: `Bearer ${place.token}`,
+      accept: isGitHub ? 'application/vnd.github+json' : 'application/json',
+      ...(sent && { 'content-type': 'application/json' }),
+    };
+    const reply = await send(network, addressOf(place) + path, { method: 'GET', ...sent, headers });
+    if (!reply.ok) return reply;
+    if (reply.value.status >= 400) return failed(faultOf(reply.value, network.nowMs()));
+    const parsed = schema.safeParse(jsonIn(reply.value));
+    return parsed.success ? ok(parsed.data) : failed({ kind: 'unexpected', status: reply.value.status });
+  }
+
+  async function listAt(ref: string): Answer<readonly RemoteFile[]> {
+    const files: RemoteFile[] = [];
+    for (let page = 1, seen = 0; ; page++) {
+      const paging = isGitHub ? '' : `&per_page=1000&page=${page}`;
+      const listed = await ask(`/git/trees/${encodeURIComponent(ref)}?recursive=true${paging}`, tree);
+      if (!listed.ok) return listed;
+      const { truncated, total_count: total } = listed.value;
+      const entries = listed.value.tree ?? [];
+      seen += entries.length;
+      for (const { path, type, sha, size = 0 } of entries) {
+        const name = path.slice(FOLDER.length);
+        if (type === 'blob' && path === FOLDER + name && !name.includes('/'))
+          files.push({ name, version: sha, bytes: size });
+      }
+      if (seen > MOST_FILES || (truncated && total === undefined)) return failed({ kind: 'too-large' });
+      if (seen >= (total ?? 0) || entries.length === 0) return ok(files);
+    }
+  }
+
+  return {
+    check: async () => {
+      const repository = await ask('', about);
+      if (!repository.ok) return repository;
+      return repository.value.private ? ok(undefined) : failed({ kind: 'public-repository' });
+    },
+    list: async () => {
+      const listed = await listAt('HEAD');
+      if (listed.ok || !mayBeEmpty(listed.fault)) return listed;
+      // A repository without a commit has no tree, and we have to tell it from one that does not exist.
+      const repository = await ask('', about);
+      if (!repository.ok) return repository;
+      if (repository.value.empty === true) return ok([]);
+      const again = await listAt(repository.value.default_branch);
+      return !again.ok && mayBeEmpty(again.fault) ? ok([]) : again;
+    },
+    read: async ({ version }) => {
+      const read = await ask(`/git/blobs/${encodeURIComponent(version)}`, blob);
+      if (!read.ok) return read;
+      const content = fromBase64(read.value.content);
+      return content === null ? failed({ kind: 'unexpected', status: 200 }) : ok({ content, version });
+    },
+    write: async (name, content, replaced) => {
+      if (isGitHub && hasWritten) await network.wait(GITHUB_WRITE_GAP_MS);
+      hasWritten = true;
+      const body = JSON.stringify({ message: 'Sync', content: toBase64(content), sha: replaced ?? undefined });
+      const method = isGitHub || replaced !== null ? 'PUT' : 'POST';
+      const put = await ask(`/contents/${FOLDER}${name}`, written, { method, body });
+      if (put.ok) return ok(put.value.content.sha);
+      // We could list the repository, so it exists. GitHub answers 404 to a token that may only read it.
+      return put.fault.kind === 'not-found' ? failed({ kind: 'forbidden' }) : put;
+    },
+  };
+}
+
+/** Asked for the tree of an empty repository, GitHub answers 409 and Gitea 400 or 404. */
+const mayBeEmpty = (fault: RemoteFault): boolean =>
+  fault.kind === 'not-found' || ('status' in fault && [400, 409, 422].includes(fault.status));
+
+function faultOf(reply: Reply, nowMs: number): RemoteFault {
+  const { status, headers } = reply;
+  const isLimited = headers.get('x-ratelimit-remaining') === '0' || headers.has('retry-after');
+  if (status === 403 && (isLimited || /rate limit/i.test(textIn(reply)))) return rateLimit(reply, nowMs);
+  // The file is not in the version that we named.
+  if (status === 422) return { kind: 'busy', status };
+  // Gitea's answer for an archived repository.
+  if (status === 423) return { kind: 'forbidden' };
+  return faultOfStatus(reply, nowMs);
+}
+
+function jsonIn(reply: Reply): unknown {
+  try {
+    return JSON.parse(textIn(reply));
+  } catch {
+    return undefined;
+  }
+}

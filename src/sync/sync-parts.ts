@@ -1,0 +1,75 @@
+/** What one sync works with, and what comes of it. */
+import type { Result } from '#base/result.ts';
+import type { LogEvent } from '#progress/event.ts';
+import type { ProgressStore, StorageFault } from '#storage/progress-store.ts';
+import type { Network } from './http.ts';
+import type { Remote, RemoteFault } from './remote.ts';
+import type { Key, Unreadable } from './sealing.ts';
+
+/** What this device knows about one version of a file in the storage. */
+export interface KnownFile {
+  readonly name: string;
+  /** `null` while an upload has not been confirmed, so the file is read again before we rely on it. */
+  readonly version: string | null;
+  /** The ids of its events, separated by spaces. The log has all of them. */
+  readonly ids: string;
+  /** The text of the file, if this device may still add to it. */
+  readonly openText?: string;
+  /** `partly` means that some lines are no valid events for this version of the app. */
+  readonly trouble?: Unreadable | 'partly';
+}
+
+/** It is only a cache: without it, every file is downloaded once more. */
+export interface KnownFiles {
+  /** Returns the files. If they were noted for another `scope`, it forgets them and returns none. */
+  readonly load: (scope: string) => Promise<Result<readonly KnownFile[], StorageFault>>;
+  readonly change: (put: readonly KnownFile[], forget?: readonly string[]) => Promise<Result<void, StorageFault>>;
+}
+
+export interface SyncedLog extends Pick<ProgressStore, 'summary' | 'merge'> {
+  /** The wanted events, in any order. It may stop looking when it has found `enough`, and looks at new events first. */
+  readonly find: (
+    isWanted: (event: LogEvent) => boolean,
+    enough: number,
+  ) => Promise<Result<readonly LogEvent[], StorageFault>>;
+}
+
+export interface SyncProgress {
+  readonly step: 'download' | 'merge' | 'upload';
+  /** Of this step, from 0 to 1. */
+  readonly fraction: number;
+}
+
+export interface SyncParts {
+  readonly log: SyncedLog;
+  readonly knownFiles: KnownFiles;
+  readonly remote: Remote;
+  /** The address of the storage. */
+  readonly address: string;
+  readonly key: Key;
+  readonly network: Pick<Network, 'wait' | 'random'>;
+  readonly onProgress: (progress: SyncProgress) => void;
+}
+
+export interface SyncReport {
+  readonly received: number;
+  readonly sent: number;
+  /** How many events of the log the storage is known to hold. */
+  readonly stored: number;
+  /** The files that could not be read, or only in part. Everything else was synced. */
+  readonly troubles: readonly {
+    readonly name: string;
+    readonly trouble: NonNullable<KnownFile['trouble']> | 'other-key';
+  }[];
+}
+
+export type SyncFault =
+  | RemoteFault
+  /** The storage has files of Quorum, but none for this key. */
+  | { readonly kind: 'wrong-key' }
+  /** This device's own storage failed. */
+  | { readonly kind: 'device'; readonly fault: StorageFault };
+
+export const onDevice = (fault: StorageFault): SyncFault => ({ kind: 'device', fault });
+
+export const idsIn = ({ ids }: KnownFile): readonly string[] => (ids === '' ? [] : ids.split(' '));

@@ -1,0 +1,72 @@
+/**
+ * One sync: list the files, merge those that have changed, and upload every event that no file holds. The rule for
+ * uploading does not ask who wrote an event or why it is missing, so it also passes on a restored backup, fills an
+ * emptied storage and makes up for a damaged file. Nothing here can remove an event from the log, and any step may be
+ * cut off and repeated.
+ */
+import { failed, ok, type Result } from '#base/result.ts';
+import { download } from './download.ts';
+import { keyedFiles } from './file-names.ts';
+import { withRetries } from './retries.ts';
+import { idsIn, type KnownFile, onDevice, type SyncFault, type SyncParts, type SyncReport } from './sync-parts.ts';
+import { upload } from './upload.ts';
+
+export interface SyncOptions {
+  /**
+   * Compares the whole log with what is known of the files, and reads those again that gave trouble. That takes longer,
+   * so it is for a learner who asks for a sync, and for the first sync after an update.
+   */
+  readonly isThorough: boolean;
+}
+
+export function sync(parts: SyncParts, { isThorough }: SyncOptions): Promise<Result<SyncReport, SyncFault>> {
+  const counts = { received: 0, sent: 0 };
+  return withRetries(parts.network, (tries) => syncOnce(parts, isThorough && tries === 0, counts));
+}
+
+async function syncOnce(
+  parts: SyncParts,
+  isThorough: boolean,
+  counts: { received: number; sent: number },
+): Promise<Result<SyncReport, SyncFault>> {
+  const { log, knownFiles, remote, address, key } = parts;
+  const summary = await log.summary();
+  if (!summary.ok) return failed(onDevice(summary.fault));
+  const { device } = summary.value;
+  // An emptied log has a new device id, so what was known about the old one is forgotten.
+  const loaded = await knownFiles.load(`${address} ${key.id} ${device}`);
+  if (!loaded.ok) return failed(onDevice(loaded.fault));
+  const remembered = isThorough ? await verified(parts, loaded.value) : loaded;
+  if (!remembered.ok) return failed(onDevice(remembered.fault));
+
+  const listed = await remote.list();
+  if (!listed.ok) return listed;
+  const files = keyedFiles(listed.value, key.id);
+  if (!files.ok) return files;
+  const { ours, others } = files.value;
+
+  const known = await download(parts, device, ours, remembered.value, (added) => (counts.received += added));
+  if (!known.ok) return known;
+  const uploaded = await upload(parts, device, known.value, (sent) => (counts.sent += sent));
+  if (!uploaded.ok) return uploaded;
+  const troubles: SyncReport['troubles'] = [
+    ...uploaded.value.files.flatMap(({ name, trouble }) => (trouble === undefined ? [] : [{ name, trouble }])),
+    ...others.map(({ name }) => ({ name, trouble: 'other-key' as const })),
+  ];
+  return ok({ ...counts, stored: uploaded.value.stored, troubles });
+}
+
+/** Forgets the files that gave trouble, and those with an event that the log does not have after all. */
+async function verified(
+  { log, knownFiles }: SyncParts,
+  files: readonly KnownFile[],
+): ReturnType<SyncParts['knownFiles']['load']> {
+  if (files.length === 0) return ok(files);
+  const events = await log.find(() => true, Number.POSITIVE_INFINITY);
+  if (!events.ok) return events;
+  const inLog = new Set(events.value.map(({ id }) => id));
+  const isSound = (file: KnownFile): boolean => file.trouble === undefined && idsIn(file).every((id) => inLog.has(id));
+  const doubtful = new Set(files.filter((file) => !isSound(file)).map(({ name }) => name));
+  const changed = await knownFiles.change([], [...doubtful]);
+  return changed.ok ? ok(files.filter(({ name }) => !doubtful.has(name))) : changed;
+}

@@ -1,0 +1,24 @@
+import { failed, ok, type Result } from '#base/result.ts';
+import { fileName, keyedFiles } from './file-names.ts';
+import { withRetries } from './retries.ts';
+import { seal } from './sealing.ts';
+import { onDevice, type SyncFault, type SyncParts } from './sync-parts.ts';
+
+/** Finds out, before sync is switched on, whether this device can list the storage, has its key, and may write to it. */
+export function testConnection({ log, remote, key, network }: SyncParts): Promise<Result<null, SyncFault>> {
+  return withRetries(network, async () => {
+    const checked = await remote.check?.();
+    if (checked?.ok === false) return checked;
+    const listed = await remote.list();
+    if (!listed.ok) return listed;
+    const files = keyedFiles(listed.value, key.id);
+    if (!files.ok) return files;
+    const summary = await log.summary();
+    if (!summary.ok) return failed(onDevice(summary.fault));
+    // The device's first file begins empty. If it exists, the device has been here before, and it is left as it is.
+    const name = fileName({ keyId: key.id, device: summary.value.device, number: 1 });
+    if (listed.value.some((file) => file.name === name)) return ok(null);
+    const written = await remote.write(name, await seal(key, name, ''), null);
+    return written.ok ? ok(null) : written;
+  });
+}

@@ -1,0 +1,59 @@
+/**
+ * Runs one sync off the main thread. The pages' content security policy does not apply to a worker that is loaded from
+ * a file, so this is the only part of the app that can reach the learner's storage.
+ */
+import type { Result } from '#base/result.ts';
+import { browserDependencies } from '#storage/browser-dependencies.ts';
+import type { Network } from '#sync/http.ts';
+import { openKnownFiles } from '#sync/known-files.ts';
+import { openRemote } from '#sync/open-remote.ts';
+import { addressOf, type Pairing } from '#sync/pairing.ts';
+import { importKey } from '#sync/sealing.ts';
+import type { SyncFault, SyncProgress, SyncReport } from '#sync/sync-parts.ts';
+import { sync, type SyncOptions } from '#sync/sync.ts';
+import { openSyncedLog } from '#sync/synced-log.ts';
+import { testConnection } from '#sync/test-connection.ts';
+
+export interface SyncRequest {
+  readonly pairing: Pairing;
+  /** `test` tries the connection, and transfers no event. */
+  readonly task: SyncOptions | 'test';
+  /** The names of the two databases, and of the channel between tabs. */
+  readonly names: { readonly database: string; readonly syncDatabase: string; readonly channel: string };
+}
+
+/** A test has no report. */
+export type SyncResult = Result<SyncReport | null, SyncFault>;
+
+export type SyncReply =
+  | { readonly kind: 'progress'; readonly progress: SyncProgress }
+  | { readonly kind: 'done'; readonly result: SyncResult };
+
+const network: Network = {
+  fetch: (url, init) => fetch(url, init),
+  isOnline: () => navigator.onLine,
+  nowMs: () => Date.now(),
+  wait: (ms) => new Promise((resolve) => void setTimeout(resolve, ms)),
+  random: () => Math.random(),
+};
+
+async function run({ pairing, task, names }: SyncRequest): Promise<void> {
+  const reply = (message: SyncReply): void => postMessage(message);
+  const channel = new BroadcastChannel(names.channel);
+  const log = openSyncedLog({ ...browserDependencies, name: names.database, channel });
+  const parts = {
+    log,
+    knownFiles: openKnownFiles(names.syncDatabase),
+    remote: openRemote(pairing.place, network),
+    address: addressOf(pairing.place),
+    key: await importKey(pairing.key),
+    network,
+    onProgress: (progress: SyncProgress) => reply({ kind: 'progress', progress }),
+  };
+  const result = await (task === 'test' ? testConnection(parts) : sync(parts, task));
+  log.close();
+  reply({ kind: 'done', result });
+}
+
+// A rejected promise in a worker does not reach the page, but an error that is reported like this does.
+addEventListener('message', ({ data }: MessageEvent<SyncRequest>) => void run(data).catch(reportError));

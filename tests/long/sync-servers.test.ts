@@ -1,0 +1,15 @@
+/** The contract of a storage, against real servers. */
+import { describe } from 'vitest';
+import { startGitea } from '#tests/support/sync/gitea.ts';
+import { reasonToSkip } from '#tests/support/sync/install-servers.ts';
+import { testRemoteContract } from '#tests/support/sync/remote-contract.ts';
+import { startSeaweedFs } from '#tests/support/sync/seaweedfs.ts';
+
+for (const [name, start] of [
+  ['gitea', startGitea],
+  ['seaweedfs', startSeaweedFs],
+] as const) {
+  const reason = reasonToSkip(name);
+  if (reason !== null) console.warn(reason);
+  describe.skipIf(reason !== null)(name, () => testRemoteContract(() => start()));
+}

@@ -1,0 +1,100 @@
+/** What sync relies on in every kind of storage. It runs against the stand-in for GitHub, Gitea and SeaweedFS. */
+import { randomBytes } from 'node:crypto';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { LARGEST_FILE_BYTES } from '#sync/limits.ts';
+import { openRemote } from '#sync/open-remote.ts';
+import type { Place } from '#sync/pairing.ts';
+import type { Remote, RemoteFile } from '#sync/remote.ts';
+import { importKey } from '#sync/sealing.ts';
+import { testConnection } from '#sync/test-connection.ts';
+import { faultOf, valueOf } from '../stores.ts';
+import { loopbackNetwork, type StorageServer } from './storage-server.ts';
+import { earlierGrades, keyOf, type SyncingDevice, syncingDevice } from './syncing-device.ts';
+
+const open = (place: Place): Remote => openRemote(place, loopbackNetwork);
+const deviceAt = (place: Place): Promise<SyncingDevice> => syncingDevice(open(place), { network: loopbackNetwork });
+
+async function onlyFileOf(remote: Remote): Promise<RemoteFile> {
+  const files = await valueOf(remote.list());
+  expect(files).toHaveLength(1);
+  return files[0] as RemoteFile;
+}
+
+export function testRemoteContract(start: () => Promise<StorageServer>): void {
+  let server: StorageServer;
+  beforeAll(async () => {
+    server = await start();
+  }, 600_000);
+  afterAll(() => server?.stop());
+
+  test('a new storage has no files', async () => {
+    expect(await valueOf(open((await server.newStorage()).place).list())).toEqual([]);
+  });
+
+  test('a file is listed with the version that writing gave, and reads back until it is replaced', async () => {
+    const remote = open((await server.newStorage()).place);
+    let version: string | null = null;
+    for (const content of [Uint8Array.from({ length: 256 }, (_, byte) => byte), Uint8Array.of(0, 13, 10, 255)]) {
+      const written: string | null = await valueOf(remote.write('a.bin', content, version));
+      expect(written).not.toBe(version);
+      const file = await onlyFileOf(remote);
+      expect(file).toEqual({ name: 'a.bin', version: written, bytes: content.length });
+      expect(await valueOf(remote.read(file))).toEqual({ content, version: written });
+      version = written;
+    }
+  });
+
+  test('the largest file that sync reads comes back whole', async () => {
+    const remote = open((await server.newStorage()).place);
+    const content = new Uint8Array(randomBytes(LARGEST_FILE_BYTES));
+    await valueOf(remote.write('large.bin', content, null));
+    const read = await valueOf(remote.read(await onlyFileOf(remote)));
+    expect(Buffer.compare(read.content, content)).toBe(0);
+  });
+
+  test('more than 1,000 files are all listed, but nothing outside or below the folder', async () => {
+    const storage = await server.newStorage();
+    const names = Array.from({ length: 1005 }, (_, index) => `${index}.bin`);
+    const paths = ['README.md', 'quorum-old/a.bin', 'quorum/below/a.bin', ...names.map((name) => `quorum/${name}`)];
+    await storage.put(Object.fromEntries(paths.map((path) => [path, 'x'])));
+    expect((await valueOf(open(storage.place).list())).map(({ name }) => name).sort()).toEqual(names.sort());
+  });
+
+  test('a wrong token, a token that may only read, a missing storage and a wrong key are told apart', async () => {
+    const { place, readOnly } = await server.newStorage();
+    const faultAt = async (changed: Place) => (await faultOf(testConnection((await deviceAt(changed)).parts))).kind;
+    const isBucket = place.kind === 's3';
+    expect(await faultAt(isBucket ? { ...place, secret: 'wrong' } : { ...place, token: 'wrong' })).toBe('bad-token');
+    expect(await faultAt(readOnly)).toBe('forbidden');
+    const missing = isBucket ? { ...place, address: `${place.address}x` } : { ...place, repository: 'learner/none' };
+    expect(await faultAt(missing)).toBe('not-found');
+    const { parts } = await deviceAt(place);
+    await valueOf(testConnection(parts));
+    expect(await faultOf(testConnection({ ...parts, key: await importKey(keyOf(2)) }))).toEqual({ kind: 'wrong-key' });
+  });
+
+  test('three devices that sync at the same moment end with one log, and fill an emptied storage again', async () => {
+    const storage = await server.newStorage();
+    const devices = await Promise.all([1, 2, 3].map(() => deviceAt(storage.place)));
+    const [first] = devices as [SyncingDevice];
+    await valueOf(first.store.merge(earlierGrades(600)));
+    await valueOf(first.sync());
+    for (const round of [1, 2]) {
+      await Promise.all(devices.map((device, index) => device.keep(`concept-${round}-${index}`)));
+      // A collision may outlast the retries of one sync, and then the next sync makes up for it.
+      for (const synced of await Promise.all(devices.map((device) => device.sync()))) {
+        if (!synced.ok) expect(synced.fault.kind).toBe('busy');
+      }
+    }
+    for (const device of [...devices, ...devices]) await valueOf(device.sync());
+    const log = await first.events();
+    expect(log).toHaveLength(606);
+    for (const device of devices) expect(await device.events()).toEqual(log);
+
+    await storage.empty();
+    expect(await valueOf(first.sync())).toMatchObject({ sent: 606, received: 0 });
+    const newcomer = await deviceAt(storage.place);
+    await valueOf(newcomer.sync());
+    expect(await newcomer.events()).toEqual(log);
+  });
+}

@@ -1,0 +1,82 @@
+/** What the tests ask of every server that can be a learner's storage, and how a real one is run. */
+import { spawn, type SpawnOptions } from 'node:child_process';
+import { once } from 'node:events';
+import { rmSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { setTimeout as pause } from 'node:timers/promises';
+import type { Network } from '#sync/http.ts';
+import type { Place } from '#sync/pairing.ts';
+
+export interface TestStorage {
+  readonly place: Place;
+  /** The same place with a token that may only read. */
+  readonly readOnly: Place;
+  /** Puts files there, as somebody else would. Their paths begin at the root of the repository or bucket. */
+  readonly put: (files: Readonly<Record<string, string>>) => Promise<void>;
+  /** Deletes everything, as the owner might by mistake. */
+  readonly empty: () => Promise<void>;
+}
+
+export interface StorageServer {
+  /** A new, empty repository or bucket. */
+  readonly newStorage: () => Promise<TestStorage>;
+  readonly stop: () => Promise<void>;
+}
+
+export const LOOPBACK = '127.0.0.1';
+
+/** The network of Node, which refuses to send anything beyond this machine. */
+export const loopbackNetwork: Network = {
+  fetch: (url, init) => {
+    if (new URL(url).hostname !== LOOPBACK) throw new Error(`A test must not contact ${url}`);
+    return fetch(url, init);
+  },
+  isOnline: () => true,
+  nowMs: () => Date.now(),
+  wait: (ms) => pause(ms / 5),
+  random: () => Math.random(),
+};
+
+export async function freePorts(count: number): Promise<readonly number[]> {
+  const servers = Array.from({ length: count }, () => createServer().listen(0, LOOPBACK));
+  await Promise.all(servers.map((server) => once(server, 'listening')));
+  const ports = servers.map((server) => (server.address() as AddressInfo).port);
+  await Promise.all(servers.map((server) => once(server.close(), 'close')));
+  return ports;
+}
+
+const START_LIMIT_MS = 180_000;
+
+/** Starts a program and waits until `isReady`. Resolves with a function that ends it and deletes its `folder`. */
+export async function runServer(
+  [program = '', ...words]: readonly string[],
+  { folder, env }: { readonly folder: string; readonly env: SpawnOptions['env'] },
+  isReady: () => Promise<boolean>,
+): Promise<() => Promise<void>> {
+  const child = spawn(program, words, { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr])
+    stream.on('data', (text) => (output = (output + text).slice(-4000)));
+  const kill = (): void => void child.kill('SIGKILL');
+  process.once('exit', kill);
+  const ended = once(child, 'exit');
+  const stop = async (): Promise<void> => {
+    kill();
+    process.off('exit', kill);
+    await ended;
+    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+  };
+  for (const deadline = Date.now() + START_LIMIT_MS; !(await isReady().catch(() => false)); await pause(200)) {
+    if (child.exitCode === null && Date.now() < deadline) continue;
+    await stop();
+    throw new Error(`${program} did not start:\n${output}`);
+  }
+  return stop;
+}
+
+export async function succeeded(asked: Promise<Response>): Promise<string> {
+  const response = await asked;
+  const text = await response.text();
+  if (!response.ok) throw new Error(`${response.url} answered ${response.status}: ${text}`);
+  return text;
+}

@@ -1,0 +1,61 @@
+/** A device with the real log, the real cache of known files and the real sync, in Node. */
+import type { LogEvent } from '#progress/event.ts';
+import type { ProgressStore } from '#storage/progress-store.ts';
+import { toBase64 } from '#sync/base64.ts';
+import { openKnownFiles } from '#sync/known-files.ts';
+import type { Remote } from '#sync/remote.ts';
+import { importKey } from '#sync/sealing.ts';
+import type { SyncParts } from '#sync/sync-parts.ts';
+import { sync } from '#sync/sync.ts';
+import { openSyncedLog } from '#sync/synced-log.ts';
+import { gradeOf } from '../histories.ts';
+import { openStore, testDependencies, valueOf } from '../stores.ts';
+
+export const keyOf = (byte: number): string => toBase64(new Uint8Array(32).fill(byte));
+
+export const MORNING_MS = Date.UTC(2026, 2, 2, 8);
+
+export interface SyncingDevice {
+  readonly store: ProgressStore;
+  readonly parts: SyncParts & { readonly knownFiles: ReturnType<typeof openKnownFiles> };
+  readonly sync: (isThorough?: boolean) => ReturnType<typeof sync>;
+  /** Records that the learner keeps this concept. */
+  readonly keep: (concept: string) => Promise<unknown>;
+  readonly events: () => Promise<readonly LogEvent[]>;
+}
+
+let devices = 0;
+
+export async function syncingDevice(
+  remote: Remote,
+  changes: Partial<Omit<SyncParts, 'knownFiles'>> = {},
+): Promise<SyncingDevice> {
+  const name = `device-${++devices}`;
+  const store = openStore({ name });
+  const parts = {
+    log: openSyncedLog({ ...testDependencies(), name }),
+    knownFiles: openKnownFiles(`${name}-sync`),
+    remote,
+    address: 'https://storage.example',
+    key: await importKey(keyOf(1)),
+    network: { wait: async () => {}, random: () => 0.5 },
+    onProgress: () => {},
+    ...changes,
+  };
+  return {
+    store,
+    parts,
+    sync: (isThorough = false) => sync(parts, { isThorough }),
+    keep: (concept) => valueOf(store.record([{ kind: 'conceptKept', concept }], { at: MORNING_MS, offset: 0 })),
+    events: () => valueOf(store.events()),
+  };
+}
+
+/** The log of a device that graded one of 300 cards every minute, up to the morning of the tests. */
+export function earlierGrades(count: number, device = 'old'): readonly LogEvent[] {
+  const good = gradeOf([], 'any', 'good', MORNING_MS);
+  return Array.from({ length: count }, (_, index) => {
+    const [seq, at] = [index + 1, MORNING_MS - (count - index) * 60_000];
+    return { ...good, card: `card-${seq % 300}`, id: `${device}-${seq}-n`, device, seq, at, offset: 0, tick: at };
+  });
+}

@@ -1,0 +1,86 @@
+/** The errors that S3's documentation describes, with answers made up here. No request leaves the process. */
+import { expect, test } from 'vitest';
+import type { Network } from '#sync/http.ts';
+import { openRemote } from '#sync/open-remote.ts';
+import { faultOf, valueOf } from '#tests/support/stores.ts';
+
+const NOW = '2026-03-02T09:00:00Z';
+
+function bucket(
+  answer: (url: string, init: RequestInit) => Response,
+  changes: Partial<Network> = {},
+  address = 'https://bucket.example',
+) {
+  const network: Network = {
+    fetch: async (url, init) => answer(url, init),
+    isOnline: () => true,
+    nowMs: () => Date.parse(NOW),
+    wait: async () => {},
+    random: () => 0,
+    ...changes,
+  };
+  return openRemote({ kind: 's3', address, region: 'auto', accessKeyId: 'id', secret: 'the-secret' }, network);
+}
+
+const error = (status: number, code: string, more = '') =>
+  new Response(`<Error><Code>${code}</Code>${more}</Error>`, { status });
+const list = (inside = '') => new Response(`<ListBucketResult>${inside}</ListBucketResult>`);
+const entry = (name: string, tag: string) =>
+  `<Contents><Key>quorum/${name}</Key><ETag>${tag}</ETag><Size>3</Size></Contents>`;
+const lost = (): never => {
+  throw new TypeError('Failed to fetch');
+};
+
+test.each([
+  [400, 'ExpiredToken', 'bad-token'],
+  [403, 'InvalidAccessKeyId', 'bad-token'],
+  [403, 'AccessDenied', 'forbidden'],
+  [400, 'AuthorizationHeaderMalformed', 'wrong-region'],
+  [301, 'PermanentRedirect', 'moved'],
+  [404, 'NoSuchBucket', 'not-found'],
+  [403, 'RequestTimeTooSkewed', 'wrong-clock'],
+  [503, 'SlowDown', 'rate-limit'],
+  [500, 'InternalError', 'busy'],
+  [400, 'EntityTooLarge', 'storage-full'],
+  [200, 'NotAList', 'unexpected'],
+])('%i %s means %s', async (status, code, kind) => {
+  expect((await faultOf(bucket(() => error(status, code)).list())).kind).toBe(kind);
+});
+
+test('a device with a wrong clock signs again with the time of the server', async () => {
+  const remote = bucket(
+    (_url, { headers }) =>
+      new Headers(headers).get('x-amz-date') === '20260302T090000Z'
+        ? list()
+        : error(403, 'RequestTimeTooSkewed', `<ServerTime>${NOW}</ServerTime>`),
+    { nowMs: () => Date.UTC(2031, 0, 1) },
+  );
+  expect(await valueOf(remote.list())).toEqual([]);
+});
+
+test('the next page is asked for with its token, and quotes are read in every spelling', async () => {
+  const more = '<IsTruncated>true</IsTruncated><NextContinuationToken>1/a+b=&amp;</NextContinuationToken>';
+  const remote = bucket((url) =>
+    new URL(url).searchParams.get('continuation-token') === '1/a+b=&'
+      ? list(entry('b', '&#34;two&#x22;'))
+      : list(entry('a', '&quot;one&quot;') + more),
+  );
+  expect((await valueOf(remote.list())).map(({ name, version }) => `${name} ${version}`)).toEqual(['a one', 'b two']);
+});
+
+test('a list that never ends is given up', async () => {
+  expect(await faultOf(bucket(() => list('<IsTruncated>true</IsTruncated>')).list())).toEqual({ kind: 'too-large' });
+});
+
+test('no network, a server that is down and a missing CORS rule are told apart', async () => {
+  expect(await faultOf(bucket(lost, { isOnline: () => false }).list())).toEqual({ kind: 'offline' });
+  expect(await faultOf(bucket(lost).list())).toEqual({ kind: 'unreachable' });
+  const blocked = bucket((_url, { mode, headers }) => (mode === 'no-cors' && !headers ? new Response() : lost()));
+  expect(await faultOf(blocked.list())).toEqual({ kind: 'no-cors' });
+});
+
+test('nothing is sent over plain HTTP to another machine', async () => {
+  for (const address of ['http://bucket.example', 'http://localhost.example', 'http://127.0.0.1.example']) {
+    expect(await faultOf(bucket(() => list(), {}, address).list())).toEqual({ kind: 'insecure' });
+  }
+});

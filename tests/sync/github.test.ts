@@ -1,0 +1,90 @@
+/** The differences of GitHub that its documentation describes, against a stand-in on loopback. */
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { Network } from '#sync/http.ts';
+import { openRemote } from '#sync/open-remote.ts';
+import type { RemoteFault } from '#sync/remote.ts';
+import { faultOf, valueOf } from '#tests/support/stores.ts';
+import { type GitHubStandIn, type StandInAnswer, startGitHubStandIn } from '#tests/support/sync/github-stand-in.ts';
+import { testRemoteContract } from '#tests/support/sync/remote-contract.ts';
+import { loopbackNetwork } from '#tests/support/sync/storage-server.ts';
+
+describe('the contract', () => testRemoteContract(startGitHubStandIn));
+
+const NOW_MS = Date.UTC(2026, 2, 2);
+let github: GitHubStandIn;
+beforeAll(async () => {
+  github = await startGitHubStandIn();
+});
+afterAll(() => github.stop());
+
+async function remoteWith(interfere: GitHubStandIn['interfere'], network: Partial<Network> = {}) {
+  github.interfere = interfere;
+  return openRemote((await github.newStorage()).place, { ...loopbackNetwork, nowMs: () => NOW_MS, ...network });
+}
+
+const usedUp = (seconds: number) => ({
+  'x-ratelimit-remaining': '0',
+  'x-ratelimit-reset': `${NOW_MS / 1000 + seconds}`,
+});
+const limit = (seconds: number): RemoteFault => ({ kind: 'rate-limit', waitMs: seconds * 1000 });
+
+test.each<[string, StandInAnswer, RemoteFault]>([
+  ['a used-up limit lasts until its reset', { status: 403, headers: usedUp(600) }, limit(600)],
+  ['a wrong clock cannot make that longer than an hour', { status: 429, headers: usedUp(90_000) }, limit(3600)],
+  ['a secondary limit lasts as long as it says', { status: 403, headers: { 'retry-after': '120' } }, limit(120)],
+  [
+    'or a minute if it names no time',
+    { status: 403, body: { message: 'You have exceeded a secondary rate limit.' } },
+    limit(60),
+  ],
+  [
+    'any other 403 is a missing permission',
+    { status: 403, body: { message: 'Not accessible' } },
+    { kind: 'forbidden' },
+  ],
+  [
+    'a renamed repository is not followed',
+    { status: 301, headers: { location: '/repositories/1' } },
+    { kind: 'moved' },
+  ],
+  [
+    'a truncated tree is not taken for the whole',
+    { status: 200, body: { tree: [], truncated: true } },
+    { kind: 'too-large' },
+  ],
+  [
+    'a page of a proxy is not taken for an empty repository',
+    { status: 200, body: 'Sign in' },
+    { kind: 'unexpected', status: 200 },
+  ],
+  ['a failing server is tried again', { status: 502 }, { kind: 'busy', status: 502 }],
+  ['an endless answer is cut off', { status: 200, body: 'x'.repeat(10_000_001) }, { kind: 'too-large' }],
+])('%s', async (_title, answer, fault) => {
+  expect(await faultOf((await remoteWith(() => answer)).list())).toEqual(fault);
+});
+
+test('a public repository is refused', async () => {
+  const remote = await remoteWith(() => ({ status: 200, body: { private: false, default_branch: 'main' } }));
+  expect(await remote.check?.()).toEqual({ ok: false, fault: { kind: 'public-repository' } });
+});
+
+test('the files are found on the default branch if HEAD is not accepted as a tree', async () => {
+  const remote = await remoteWith(({ url }) => (url?.includes('/HEAD') ? { status: 404 } : undefined));
+  await valueOf(remote.write('a.bin', Uint8Array.of(1), null));
+  expect(await valueOf(remote.list())).toHaveLength(1);
+});
+
+test('writes are a second apart, bypass the cache, and send only headers that CORS allows', async () => {
+  const [waits, sent]: [number[], RequestInit[]] = [[], []];
+  const remote = await remoteWith(() => undefined, {
+    wait: async (ms) => void waits.push(ms),
+    fetch: (url, init) => {
+      sent.push(init);
+      return loopbackNetwork.fetch(url, init);
+    },
+  });
+  for (const name of ['a.bin', 'b.bin', 'c.bin']) await valueOf(remote.write(name, Uint8Array.of(1), null));
+  expect(waits).toEqual([1000, 1000]);
+  expect(sent[0]).toMatchObject({ cache: 'no-store', credentials: 'omit', redirect: 'manual' });
+  expect(Object.keys(sent[0]?.headers ?? {})).toEqual(['authorization', 'accept', 'content-type']);
+});

@@ -1,0 +1,152 @@
+import { expect, test } from 'vitest';
+import { failed } from '#base/result.ts';
+import type { LogEvent } from '#progress/event.ts';
+import { fileName } from '#sync/file-names.ts';
+import { LARGEST_FILE_BYTES, LARGEST_TEXT_BYTES } from '#sync/limits.ts';
+import { importKey, seal } from '#sync/sealing.ts';
+import { sync } from '#sync/sync.ts';
+import { faultOf, valueOf } from '#tests/support/stores.ts';
+import { memoryRemote } from '#tests/support/sync/memory-remote.ts';
+import { earlierGrades, keyOf, syncingDevice } from '#tests/support/sync/syncing-device.ts';
+
+/** Two devices that are in step, after each has recorded one event. */
+async function pair() {
+  const remote = memoryRemote();
+  const [phone, laptop] = [await syncingDevice(remote), await syncingDevice(remote)];
+  await phone.keep('a-secret-concept');
+  await laptop.keep('quorum');
+  for (const device of [phone, laptop, phone]) await valueOf(device.sync());
+  const [phoneFile = '', laptopFile = ''] = remote.files.keys();
+  const { key } = phone.parts;
+  const otherFile = fileName({ keyId: key.id, device: 'other', number: 1 });
+  const putOther = async (text: string) => remote.put(otherFile, await seal(key, otherFile, text));
+  remote.calls.length = 0;
+  return { remote, phone, laptop, phoneFile, laptopFile, otherFile, putOther };
+}
+
+const lines = (events: readonly object[]): string => events.map((event) => `${JSON.stringify(event)}\n`).join('');
+
+test('a sync with nothing new only lists the files', async () => {
+  const { remote, phone } = await pair();
+  expect(await valueOf(phone.sync())).toEqual({ received: 0, sent: 0, stored: 2, troubles: [] });
+  expect(remote.calls).toEqual(['list']);
+});
+
+test('a new event costs one small write and one read, however long the log is', async () => {
+  const { remote, phone, laptop, phoneFile } = await pair();
+  await valueOf(phone.store.merge(earlierGrades(3000)));
+  for (const device of [phone, laptop]) await valueOf(device.sync());
+  remote.calls.length = 0;
+  await phone.keep('lease');
+  for (const device of [phone, laptop]) await valueOf(device.sync());
+  const next = phoneFile.replace('-1.bin', '-2.bin');
+  expect(remote.calls).toEqual(['list', `write ${next}`, 'list', `read ${next}`]);
+  expect(remote.files.get(next)?.content.length).toBeLessThan(300);
+  expect(await laptop.events()).toEqual(await phone.events());
+});
+
+test('a file shows nothing of its events, and does not open under another name', async () => {
+  const { remote, laptop, phoneFile, otherFile } = await pair();
+  const content = remote.files.get(phoneFile)?.content ?? new Uint8Array();
+  for (const telltale of [Buffer.from('concept'), Buffer.of(0x1f, 0x8b, 8, 0)]) {
+    expect(Buffer.from(content).includes(telltale)).toBe(false);
+  }
+  remote.put(otherFile, content);
+  expect((await valueOf(laptop.sync())).troubles).toEqual([{ name: otherFile, trouble: 'damaged' }]);
+});
+
+test('whichever byte of a file is damaged, the others say so and its own device writes it again', async () => {
+  const { remote, phone, laptop, phoneFile } = await pair();
+  const log = await phone.events();
+  for (const place of [0, 4, 5, 20, 50]) {
+    const content = remote.files.get(phoneFile)?.content.slice() ?? new Uint8Array();
+    content[place] = (content[place] ?? 0) ^ 1;
+    remote.put(phoneFile, content);
+    expect((await valueOf(laptop.sync())).troubles).toEqual([{ name: phoneFile, trouble: 'damaged' }]);
+    for (const device of [phone, laptop]) expect((await valueOf(device.sync())).troubles).toEqual([]);
+  }
+  const newcomer = await syncingDevice(remote);
+  await valueOf(newcomer.sync());
+  for (const device of [phone, laptop, newcomer]) expect(await device.events()).toEqual(log);
+});
+
+test('a file beyond a limit or of a newer format is named, and everything else is synced', async () => {
+  const { remote, phone, laptop, otherFile, putOther } = await pair();
+  const troubleOfPhone = async () => (await valueOf(phone.sync())).troubles.map(({ trouble }) => trouble);
+  remote.put(otherFile, new Uint8Array(LARGEST_FILE_BYTES + 1));
+  expect(await troubleOfPhone()).toEqual(['too-large']);
+  expect(remote.calls).toEqual(['list']);
+  await putOther('\n'.repeat(LARGEST_TEXT_BYTES + 1));
+  expect(await troubleOfPhone()).toEqual(['too-large']);
+  remote.put(otherFile, new TextEncoder().encode('QSYN\u0002 and more'));
+  await laptop.keep('lease');
+  await valueOf(laptop.sync());
+  expect(await troubleOfPhone()).toEqual(['newer-format']);
+  expect(await phone.events()).toHaveLength(3);
+});
+
+test('events of a newer version are kept and passed on, and lines that are no events are read again later', async () => {
+  const { remote, phone, otherFile, putOther } = await pair();
+  const [first, second] = earlierGrades(2, 'other');
+  const future = { ...first, kind: 'dreamRecorded', dream: { of: 'leases' } };
+  await putOther(`${lines([future, { ...second, grade: 'superb' }])}not JSON\n`);
+  expect(await valueOf(phone.sync())).toMatchObject({
+    received: 1,
+    troubles: [{ name: otherFile, trouble: 'partly' }],
+  });
+  remote.calls.length = 0;
+  await valueOf(phone.sync());
+  await valueOf(phone.sync(true));
+  expect(remote.calls).toEqual(['list', 'list', `read ${otherFile}`]);
+  remote.files.clear();
+  await valueOf(phone.sync());
+  const newcomer = await syncingDevice(remote);
+  await valueOf(newcomer.sync());
+  expect(await newcomer.events()).toContainEqual(future);
+});
+
+test('a file cannot change an event that the log has', async () => {
+  const { phone, putOther } = await pair();
+  const [restored, fresh] = earlierGrades(2) as [LogEvent, LogEvent];
+  await valueOf(phone.store.merge([restored]));
+  await putOther(lines([{ ...restored, grade: 'again' }, fresh]));
+  expect((await valueOf(phone.sync())).received).toBe(1);
+  expect(await phone.events()).toEqual(expect.arrayContaining([restored, fresh]));
+});
+
+test('a device with another key writes nothing, and files of other programs are ignored', async () => {
+  const { remote, phone } = await pair();
+  remote.put('README.md', new Uint8Array(3));
+  const stranger = await syncingDevice(remote, { key: await importKey(keyOf(2)) });
+  expect(await faultOf(stranger.sync())).toEqual({ kind: 'wrong-key' });
+  expect((await valueOf(phone.sync())).troubles).toEqual([]);
+  expect(remote.calls).toEqual(['list', 'list']);
+});
+
+test('a log that the browser has emptied is filled again', async () => {
+  const { phone, laptop } = await pair();
+  await valueOf(phone.store.deleteEverything());
+  await valueOf(phone.sync());
+  expect(await phone.events()).toEqual(await laptop.events());
+});
+
+test('a restore counts as uploaded as soon as the upload begins, even if its answer is lost', async () => {
+  const { remote, phone } = await pair();
+  const { addedIds } = await valueOf(phone.store.merge(earlierGrades(5)));
+  const lost = async () => failed({ kind: 'unreachable' } as const);
+  await faultOf(sync({ ...phone.parts, remote: { ...remote, list: lost } }, { isThorough: false }));
+  expect(await valueOf(phone.parts.knownFiles.holdsAny(addedIds))).toBe(false);
+  await faultOf(sync({ ...phone.parts, remote: { ...remote, write: lost } }, { isThorough: false }));
+  expect(await valueOf(phone.parts.knownFiles.holdsAny(addedIds))).toBe(true);
+});
+
+test('a thorough sync notices events that left the log behind its back', async () => {
+  const { phone, laptop } = await pair();
+  const { addedIds } = await valueOf(phone.store.merge(earlierGrades(5)));
+  await valueOf(phone.sync());
+  await valueOf(phone.store.takeBack(addedIds));
+  await phone.keep('lease');
+  expect(await valueOf(phone.sync(true))).toMatchObject({ received: 5, sent: 1 });
+  await valueOf(laptop.sync());
+  expect(await laptop.events()).toHaveLength(8);
+});
