@@ -1,4 +1,4 @@
-import { useEffect, useId, useRef } from 'preact/hooks';
+import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { optionsAsRows } from '#assessment/arrange-parts.ts';
 import type { Item } from '#content/item.ts';
 import { Prose } from '#figures/prose.tsx';
@@ -16,17 +16,20 @@ interface AskedItemProps {
   readonly open: OpenItem;
   /** A line above the question. */
   readonly kicker?: string | undefined;
+  /** Whether it was answered some time ago, so that the learner has to read the question before the verdict. */
+  readonly isPast?: boolean;
   readonly onChange: AnswerProps<Item>['onChange'];
 }
 
 /** A question with the means to answer it. When it has been answered, it shows the verdict and the reasons. */
-export function AskedItem({ open: { item, shown, draft, given, comesBack }, kicker, onChange }: AskedItemProps) {
+export function AskedItem({ open: { item, shown, draft, given, comesBack }, kicker, isPast, onChange }: AskedItemProps) {
   const id = useId();
   const question = useRef<HTMLHeadingElement>(null);
   const verdict = useRef<HTMLDivElement>(null);
   const isAnswered = given !== null;
-  useEffect(() => {
-    if (isAnswered) {
+  // The focus moves before the next paint, because a screen reader stays silent once it has fallen to the document.
+  useLayoutEffect(() => {
+    if (isAnswered && !isPast) {
       verdict.current?.focus({ preventScroll: true });
       verdict.current?.scrollIntoView({ block: 'nearest' });
       return;

@@ -1,38 +1,41 @@
-import { useEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { calibration } from '#assessment/calibration.ts';
-import type { CheckResult } from '#assessment/check-result.ts';
+import { PASS_RIGHT, type CheckResult } from '#assessment/check-result.ts';
 import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
 import { Prose } from '#figures/prose.tsx';
 import type { CheckRow } from '#progress/rows.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { Icon } from '#ui/styles/icon.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { Moment } from '#ui/layout/moment.tsx';
+import { Notice } from '#ui/layout/notice.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
+import { AnswerList } from './answer-list.tsx';
 import { confidenceCounts, headOf, rereadAfter, resultOf, type Reread } from './check-attempt.ts';
 import { calibrationWords } from './check-words.ts';
 import type { CheckModel } from './check-model.ts';
 import styles from './check-screen.module.css';
-import { resultWords } from './result-words.ts';
+import { AfterFail, AfterPass } from './result-actions.tsx';
+import { resultWords, retryWords, testedOutWords } from './result-words.ts';
 
 interface AttemptResultProps {
   readonly bank: CheckBank;
-  /** The module that comes after this one, or `undefined` after the last module. */
-  readonly next: Pick<ModuleSummary, 'id' | 'title'> | undefined;
+  /** The next module whose check is not passed yet. */
+  readonly next: ModuleSummary | undefined;
   /** The sections of the module that the learner has not read. */
   readonly unread: ModuleSummary['sections'];
   readonly model: CheckModel;
   readonly attempt: CheckRow;
 }
 
-/**
- * The result of an attempt: the score, what was misjudged, the result for each objective, what to read again, and how
- * often the learner was right at each level of confidence.
- */
+/** With this many right answers, the sections that were not missed can be skipped. */
+const NEAR_MISS_RIGHT = PASS_RIGHT - 2;
+
+/** The result of an attempt: the score, what was misjudged, what to read, and every question with its answer. */
 export function AttemptResult({ bank, next, unread, model, attempt }: AttemptResultProps) {
   const { device } = useServices();
   const heading = useRef<HTMLHeadingElement>(null);
@@ -50,8 +53,13 @@ export function AttemptResult({ bank, next, unread, model, attempt }: AttemptRes
     pages.filter(({ paragraph }) => paragraph.startsWith(`${id}#`)).map((page) => ({ ...page, paragraph: id })),
   );
   const readPages = pages.filter(({ title }) => !newPages.some((page) => page.title === title));
-  const reread = newPages[0] ?? readPages[0];
-  useEffect(() => {
+  const needless = unread.map(({ id }) => id).filter((id) => newPages.every(({ paragraph }) => paragraph !== id));
+  const shortList =
+    result.right >= NEAR_MISS_RIGHT && newPages[0] && needless.length > 0
+      ? { count: newPages.length, path: `/learn/${bank.module.id}/${newPages[0].paragraph}/`, onChoose: () => model.markKnown(needless) }
+      : null;
+  const retries = model.missedItems(attempt).length;
+  useLayoutEffect(() => {
     window.scrollTo(0, 0);
     heading.current?.focus({ preventScroll: true });
     device.saveFirstPaint({ isReturning: true });
@@ -66,43 +74,42 @@ export function AttemptResult({ bank, next, unread, model, attempt }: AttemptRes
       >
         {resultWords(answers, isPassed, unread.length)}
       </Moment>
-      <Objectives bank={bank} result={result} />
-      <Missed heading="Worth reading first" bank={bank} pages={newPages} />
-      <Missed heading="Worth reading again" bank={bank} pages={readPages} />
-      <section class="stack">
-        <h3>Your confidence</h3>
-        <ul class="bullets">
-          {calibration(confidenceCounts(attempt.answers))
-            .filter(({ of }) => of > 0)
-            .map((each) => (
-              <li key={each.confidence}>{calibrationWords(each)}</li>
-            ))}
-        </ul>
-      </section>
-      <Foot>
-        {isPassed ? (
-          <Button variant="go" href={href(next ? `/learn/${next.id}/` : '/review/')}>
-            {next ? `Next module: ${next.id} ${next.title}` : 'Go to your review'}
-          </Button>
-        ) : (
-          <Button
-            variant="go"
-            href={href(reread ? pathOfParagraph(reread.paragraph, bank.module.id) : `/learn/${bank.module.id}/`)}
-          >
-            Read up on what you missed
-          </Button>
-        )}
+      {isPassed && unread.length > 0 && <Notice>{testedOutWords(bank.module.id, unread)}</Notice>}
+      {!isPassed && <Missed heading={shortList ? 'Your reading list' : 'Worth reading first'} bank={bank} pages={newPages} />}
+      <AnswerList model={model} attempt={attempt} />
+      <div class={`buttons ${styles.after}`}>
+        {retries > 0 && <Button href={`#${attempt.attempt}/retry`}>{retryWords(retries)}</Button>}
         <Button onClick={model.begin}>Take it again</Button>
-      </Foot>
+      </div>
+      {isPassed && <Missed heading="Worth reading" bank={bank} pages={newPages} />}
+      <Missed heading="Worth reading again" bank={bank} pages={readPages} />
+      <Sheet tone="list">
+        <Objectives bank={bank} result={result} isOpen={!isPassed && result.right >= PASS_RIGHT} />
+        <Disclosure summary="Your confidence">
+          <ul class="bullets">
+            {calibration(confidenceCounts(attempt.answers))
+              .filter(({ of }) => of > 0)
+              .map((each) => (
+                <li key={each.confidence}>{calibrationWords(each)}</li>
+              ))}
+          </ul>
+        </Disclosure>
+      </Sheet>
+      {isPassed ? <AfterPass next={next} hasTestedOut={unread.length > 0} /> : <AfterFail attempt={attempt.attempt} shortList={shortList} />}
     </>
   );
 }
 
-function Objectives({ bank, result }: { readonly bank: CheckBank; readonly result: CheckResult }) {
+interface ObjectivesProps {
+  readonly bank: CheckBank;
+  readonly result: CheckResult;
+  readonly isOpen: boolean;
+}
+
+function Objectives({ bank, result, isOpen }: ObjectivesProps) {
   const textOf = new Map(bank.objectives.map(({ id, text }) => [id, text]));
   return (
-    <section class="stack">
-      <h3>By objective</h3>
+    <Disclosure summary="By objective" isOpen={isOpen}>
       <ul class={`stack roomy ${styles.objectives}`}>
         {result.objectives.map(({ objective, right, of }) => (
           <li key={objective} data-right={howMany(right, of)}>
@@ -118,7 +125,7 @@ function Objectives({ bank, result }: { readonly bank: CheckBank; readonly resul
           </li>
         ))}
       </ul>
-    </section>
+    </Disclosure>
   );
 }
 

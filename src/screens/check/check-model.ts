@@ -1,8 +1,6 @@
 import { computed } from '@preact/signals';
 import { mark } from '#assessment/mark.ts';
-import { arrangeParts } from '#assessment/arrange-parts.ts';
 import type { Confidence } from '#assessment/response.ts';
-import { hashText } from '#base/random.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item, ItemHead } from '#content/item.ts';
 import type { EventBody } from '#progress/event.ts';
@@ -24,19 +22,13 @@ import {
   withAnswer,
   withSubstitutes,
 } from './check-attempt.ts';
-import { type AnswerDraft, draftOf, emptyDraft } from '#features/item/draft.ts';
+import { pageNamed, placeOfPage, type AttemptPage } from './check-place.ts';
+import { answeredItem, askedItem, type OpenCheckItem } from './check-item.ts';
+import type { AnswerDraft } from '#features/item/draft.ts';
 import { responseOf, withKey } from '#features/item/kinds.ts';
 import type { OpenItem } from '#features/item/open-item.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { stateOf } from '#features/page/screen-model.ts';
-
-export interface OpenCheckItem extends OpenItem {
-  /**
-   * Whether this is an extra question, which the learner can ask for after a wrong answer. It is neither scored nor
-   * saved.
-   */
-  readonly isVariant: boolean;
-}
 
 interface CheckState {
   /** All attempts at the check of this module, newest first. `null` until the log has been read. */
@@ -46,6 +38,10 @@ interface CheckState {
   /** How many answers of this attempt are not saved yet. */
   readonly unkept: number;
   readonly open: OpenCheckItem | null;
+  /** What is shown of a finished attempt. */
+  readonly page: AttemptPage;
+  /** The modules whose checks had been passed when the screen was opened. */
+  readonly passedModules: ReadonlySet<string>;
   /** The ids of the sections that the learner has read, or `null` if that is not known. */
   readonly readSections: ReadonlySet<string> | null;
   readonly fault: StorageFault | null;
@@ -60,6 +56,8 @@ export function createCheckModel(services: Services, bank: CheckBank) {
     attempt: null,
     unkept: 0,
     open: null,
+    page: 'result',
+    passedModules: new Set(),
     readSections: null,
     fault: null,
   });
@@ -69,6 +67,8 @@ export function createCheckModel(services: Services, bank: CheckBank) {
   const usableBank = () => (drillOf ? bank : { ...bank, drills: [] });
   const itemOf = (head: ItemHead | undefined) =>
     head && (bank.items.find(({ id }) => id === head.id) ?? drillOf?.(head));
+
+  const itemWithId = (id: string) => itemOf(headOf(id, bank));
 
   const setOpen = (change: Partial<OpenCheckItem>) => {
     const { open } = state.value;
@@ -83,25 +83,12 @@ export function createCheckModel(services: Services, bank: CheckBank) {
 
   const put = (attempt: CheckRow) => {
     const others = (state.value.attempts ?? []).filter((each) => each.attempt !== attempt.attempt);
-    set({ attempt, attempts: [attempt, ...others] });
-  };
-
-  /**
-   * The id of the attempt decides how the parts are shuffled, so the item looks the same when the learner resumes the
-   * attempt.
-   */
-  const show = (attempt: CheckRow, item: Item, isVariant: boolean): OpenCheckItem => {
-    const shown = arrangeParts(item, hashText(attempt.attempt));
-    return { item, isVariant, shown, draft: emptyDraft, given: null, comesBack: null };
+    set({ attempt, attempts: [attempt, ...others], page: 'result' });
   };
 
   const showAnswered = (attempt: CheckRow, item: Item, answer: CheckAnswer) => {
     if (state.value.open?.item.id === item.id) return;
-    set({
-      attempt,
-      unkept: 0,
-      open: { ...show(attempt, item, false), draft: draftOf(answer.response), given: answer },
-    });
+    set({ attempt, unkept: 0, open: answeredItem(attempt, item, answer) });
     if (!answer.isRight) void tellReturn(item);
   };
 
@@ -112,7 +99,7 @@ export function createCheckModel(services: Services, bank: CheckBank) {
     // The attempt stays open until its drills can be loaded, which the first page explains.
     if (head && !item) return set({ attempt: null, open: null });
     if (item === undefined && attempt.result === null) finish(attempt);
-    set({ open: item === undefined ? null : show(attempt, item, false) });
+    set({ open: item === undefined ? null : askedItem(attempt, item, false) });
   };
 
   /** Ends an attempt for whose removed items the bank has no substitutes. Only the answers that were given count. */
@@ -161,17 +148,18 @@ export function createCheckModel(services: Services, bank: CheckBank) {
   };
 
   /**
-   * Shows what `place` names: the result of an attempt, or an item that was answered. An empty place leads from a
+   * Shows what `place` names: a page of a finished attempt, or an item that was answered. An empty place leads from a
    * result back to the start. Any other place is ignored, so that it cannot take the learner away from an open
    * question.
    */
   const openPlace = (place: string) => {
     const { attempts, attempt: shown, open } = state.value;
-    const finished = attempts?.find(({ attempt, result }) => attempt === place && result !== null);
-    if (finished) return set({ attempt: finished, unkept: 0, open: null });
+    const [id, page] = place.split('/');
+    const finished = attempts?.find(({ attempt, result }) => attempt === id && result !== null);
+    if (finished) return set({ attempt: finished, page: pageNamed(page, finished), unkept: 0, open: null });
     const attempt = attempts?.find(({ answers }) => answers.some(({ item }) => item === place));
     const answer = attempt?.answers.find(({ item }) => item === place);
-    const item = itemOf(headOf(place, bank));
+    const item = itemWithId(place);
     if (attempt && answer && item) showAnswered(attempt, item, answer);
     else if (place === '' && shown?.result && open === null) set({ attempt: null });
   };
@@ -183,8 +171,8 @@ export function createCheckModel(services: Services, bank: CheckBank) {
      * is neither.
      */
     place: computed(() => {
-      const { open, attempt } = state.value;
-      if (open === null) return attempt?.attempt ?? '';
+      const { open, attempt, page } = state.value;
+      if (open === null) return attempt ? placeOfPage(attempt.attempt, page) : '';
       if (open.isVariant) return attempt?.answers.at(-1)?.item ?? '';
       return open.given ? open.item.id : '';
     }),
@@ -199,6 +187,22 @@ export function createCheckModel(services: Services, bank: CheckBank) {
     },
 
     openPlace,
+    itemWithId,
+
+    /** A question as it looked when it had been answered. */
+    answered: (attempt: CheckRow, answer: CheckAnswer): OpenItem | undefined => {
+      const item = itemWithId(answer.item);
+      return item && answeredItem(attempt, item, answer);
+    },
+
+    missedItems: ({ answers }: CheckRow): readonly Item[] =>
+      answers.flatMap(({ item, isRight }) => (isRight ? [] : (itemWithId(item) ?? []))),
+
+    answerAgain: ({ id, card }: Item, isRight: boolean) =>
+      void queue.write([{ kind: 'questionAnswered', item: id, module: bank.module.id, card, isRight }]),
+
+    markKnown: (sections: readonly string[]) =>
+      void queue.write(sections.map((section) => ({ kind: 'sectionMarked', section, module: bank.module.id, isKnown: true }))),
 
     /** Starts a new attempt with newly drawn items, and shows the first one. */
     begin: () => {
@@ -281,7 +285,7 @@ export function createCheckModel(services: Services, bank: CheckBank) {
       const { attempt } = state.value;
       if (!attempt) return;
       variantsSeen.add(item.id);
-      set({ open: show(attempt, item, true) });
+      set({ open: askedItem(attempt, item, true) });
     },
 
     next: () => {

@@ -7,7 +7,10 @@ import { PageHeader } from '#features/page/page-header.tsx';
 import type { Screen } from '#features/page/screen.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { ItemView } from './item-view.tsx';
-import { createCheckModel, type CheckModel, type OpenCheckItem } from './check-model.ts';
+import type { OpenCheckItem } from './check-item.ts';
+import { createCheckModel, type CheckModel } from './check-model.ts';
+import { PastAnswer } from './past-answer.tsx';
+import { RetryMissed } from './retry-missed.tsx';
 import { AttemptResult } from './attempt-result.tsx';
 import { CheckStart } from './check-start.tsx';
 import styles from './check-screen.module.css';
@@ -15,8 +18,8 @@ import styles from './check-screen.module.css';
 interface CheckData {
   readonly bank: CheckBank;
   readonly sections: ModuleSummary['sections'];
-  /** The module that comes after this one, or `undefined` after the last module. */
-  readonly next: Pick<ModuleSummary, 'id' | 'title'> | undefined;
+  /** The other modules that have a check, beginning with the one after this. */
+  readonly others: readonly ModuleSummary[];
 }
 
 export const checkScreen: Screen<CheckData> = {
@@ -25,19 +28,23 @@ export const checkScreen: Screen<CheckData> = {
     const [bank, { modules }] = await Promise.all([content.check(module), content.track()]);
     if (!bank) return undefined;
     const at = modules.findIndex(({ id }) => id === module);
-    return { bank, sections: modules[at]?.sections ?? [], next: modules[at + 1] };
+    const others = [...modules.slice(at + 1), ...modules.slice(0, at)].filter(({ items }) => items > 0);
+    return { bank, sections: modules[at]?.sections ?? [], others };
   },
   title: ({ bank }) => `Check ${bank.module.id}: ${bank.module.title}`,
   View: CheckView,
 };
 
-function CheckView({ data: { bank, sections, next } }: { readonly data: CheckData }) {
+function CheckView({ data: { bank, sections, others } }: { readonly data: CheckData }) {
   const services = useServices();
   const model = useMemo(() => createCheckModel(services, bank), []);
-  const { open, attempt, unkept, readSections, fault } = model.state.value;
+  const { open, attempt, unkept, page, passedModules, readSections, fault } = model.state.value;
+  const next = others.find(({ id }) => !passedModules.has(id));
   const unread = sections.filter(({ id }) => readSections?.has(id) === false);
   const isOpen = open !== null;
   const isSaving = !isOpen && unkept > 0 && fault === null;
+  const finished = !open && !isSaving ? attempt : null;
+  const isInAttempt = finished !== null && page !== 'result';
   useAddress(model);
   useEffect(() => (isOpen ? services.navigation.holdUpdates() : undefined), [isOpen]);
 
@@ -50,9 +57,9 @@ function CheckView({ data: { bank, sections, next } }: { readonly data: CheckDat
       <div class="stack tight">
         <PageHeader
           title={`Check ${bank.module.id}`}
-          isHeading={!open}
+          isHeading={!open && !isInAttempt}
           back={{ path: `/learn/${bank.module.id}/`, name: bank.module.title }}
-          end={`pass at ${PASS_RIGHT} of 10`}
+          end={isInAttempt ? undefined : `pass at ${PASS_RIGHT} of 10`}
         />
         {open && <Progress model={model} open={open} />}
       </div>
@@ -61,8 +68,12 @@ function CheckView({ data: { bank, sections, next } }: { readonly data: CheckDat
         The result appears when it has been saved. If saving fails, it appears together with a notice that says so.
       */}
       {isSaving && <p class="quiet">Saving your answers.</p>}
-      {!open && attempt && !isSaving && (
-        <AttemptResult key={attempt.attempt} bank={bank} next={next} unread={unread} model={model} attempt={attempt} />
+      {finished && page === 'result' && (
+        <AttemptResult key={finished.attempt} bank={bank} next={next} unread={unread} model={model} attempt={finished} />
+      )}
+      {finished && page === 'retry' && <RetryMissed key={finished.attempt} model={model} attempt={finished} />}
+      {finished && typeof page === 'number' && (
+        <PastAnswer key={`${finished.attempt} ${page}`} bank={bank} model={model} attempt={finished} number={page} />
       )}
       {!open && !attempt && <CheckStart unread={unread} bank={bank} model={model} />}
       <StorageNotice fault={fault} onRetry={() => void model.retry()} />

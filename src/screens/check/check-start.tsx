@@ -26,6 +26,7 @@ export function CheckStart({ bank, unread, model }: CheckStartProps) {
   const { attempts } = model.state.value;
   const open = openAttempt(attempts ?? []);
   const finished = (attempts ?? []).filter(({ result }) => result !== null);
+  const isPassed = finished.some(({ result }) => result?.passed);
   const isStuck = open !== undefined && !model.canResume(open);
   const count = Math.min(CHECK_ITEMS, bank.items.length);
   return (
@@ -39,11 +40,11 @@ export function CheckStart({ bank, unread, model }: CheckStartProps) {
         You also say how sure you are of each answer. This does not affect your score, but it shows where you are
         overconfident.
       </p>
-      {!open && unread[0] && (
+      {!open && !isPassed && unread[0] && (
         <Notice
           actions={<Button href={href(`/learn/${bank.module.id}/${unread[0].id}/`)}>Read “{unread[0].title}”</Button>}
         >
-          This check covers {counted(unread.length, 'section')} that you have not read yet.
+          This check covers {counted(unread.length, 'section')} that you have not read yet. If you pass, you can skip {unread.length === 1 ? 'it' : 'them'}, and a near miss gives you a short reading list.
         </Notice>
       )}
       {open && (

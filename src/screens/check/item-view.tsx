@@ -9,7 +9,8 @@ import { HowSure } from '#features/item/how-sure.tsx';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
 import { AskedItem } from '#features/item/asked-item.tsx';
 import { nextItem } from './check-attempt.ts';
-import type { CheckModel, OpenCheckItem } from './check-model.ts';
+import type { OpenCheckItem } from './check-item.ts';
+import type { CheckModel } from './check-model.ts';
 import styles from './check-screen.module.css';
 
 interface ItemViewProps {

@@ -16,6 +16,14 @@ export function resultWords(answers: readonly NamedAnswer[], isPassed: boolean, 
   return `${misjudgedWords(missed)} ${standingWords(answers.length - missed.length, isPassed, unreadSections)}`.trim();
 }
 
+export const retryWords = (missed: number): string => `Retry ${counted(missed, 'question')}`;
+
+/** What a pass means for somebody who has not read these sections. */
+export function testedOutWords(module: string, unread: readonly { readonly cards: number }[]): string {
+  const cards = unread.reduce((sum, section) => sum + section.cards, 0);
+  return `Module ${module} counts as done, so you can skip ${unread.length === 1 ? 'its last unread section' : `its ${unread.length} unread sections`}. Your reviews will offer ${counted(cards, 'more card')}, a few each day.`;
+}
+
 function perfectWords(answers: readonly NamedAnswer[]): string {
   const doubted = answers.filter(({ confidence }) => confidence !== 'sure').length;
   if (doubted === 0) return 'Well done! You were sure of every answer, and you were right every time.';
@@ -40,9 +48,6 @@ function conceptNames(answers: readonly NamedAnswer[]): string {
 function standingWords(right: number, isPassed: boolean, unreadSections: number): string {
   if (isPassed) return 'You still passed, and your reviews will bring back what you missed.';
   if (right >= PASS_RIGHT) return 'Your score is high enough, but you also need a right answer for each objective.';
-  const advice =
-    unreadSections > 0
-      ? `Finish the ${counted(unreadSections, 'section')} you have not read`
-      : 'Review what you missed';
+  const advice = unreadSections > 0 ? 'Read the sections below' : 'Review what you missed';
   return `You need ${PASS_RIGHT} right answers to pass. ${advice}, then try again.`;
 }

@@ -1,7 +1,7 @@
 import type { CheckBank, FamilySummary } from '#content/compiled.ts';
 import type { Item } from '#content/item.ts';
 import { drillHead } from '#drills/drill-head.ts';
-import type { Level } from '#drills/family.ts';
+import { levels, type Level } from '#drills/family.ts';
 import { nextLevel, type DrillAnswer } from '#drills/next-level.ts';
 import { loadDrills, type DrillOf } from '#services/content/load-drills.ts';
 import type { StorageFault } from '#services/study/progress-service.ts';
@@ -17,6 +17,8 @@ interface DrillState {
   readonly drillOf: DrillOf | null | undefined;
   /** `null` before and after a set. `number` counts from 1 within the set. */
   readonly open: { readonly item: Item; readonly level: Level; readonly number: number } | null;
+  /** The last answers of earlier visits, which set the level to begin with. */
+  readonly earlier: readonly DrillAnswer[];
   /** All answers since the page was opened. */
   readonly answers: readonly DrillAnswer[];
   readonly fault: StorageFault | null;
@@ -25,24 +27,35 @@ interface DrillState {
 export type DrillModel = ReturnType<typeof createDrillModel>;
 
 export function createDrillModel(services: Services, family: FamilySummary, bank: CheckBank) {
-  const { state, set } = stateOf<DrillState>({ drillOf: undefined, open: null, answers: [], fault: null });
+  const { state, set } = stateOf<DrillState>({ drillOf: undefined, open: null, earlier: [], answers: [], fault: null });
   const queue = createWriteQueue(services, (fault) => set({ fault }));
+  /** The level of the next drill. */
+  const level = () => nextLevel([...state.value.earlier, ...state.value.answers]);
   const addAnswer = (isRight: boolean) => {
     const { open, answers } = state.value;
-    if (open) set({ answers: [...answers, { level: open.level, isRight }] });
+    if (!open) return;
+    set({ answers: [...answers, { level: open.level, isRight }] });
+    void queue.write([{ kind: 'drillAnswered', family: family.id, level: open.level, isRight }]);
   };
 
   return {
     state,
-    load: async () => set({ drillOf: await loadDrills() }),
+    level,
+    load: async () => {
+      const [drillOf] = await Promise.all([loadDrills(), queue.leftoversWritten]);
+      const row = await services.progress.row('practice', 'all');
+      const earlier = (row.ok ? (row.value?.drills ?? []) : []).flatMap((answer) =>
+        levels.filter((each) => answer.family === family.id && answer.level === each).map((each) => ({ ...answer, level: each })),
+      );
+      set({ drillOf, earlier });
+    },
 
     /** Begins a set, shows its next drill, or ends it. */
     next: () => {
-      const { drillOf, open, answers } = state.value;
+      const { drillOf, open } = state.value;
       if (!drillOf || open?.number === DRILLS_PER_SET) return set({ open: null });
-      const level = nextLevel(answers);
-      const item = drillOf(drillHead(family, level, services.newSeed()));
-      set({ open: { item, level, number: (open?.number ?? 0) + 1 } });
+      const item = drillOf(drillHead(family, level(), services.newSeed()));
+      set({ open: { item, level: level(), number: (open?.number ?? 0) + 1 } });
     },
 
     right: () => addAnswer(true),

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { CheckBank, FamilySummary } from '#content/compiled.ts';
 import { levels } from '#drills/family.ts';
-import { nextLevel, type DrillAnswer } from '#drills/next-level.ts';
+import type { DrillAnswer } from '#drills/next-level.ts';
 import { DrillsUnavailable } from '#features/item/drills-unavailable.tsx';
 import { UnscoredQuestion } from '#features/item/unscored-question.tsx';
 import { href } from '#services/device/navigation-service.ts';
@@ -86,7 +86,7 @@ function BetweenSets({ family, bank, model }: DrillData & { readonly model: Dril
         {hasBegun ? `${right} of ${DRILLS_PER_SET} right` : family.title}
       </h1>
       <p class="read">
-        {advice(answers)}
+        {advice(answers, model.level())}
         {answers.some(({ isRight }) => !isRight) && ' The card with this rule will come back tomorrow.'}
       </p>
       <Sheet tone="list">
@@ -112,10 +112,11 @@ function BetweenSets({ family, bank, model }: DrillData & { readonly model: Dril
 const endsOnTop = (answers: readonly DrillAnswer[]): boolean =>
   answers.slice(-1).some(({ level, isRight }) => isRight && level === levels.length);
 
-function advice(answers: readonly DrillAnswer[]): string {
+function advice(answers: readonly DrillAnswer[], level: number): string {
+  if (answers.length === 0 && level > 1) return `You go on at level ${level} of ${levels.length}, where you left off. Each set has five new problems.`;
   if (answers.length === 0)
     return 'Each set has five new problems. They get harder after two right answers in a row and easier after a miss.';
   if (endsOnTop(answers))
     return 'You solved the last drill at the hardest level, so this is a good place to stop. You will get more out of another set in a few days.';
-  return `You can stop here, or go on at level ${nextLevel(answers)}.`;
+  return `You can stop here, or go on at level ${level}.`;
 }

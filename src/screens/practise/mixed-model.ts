@@ -2,6 +2,7 @@ import { drawMixed, sectionOfItem } from '#assessment/mixed-draw.ts';
 import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
 import type { Item } from '#content/item.ts';
 import { drillAfterMiss, drillHead } from '#drills/drill-head.ts';
+import { knownSections } from '#progress/known-sections.ts';
 import { loadDrills, type DrillOf } from '#services/content/load-drills.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { StorageFault } from '#services/study/progress-service.ts';
@@ -25,6 +26,9 @@ interface MixedState {
   readonly extra: { readonly item: Item; readonly isOpen: boolean } | null;
   readonly fault: StorageFault | null;
 }
+
+const answerEvent = ({ item, bank }: MixedQuestion, isRight: boolean) =>
+  ({ kind: 'questionAnswered', item: item.id, module: bank.module.id, card: item.card, isRight }) as const;
 
 export type MixedModel = ReturnType<typeof createMixedModel>;
 
@@ -75,9 +79,10 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
 
     load: async () => {
       await queue.leftoversWritten;
-      const rows = await progress.rows('section');
+      const [rows, checks] = await Promise.all([progress.rows('section'), progress.rows('check')]);
+      if (!checks.ok) return set({ fault: checks.fault });
       if (!rows.ok) return set({ fault: rows.fault });
-      banks = await banksAbout(new Set(rows.value.flatMap(({ section, isRead }) => (isRead ? [section] : []))));
+      banks = await banksAbout(knownSections(modules, rows.value, checks.value));
       if (banks.some(({ drills }) => drills.length > 0)) drillOf = await loadDrills();
       begin();
     },
@@ -89,7 +94,9 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
 
     askExtra: (item: Item) => set({ extra: { item, isOpen: true } }),
 
-    /** Brings the card of a missed question back tomorrow, and looks for a drill to offer. */
+    right: (question: MixedQuestion) => void queue.write([answerEvent(question, true)]),
+
+    /** Brings a missed question back tomorrow, and looks for a drill to offer. */
     missed: (question: MixedQuestion, elapsedMs: number) => {
       const { card } = question.item;
       const head = drillAfterMiss(
@@ -100,7 +107,7 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
       const extra = head && drillOf ? { item: drillOf(head), isOpen: false } : null;
       set({ missed: [...state.value.missed, question], extra });
       const major = question.bank.cardMajors[card] ?? 1;
-      void queue.write([{ kind: 'recallAnswered', card, major, grade: 'again', elapsedMs }]);
+      void queue.write([{ kind: 'recallAnswered', card, major, grade: 'again', elapsedMs }, answerEvent(question, false)]);
     },
 
     /** Tries the failed write again, and then everything that waits behind it. */

@@ -53,6 +53,7 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
           key={open.item.id}
           item={open.item}
           kicker={`Question ${at + 1} of ${questions?.length} · not scored`}
+          onRight={() => model.right(open)}
           onMissed={(elapsedMs) => model.missed(open, elapsedMs)}
           onNext={model.next}
         >
@@ -88,7 +89,6 @@ function Afterwards({ model, of }: { readonly model: MixedModel; readonly of: nu
     heading.current?.focus({ preventScroll: true });
   }, []);
   const { missed } = model.state.value;
-  const cards = new Set(missed.map(({ item }) => item.card));
   return (
     <>
       <h2 tabIndex={-1} ref={heading}>
@@ -98,7 +98,7 @@ function Afterwards({ model, of }: { readonly model: MixedModel; readonly of: nu
         <p class="read">Questions are harder when topics are mixed, so expect to miss a few.</p>
       ) : (
         <section class="stack">
-          <p class="read">{counted(cards.size, 'card')} will come back tomorrow. Read up on what you missed:</p>
+          <p class="read">{counted(missed.length, 'question')} will come back tomorrow. Read up on what you missed:</p>
           <Sheet tone="list">
             {missed.map(({ item, bank }) => (
               <LinkRow key={item.id} href={href(pathOfParagraph(item.teaches, bank.module.id))}>

@@ -68,7 +68,7 @@ function Attempts({ checks, modules, today }: AttemptsProps) {
       {checks.map(({ attempt, module, result, startedAt, answers, items }) => (
         <li key={attempt}>
           <LinkRow
-            href={href(`/check/${module}/`)}
+            href={href(`/check/${module}/${result ? `#${attempt}` : ''}`)}
             end={result && <span class={styles.score}>{`${result.right} of ${result.of}`}</span>}
           >
             {module} {titles.get(module)}

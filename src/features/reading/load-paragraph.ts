@@ -1,0 +1,29 @@
+import { blocksOf } from '#content/minutes.ts';
+import type { Block } from '#content/section.ts';
+import type { ContentService } from '#services/content/content-service.ts';
+
+export interface Paragraph {
+  /** The title of its section or concept. */
+  readonly title: string;
+  /** Empty for a figure, a table or code, which cannot be quoted as sentences. */
+  readonly texts: readonly string[];
+}
+
+/** Finds what a reference such as `section#block` names. Rejects if its file is not on this device. */
+export async function loadParagraph(content: ContentService, ref: string, module: string): Promise<Paragraph | undefined> {
+  const [page = '', id] = ref.split('#');
+  if (page.startsWith('concept/')) {
+    const concept = (await content.concepts()).concepts.find((each) => `concept/${each.id}` === page);
+    const text = concept?.explanation.find((each) => each.id === id)?.text;
+    return concept && { title: concept.name, texts: [text ?? concept.meaning] };
+  }
+  const section =
+    (await content.module(module))?.sections.find((each) => each.id === page) ??
+    (await content.deeper(module))?.sections.find((each) => each.id === page);
+  return section && { title: section.title, texts: textsOfBlock(blocksOf(section).find((block) => block.id === id)) };
+}
+
+export function textsOfBlock(block: Block | undefined): readonly string[] {
+  if (block?.kind === 'list') return block.items;
+  return block?.kind === 'paragraph' || block?.kind === 'incident' ? [block.text] : [];
+}

@@ -1,0 +1,27 @@
+import { useEffect, useState } from 'preact/hooks';
+import { Prose } from '#figures/prose.tsx';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { useServices } from '#services/services.ts';
+import { loadParagraph, type Paragraph } from './load-paragraph.ts';
+import { pathOfParagraph } from './paragraph-path.ts';
+import styles from './prose-block.module.css';
+
+/** Quotes the paragraph that teaches something, with a link to its place in the course. */
+export function TaughtParagraph({ paragraph, module }: { readonly paragraph: string; readonly module: string }) {
+  const { content } = useServices();
+  const [found, setFound] = useState<Paragraph | null | undefined>();
+  useEffect(() => void loadParagraph(content, paragraph, module).catch(nullIfUnavailable).then(setFound), [paragraph]);
+  if (!found) return null;
+  return (
+    <section class={styles.incident}>
+      <h2>From “{found.title}”</h2>
+      {found.texts.map((text) => (
+        <Prose as="p" class="read" key={text} text={text} />
+      ))}
+      <p>
+        <a href={href(pathOfParagraph(paragraph, module))}>Show me where</a>
+      </p>
+    </section>
+  );
+}

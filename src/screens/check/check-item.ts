@@ -1,0 +1,24 @@
+import { arrangeParts } from '#assessment/arrange-parts.ts';
+import { hashText } from '#base/random.ts';
+import type { Item } from '#content/item.ts';
+import type { CheckAnswer, CheckRow } from '#progress/rows.ts';
+import { draftOf, emptyDraft } from '#features/item/draft.ts';
+import type { OpenItem } from '#features/item/open-item.ts';
+
+export interface OpenCheckItem extends OpenItem {
+  /**
+   * Whether this is an extra question, which the learner can ask for after a wrong answer. It is neither scored nor
+   * saved.
+   */
+  readonly isVariant: boolean;
+}
+
+/** The id of the attempt decides how the parts are shuffled, so the item looks the same whenever it is shown again. */
+export function askedItem(attempt: CheckRow, item: Item, isVariant: boolean): OpenCheckItem {
+  const shown = arrangeParts(item, hashText(attempt.attempt));
+  return { item, isVariant, shown, draft: emptyDraft, given: null, comesBack: null };
+}
+
+export function answeredItem(attempt: CheckRow, item: Item, answer: CheckAnswer): OpenCheckItem {
+  return { ...askedItem(attempt, item, false), draft: draftOf(answer.response), given: answer };
+}
