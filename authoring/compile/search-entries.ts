@@ -27,6 +27,8 @@ const pages: readonly SearchEntry[] = [
     'Apply the questions to your own system.',
     'own system answers export markdown',
   ),
+  page('/you/notes/', 'Your notes', 'Your notes and bookmarks.', 'notes bookmarks markdown'),
+  page('/you/record/', 'Course record', 'A page to print once you have passed every check.', 'certificate print'),
   page('/you/', 'You', 'Your progress.', 'progress memory forecast checks'),
   page(
     '/you/settings/',

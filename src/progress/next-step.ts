@@ -21,6 +21,9 @@ export type NextStep =
 export const isPassed = (checks: readonly CheckRow[], module: string) =>
   checks.some((check) => check.module === module && check.result?.passed === true);
 
+export const passedModules = (checks: readonly CheckRow[]): ReadonlySet<string> =>
+  new Set(checks.flatMap(({ module, result }) => (result?.passed ? [module] : [])));
+
 /**
  * The section or check that the learner worked on last, if it is unfinished. Otherwise, the first thing that is not done
  * in the order of the course: an unread section, or the check of a module that is read but not passed. A pass covers

@@ -74,6 +74,35 @@ test('drills of one family follow the answers, pause after five, and grade their
   await expect.poll(grades).toEqual(['again']);
 });
 
+test('a family of drills goes on at the level where the learner left it', async () => {
+  for (const level of [1, 1, 2, 2]) await record({ kind: 'drillAnswered', family: family.id, level, isRight: true });
+  await renderScreen(drillScreen, { family: family.id }, services);
+  expect(await screen.findByText(/^You go on at level 3 of 3/)).toBeTruthy();
+  await press('Start');
+  await answerDrill(3, false);
+  await waitFor(async () => expect((await valueOf(services.progress.rows('day')))[0]?.questions).toBe(5));
+});
+
+test('the next review asks the missed questions themselves, and two about one card grade it once', async () => {
+  const items = (await services.content.check('9.1'))?.items ?? [];
+  const card = items[0]?.card ?? '';
+  const missed = items.filter((item) => item.card === card).slice(0, 2);
+  await record(cardGraded(await valueOf(previewGrades(services, card, 1)), 'again', 'recall', 0));
+  for (const { id } of missed)
+    await record({ kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
+  services.pass({ days: 1 });
+  await renderScreen(reviewScreen, {}, services);
+  for (const { prompt } of missed) {
+    await screen.findByRole('heading', { name: prompt });
+    expect(screen.getByText('A question that you missed')).toBeTruthy();
+    fireEvent.click(screen.getByRole('radio', { name: /Engines ahead/ }));
+    await press('Answer');
+    await press('Next');
+  }
+  expect(missed).toHaveLength(2);
+  await waitFor(async () => expect(await grades()).toEqual(['again', 'good']));
+});
+
 test('the page of a concept links to its drills', async () => {
   await renderScreen(conceptScreen, { concept: 'crossing' }, services);
   expect(screen.getByRole('link', { name: family.title }).getAttribute('href')).toBe(

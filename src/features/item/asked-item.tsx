@@ -22,7 +22,12 @@ interface AskedItemProps {
 }
 
 /** A question with the means to answer it. When it has been answered, it shows the verdict and the reasons. */
-export function AskedItem({ open: { item, shown, draft, given, comesBack }, kicker, isPast, onChange }: AskedItemProps) {
+export function AskedItem({
+  open: { item, shown, draft, given, comesBack },
+  kicker,
+  isPast,
+  onChange,
+}: AskedItemProps) {
   const id = useId();
   const question = useRef<HTMLHeadingElement>(null);
   const verdict = useRef<HTMLDivElement>(null);

@@ -10,7 +10,11 @@ export interface Paragraph {
 }
 
 /** Finds what a reference such as `section#block` names. Rejects if its file is not on this device. */
-export async function loadParagraph(content: ContentService, ref: string, module: string): Promise<Paragraph | undefined> {
+export async function loadParagraph(
+  content: ContentService,
+  ref: string,
+  module: string,
+): Promise<Paragraph | undefined> {
   const [page = '', id] = ref.split('#');
   if (page.startsWith('concept/')) {
     const concept = (await content.concepts()).concepts.find((each) => `concept/${each.id}` === page);

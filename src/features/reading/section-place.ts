@@ -5,8 +5,6 @@ export interface SectionPlace {
   /** Where the section is in its module, in words. */
   readonly words: string;
   readonly isDeeper: boolean;
-  /** The next core section after a core section, or the next deeper one after a deeper one. */
-  readonly next: SectionSummary | undefined;
 }
 
 export function placeOf({ sections, deeper }: ModuleSummary, id: string): SectionPlace | undefined {
@@ -15,5 +13,5 @@ export function placeOf({ sections, deeper }: ModuleSummary, id: string): Sectio
   const index = among.findIndex((section) => section.id === id);
   const section = among[index];
   const words = isDeeper ? 'Deeper section' : `Section ${index + 1} of ${sections.length}`;
-  return section && { section, words, isDeeper, next: among[index + 1] };
+  return section && { section, words, isDeeper };
 }

@@ -56,7 +56,11 @@ export function AttemptResult({ bank, next, unread, model, attempt }: AttemptRes
   const needless = unread.map(({ id }) => id).filter((id) => newPages.every(({ paragraph }) => paragraph !== id));
   const shortList =
     result.right >= NEAR_MISS_RIGHT && newPages[0] && needless.length > 0
-      ? { count: newPages.length, path: `/learn/${bank.module.id}/${newPages[0].paragraph}/`, onChoose: () => model.markKnown(needless) }
+      ? {
+          count: newPages.length,
+          path: `/learn/${bank.module.id}/${newPages[0].paragraph}/`,
+          onChoose: () => model.markKnown(needless),
+        }
       : null;
   const retries = model.missedItems(attempt).length;
   useLayoutEffect(() => {
@@ -75,7 +79,9 @@ export function AttemptResult({ bank, next, unread, model, attempt }: AttemptRes
         {resultWords(answers, isPassed, unread.length)}
       </Moment>
       {isPassed && unread.length > 0 && <Notice>{testedOutWords(bank.module.id, unread)}</Notice>}
-      {!isPassed && <Missed heading={shortList ? 'Your reading list' : 'Worth reading first'} bank={bank} pages={newPages} />}
+      {!isPassed && (
+        <Missed heading={shortList ? 'Your reading list' : 'Worth reading first'} bank={bank} pages={newPages} />
+      )}
       <AnswerList model={model} attempt={attempt} />
       <div class={`buttons ${styles.after}`}>
         {retries > 0 && <Button href={`#${attempt.attempt}/retry`}>{retryWords(retries)}</Button>}
@@ -95,7 +101,11 @@ export function AttemptResult({ bank, next, unread, model, attempt }: AttemptRes
           </ul>
         </Disclosure>
       </Sheet>
-      {isPassed ? <AfterPass next={next} hasTestedOut={unread.length > 0} /> : <AfterFail attempt={attempt.attempt} shortList={shortList} />}
+      {isPassed ? (
+        <AfterPass next={next} hasTestedOut={unread.length > 0} />
+      ) : (
+        <AfterFail attempt={attempt.attempt} shortList={shortList} />
+      )}
     </>
   );
 }

@@ -4,6 +4,7 @@ import type { Confidence } from '#assessment/response.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item, ItemHead } from '#content/item.ts';
 import type { EventBody } from '#progress/event.ts';
+import { passedModules } from '#progress/next-step.ts';
 import type { CheckAnswer, CheckRow } from '#progress/rows.ts';
 import { dueOn } from '#scheduling/next-day.ts';
 import { studyDayOf, describeDue } from '#scheduling/study-day.ts';
@@ -26,7 +27,6 @@ import { pageNamed, placeOfPage, type AttemptPage } from './check-place.ts';
 import { answeredItem, askedItem, type OpenCheckItem } from './check-item.ts';
 import type { AnswerDraft } from '#features/item/draft.ts';
 import { responseOf, withKey } from '#features/item/kinds.ts';
-import type { OpenItem } from '#features/item/open-item.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { stateOf } from '#features/page/screen-model.ts';
 
@@ -141,10 +141,10 @@ export function createCheckModel(services: Services, bank: CheckBank) {
     const [rows, sections] = await Promise.all([progress.rows('check'), progress.rows('section')]);
     if (sections.ok)
       set({ readSections: new Set(sections.value.filter(({ isRead }) => isRead).map(({ section }) => section)) });
-    if (rows.ok)
-      set({ attempts: attemptsAt(bank.module.id, rows.value).map((row) => withSubstitutes(row, bank)), fault: null });
     // The learner can take a check even if the log cannot be read. A notice explains the fault.
-    else set({ attempts: [], fault: rows.fault });
+    if (!rows.ok) return set({ attempts: [], fault: rows.fault });
+    const attempts = attemptsAt(bank.module.id, rows.value).map((row) => withSubstitutes(row, bank));
+    set({ attempts, passedModules: passedModules(rows.value), fault: null });
   };
 
   /**
@@ -189,12 +189,6 @@ export function createCheckModel(services: Services, bank: CheckBank) {
     openPlace,
     itemWithId,
 
-    /** A question as it looked when it had been answered. */
-    answered: (attempt: CheckRow, answer: CheckAnswer): OpenItem | undefined => {
-      const item = itemWithId(answer.item);
-      return item && answeredItem(attempt, item, answer);
-    },
-
     missedItems: ({ answers }: CheckRow): readonly Item[] =>
       answers.flatMap(({ item, isRight }) => (isRight ? [] : (itemWithId(item) ?? []))),
 
@@ -202,7 +196,9 @@ export function createCheckModel(services: Services, bank: CheckBank) {
       void queue.write([{ kind: 'questionAnswered', item: id, module: bank.module.id, card, isRight }]),
 
     markKnown: (sections: readonly string[]) =>
-      void queue.write(sections.map((section) => ({ kind: 'sectionMarked', section, module: bank.module.id, isKnown: true }))),
+      void queue.write(
+        sections.map((section) => ({ kind: 'sectionMarked', section, module: bank.module.id, isKnown: true })),
+      ),
 
     /** Starts a new attempt with newly drawn items, and shows the first one. */
     begin: () => {

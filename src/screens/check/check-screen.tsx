@@ -69,7 +69,14 @@ function CheckView({ data: { bank, sections, others } }: { readonly data: CheckD
       */}
       {isSaving && <p class="quiet">Saving your answers.</p>}
       {finished && page === 'result' && (
-        <AttemptResult key={finished.attempt} bank={bank} next={next} unread={unread} model={model} attempt={finished} />
+        <AttemptResult
+          key={finished.attempt}
+          bank={bank}
+          next={next}
+          unread={unread}
+          model={model}
+          attempt={finished}
+        />
       )}
       {finished && page === 'retry' && <RetryMissed key={finished.attempt} model={model} attempt={finished} />}
       {finished && typeof page === 'number' && (

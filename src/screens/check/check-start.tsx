@@ -44,7 +44,8 @@ export function CheckStart({ bank, unread, model }: CheckStartProps) {
         <Notice
           actions={<Button href={href(`/learn/${bank.module.id}/${unread[0].id}/`)}>Read “{unread[0].title}”</Button>}
         >
-          This check covers {counted(unread.length, 'section')} that you have not read yet. If you pass, you can skip {unread.length === 1 ? 'it' : 'them'}, and a near miss gives you a short reading list.
+          This check covers {counted(unread.length, 'section')} that you have not read yet. If you pass, you can skip{' '}
+          {unread.length === 1 ? 'it' : 'them'}, and a near miss gives you a short reading list.
         </Notice>
       )}
       {open && (

@@ -4,6 +4,7 @@ import { AskedItem } from '#features/item/asked-item.tsx';
 import { TaughtParagraph } from '#features/reading/taught-paragraph.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
+import { answeredItem } from './check-item.ts';
 import type { CheckModel } from './check-model.ts';
 import { retryWords } from './result-words.ts';
 import styles from './check-screen.module.css';
@@ -19,13 +20,19 @@ interface PastAnswerProps {
 /** One question of a finished attempt, with the answer given, the right one, the reasons and the paragraph. */
 export function PastAnswer({ bank, model, attempt, number }: PastAnswerProps) {
   const answer = attempt.answers[number - 1];
-  const open = answer && model.answered(attempt, answer);
+  const item = answer && model.itemWithId(answer.item);
+  const open = item && answeredItem(attempt, item, answer);
   const [words, place] = onward(attempt, number, model.missedItems(attempt).length);
   return (
     <>
       {open ? (
         <>
-          <AskedItem open={open} kicker={`Question ${number} of ${attempt.answers.length}`} isPast onChange={() => {}} />
+          <AskedItem
+            open={open}
+            kicker={`Question ${number} of ${attempt.answers.length}`}
+            isPast
+            onChange={() => {}}
+          />
           <TaughtParagraph paragraph={open.item.teaches} module={bank.module.id} />
         </>
       ) : (

@@ -64,7 +64,9 @@ function RoundOver({ done, left, attempt, onAgain }: RoundOverProps) {
         title={`${done.length - left} of ${done.length} right this time`}
         headingRef={heading}
       >
-        {left > 0 ? 'Try the others once more while the explanation is fresh.' : `You have corrected every mistake.${advice}`}
+        {left > 0
+          ? 'Try the others once more while the explanation is fresh.'
+          : `You have corrected every mistake.${advice}`}
       </Moment>
       <Foot>
         {left > 0 ? (

@@ -1,6 +1,7 @@
 import type { TrackFront, TrackIndex } from '#content/compiled.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Prose } from '#figures/prose.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
 import { SourceLine } from '#ui/text/source-line.tsx';
@@ -48,11 +49,15 @@ function LearnView({ data: { index, front } }: { readonly data: LearnData }) {
         <Difficulties front={front} />
         <Readings title="Books" readings={track.books} front={front} />
         <Readings title="Papers" readings={track.papers} front={front} />
-        <section class="stack">
-          <h2>{track.recapTitle ?? 'What it builds on'}</h2>
-          {track.recapIntro !== undefined && <Prose as="p" class="quiet" text={track.recapIntro} />}
-          <Named entries={track.recap} />
-        </section>
+        <Sheet tone="list">
+          <Disclosure summary={track.recapTitle ?? 'What it builds on'}>
+            {track.recapIntro !== undefined && <Prose as="p" class="quiet" text={track.recapIntro} />}
+            <Named entries={track.recap} />
+          </Disclosure>
+          <Disclosure summary="Where it leads">
+            <Named entries={track.leadsTo.toSorted((one, other) => Number(other.isOnPath) - Number(one.isOnPath))} />
+          </Disclosure>
+        </Sheet>
         <blockquote class={styles.quote}>
           <p>{track.quote.text}</p>
           <footer class="quiet">{track.quote.by}</footer>
@@ -72,14 +77,17 @@ interface PartProps {
 }
 
 function Path({ index, front, model }: PartProps & { readonly model: ReturnType<typeof createLearnModel> }) {
-  const { path, leadsTo } = front.track;
+  const { path } = front.track;
+  const isBegun = [...(model.states.value?.values() ?? [])].some(({ state }) => state !== 'new' && state !== 'outline');
   return (
     <section class="stack">
       <h2 class="hidden-text">The path</h2>
       <ol class={styles.path}>
-        <li class={`stack tight ${styles.end}`}>
-          <span class="quiet">{path.start}</span>
-        </li>
+        {!isBegun && (
+          <li class={`stack tight ${styles.end} ${styles.start}`}>
+            <span class="quiet">{path.start}</span>
+          </li>
+        )}
         {index.modules.map((module) => (
           <ModuleStep
             key={module.id}
@@ -91,13 +99,6 @@ function Path({ index, front, model }: PartProps & { readonly model: ReturnType<
         <li class={`stack tight ${styles.end}`}>
           <span class="quiet">Your goal</span>
           <h3>{path.end}</h3>
-          <p class="quiet">
-            Leads to{' '}
-            {leadsTo
-              .filter(({ isOnPath }) => isOnPath)
-              .map(({ name }) => name)
-              .join(', ')}
-          </p>
         </li>
       </ol>
     </section>
@@ -127,19 +128,13 @@ function Shelf({ index, front: { track, questions, records } }: PartProps) {
 
 function Difficulties({ front: { track } }: { readonly front: TrackFront }) {
   return (
-    <>
-      <section class="stack">
-        <h2>Why it is hard</h2>
-        <Named entries={track.difficulties} />
-        {track.exactly.map((text) => (
-          <Prose as="p" class="read" text={text} />
-        ))}
-      </section>
-      <section class="stack">
-        <h2>Where it leads</h2>
-        <Named entries={track.leadsTo} />
-      </section>
-    </>
+    <section class="stack">
+      <h2>Why it is hard</h2>
+      <Named entries={track.difficulties} />
+      {track.exactly.map((text) => (
+        <Prose as="p" class="read" text={text} />
+      ))}
+    </section>
   );
 }
 

@@ -32,7 +32,10 @@ export function ModuleStep({ module, state, readSections }: ModuleStepProps) {
         {module.minutes} min · {isReadable ? stateWords(module, state) : 'concepts and cards only'}
       </p>
       {isReadable && (
-        <Rail value={(state?.sectionsRead ?? 0) / module.sections.length} label={`Progress in ${module.id}`} />
+        <Rail
+          value={state?.isPassed ? 1 : (state?.sectionsRead ?? 0) / module.sections.length}
+          label={`Progress in ${module.id}`}
+        />
       )}
       <p class="quiet">{module.topics.join(' · ')}</p>
       {isReadable && <Sections module={module} state={state} readSections={readSections} />}
@@ -59,18 +62,18 @@ export function ModuleStep({ module, state, readSections }: ModuleStepProps) {
 
 /** A wide screen lists all sections and the check. A phone has room only for the one that comes next. */
 function Sections({ module, state, readSections }: ModuleStepProps) {
-  const next = module.sections.find(({ id }) => !readSections.has(id));
+  const next = state?.isPassed ? undefined : module.sections.find(({ id }) => !readSections.has(id));
   return (
     <ul class={styles.sections}>
       {module.sections.map(({ id, title, minutes }) => (
         <li key={id} data-next={id === next?.id}>
-          <LinkRow href={href(`/learn/${module.id}/${id}/`)} end={readSections.has(id) ? '✓ read' : `${minutes} min`}>
+          <LinkRow href={href(`/learn/${module.id}/${id}/`)} end={readSections.has(id) ? '✓ done' : `${minutes} min`}>
             {title}
           </LinkRow>
         </li>
       ))}
       {module.items > 0 && (
-        <li data-next={!next}>
+        <li data-next={!next && !state?.isPassed}>
           <LinkRow
             href={href(`/check/${module.id}/`)}
             end={state?.best ? `${state.best.right} of ${state.best.of}` : '10 questions'}
@@ -87,7 +90,7 @@ function stateWords(module: ModuleSummary, state: ModuleState | undefined): stri
   const best = state?.best ? ` ${state.best.right}/${state.best.of}` : '';
   switch (state?.state) {
     case 'started':
-      return `${state.sectionsRead} of ${counted(module.sections.length, 'section')} read`;
+      return `${state.sectionsRead} of ${counted(module.sections.length, 'section')} done`;
     case 'read':
       return best ? `read · best check${best}` : 'read · ready for the check';
     case 'passed':
@@ -95,6 +98,6 @@ function stateWords(module: ModuleSummary, state: ModuleState | undefined): stri
     case 'durable':
       return 'all key concepts are durable';
     default:
-      return `${counted(module.sections.length, 'section')} · not started`;
+      return `${counted(module.sections.length, 'section')} · ${best ? `best check${best}` : 'not started'}`;
   }
 }

@@ -1,5 +1,6 @@
 import type { ModuleContent, ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import type { Module, Source } from '#content/track.ts';
+import type { ModuleState } from '#progress/module-state.ts';
 import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -54,7 +55,8 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
   const model = useWatched((services) => createModuleModel(services, content.summary));
   const { module, summary } = content;
   const marks = model.marks.value;
-  const next = summary.sections.find(({ id }) => marks?.get(id) !== 'read');
+  const state = model.state.value;
+  const next = summary.sections.find(({ id }) => !isDone(marks?.get(id)));
   const isReadable = module.status === 'complete';
   return (
     <References sources={sources} meanings={content.meanings}>
@@ -66,7 +68,8 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
             The sections of this module are not written yet. You can already read its concepts and review their cards.
           </Notice>
         )}
-        {isReadable && <Sections summary={summary} marks={marks} />}
+        {isReadable && summary.items > 0 && (next || state?.isPassed) && <TestOut module={module.id} state={state} />}
+        {isReadable && <Sections summary={summary} marks={marks} state={state} />}
         <KeyConcepts data={data} />
         <Texts title="What you will be able to do" texts={module.objectives} />
         {isReadable && <Around content={content} />}
@@ -86,7 +89,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
             <Button onClick={() => print()}>Print this module</Button>
           </section>
         )}
-        {isReadable && (
+        {isReadable && !state?.isPassed && (
           <Foot>
             <Button variant="go" href={href(next ? `/learn/${module.id}/${next.id}/` : `/check/${module.id}/`)}>
               {next ? `Read: ${next.title}` : 'Take the check'}
@@ -99,14 +102,38 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
   );
 }
 
+const isDone = (mark: SectionMark | undefined): boolean => mark === 'read' || mark === 'known';
+
+/** Offers to take the check before reading, or says that it is passed. */
+function TestOut({ module, state }: { readonly module: string; readonly state: ModuleState | null }) {
+  if (state?.isPassed)
+    return (
+      <Notice
+        actions={
+          <Button variant="go" href={href('/')}>
+            See what is next
+          </Button>
+        }
+      >
+        You passed this module with {state.best?.right} of {state.best?.of}, and your reviews include its cards.
+      </Notice>
+    );
+  return (
+    <p data-print="no">
+      Know this already? <a href={href(`/check/${module}/`)}>Take the check first</a>, and skip the module if you pass.
+    </p>
+  );
+}
+
 type Marks = ReadonlyMap<string, SectionMark> | null;
 
 interface SectionsProps {
   readonly summary: ModuleSummary;
   readonly marks: Marks;
+  readonly state: ModuleState | null;
 }
 
-function Sections({ summary: { id, minutes, sections, deeper }, marks }: SectionsProps) {
+function Sections({ summary: { id, minutes, sections, deeper }, marks, state }: SectionsProps) {
   return (
     <>
       <section class="stack">
@@ -118,7 +145,12 @@ function Sections({ summary: { id, minutes, sections, deeper }, marks }: Section
           <li>
             <a href={href(`/check/${id}/`)}>
               <span>Check</span>
-              <span class="quiet">10 questions</span>
+              <span class="quiet">
+                {state?.best
+                  ? `${state.isPassed ? 'passed' : 'best'}, ${state.best.right} of ${state.best.of}`
+                  : '10 questions'}
+              </span>
+              {state?.isPassed && <Icon name="check" />}
             </a>
           </li>
         </ol>
@@ -150,11 +182,11 @@ function SectionRow({ module, section: { id, title, minutes }, marks }: SectionR
     <li>
       <a href={href(`/learn/${module}/${id}/`)}>
         <span>{title}</span>
-        <span class="quiet">{mark === 'open' ? 'in progress' : `${minutes} min`}</span>
-        {mark === 'read' && (
+        <span class="quiet">{mark === 'open' ? 'in progress' : mark === 'known' ? 'known' : `${minutes} min`}</span>
+        {isDone(mark) && (
           <>
             <Icon name="check" />
-            <span class="hidden-text">read</span>
+            {mark === 'read' && <span class="hidden-text">read</span>}
           </>
         )}
       </a>

@@ -45,7 +45,9 @@ export function createDrillModel(services: Services, family: FamilySummary, bank
       const [drillOf] = await Promise.all([loadDrills(), queue.leftoversWritten]);
       const row = await services.progress.row('practice', 'all');
       const earlier = (row.ok ? (row.value?.drills ?? []) : []).flatMap((answer) =>
-        levels.filter((each) => answer.family === family.id && answer.level === each).map((each) => ({ ...answer, level: each })),
+        levels
+          .filter((each) => answer.family === family.id && answer.level === each)
+          .map((each) => ({ ...answer, level: each })),
       );
       set({ drillOf, earlier });
     },

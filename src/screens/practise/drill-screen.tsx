@@ -113,7 +113,8 @@ const endsOnTop = (answers: readonly DrillAnswer[]): boolean =>
   answers.slice(-1).some(({ level, isRight }) => isRight && level === levels.length);
 
 function advice(answers: readonly DrillAnswer[], level: number): string {
-  if (answers.length === 0 && level > 1) return `You go on at level ${level} of ${levels.length}, where you left off. Each set has five new problems.`;
+  if (answers.length === 0 && level > 1)
+    return `You go on at level ${level} of ${levels.length}, where you left off. Each set has five new problems.`;
   if (answers.length === 0)
     return 'Each set has five new problems. They get harder after two right answers in a row and easier after a miss.';
   if (endsOnTop(answers))

@@ -107,7 +107,10 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
       const extra = head && drillOf ? { item: drillOf(head), isOpen: false } : null;
       set({ missed: [...state.value.missed, question], extra });
       const major = question.bank.cardMajors[card] ?? 1;
-      void queue.write([{ kind: 'recallAnswered', card, major, grade: 'again', elapsedMs }, answerEvent(question, false)]);
+      void queue.write([
+        { kind: 'recallAnswered', card, major, grade: 'again', elapsedMs },
+        answerEvent(question, false),
+      ]);
     },
 
     /** Tries the failed write again, and then everything that waits behind it. */

@@ -1,5 +1,6 @@
 import { useEffect } from 'preact/hooks';
-import type { ModuleContent } from '#content/compiled.ts';
+import type { ModuleContent, SectionSummary } from '#content/compiled.ts';
+import { plainText } from '#content/markup.ts';
 import type { Section } from '#content/section.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
@@ -12,11 +13,13 @@ import { Sheet } from '#ui/layout/sheet.tsx';
 import type { SectionPlace } from '#features/reading/section-place.ts';
 import { PuzzleLinks } from '#features/reading/puzzle-links.tsx';
 import type { ReaderModel } from './reader-model.ts';
+import { ASK_ID } from './reader-steps.ts';
 import { ReferenceLinks } from '#features/reading/reference-links.tsx';
 import { UndoRecall } from './recall-prompts.tsx';
 import styles from './reader-screen.module.css';
 import { sectionMoment } from './section-moment.ts';
 
+const loadYourAnswer = async () => (await import('#features/notes/your-answer.tsx')).YourAnswer;
 const loadInstallOffer = async () => (await import('#features/saving/install-offer.tsx')).InstallOffer;
 
 interface ReaderEndProps {
@@ -32,15 +35,26 @@ interface ReaderEndProps {
  */
 export function ReaderEnd({ content, section, model, place }: ReaderEndProps) {
   const { device } = useServices();
-  const { isRead, readBefore, recalled, fault } = model.state.value;
+  const { isRead, readBefore, markedKnown, recalled, fault } = model.state.value;
   const grades = recalled.map(({ grade }) => grade);
   const { endsModule, drawing, extent, words } = sectionMoment(content.summary, section.id, readBefore, grades);
+  const isSkipped = markedKnown.includes(section.id);
+  // Somebody who reads a module again goes through it in order, and anybody else to what they have not done yet.
+  const among = place?.isDeeper ? content.summary.deeper : content.summary.sections;
+  const later = among.slice(among.findIndex(({ id }) => id === section.id) + 1);
+  const next = later.find(({ id }) => readBefore.includes(section.id) || !readBefore.includes(id));
+  const ask = {
+    key: `${section.id}#${ASK_ID}`,
+    module: section.module,
+    title: section.title,
+    quote: plainText(section.ask.text),
+  };
   // The last word takes up its space from the start, so that the title does not move when it appears.
   const title = (
     <>
       {extent}{' '}
       <span class={isRead ? undefined : styles.unwritten} aria-hidden={!isRead || undefined}>
-        read
+        {markedKnown.length > 0 ? 'done' : 'read'}
       </span>
     </>
   );
@@ -53,12 +67,19 @@ export function ReaderEnd({ content, section, model, place }: ReaderEndProps) {
     <>
       <article class="stack loose">
         <Moment drawing={drawing} heading="h1" title={isRead || fault === null ? title : section.title}>
+          {isSkipped && 'You have marked this section as known. '}
           {words}
         </Moment>
+        {isSkipped && (
+          <Button variant="quiet" onClick={() => model.markKnown(false)}>
+            Undo, and read it
+          </Button>
+        )}
         <PuzzleLinks title="Try a puzzle" of={{ section: section.id }} />
-        <Sheet>
+        <Sheet id={ASK_ID}>
           <h2>Ask this about your system</h2>
-          <Prose as="p" class="read" text={section.ask.text} />
+          <Prose as="p" class="read" id={`${ASK_ID}-question`} text={section.ask.text} />
+          <Deferred load={loadYourAnswer} props={{ place: ask, describedBy: `${ASK_ID}-question` }} />
           <p>
             <a href={href(`/questions/#${section.ask.question}`)}>Questions to ask</a>
           </p>
@@ -72,7 +93,7 @@ export function ReaderEnd({ content, section, model, place }: ReaderEndProps) {
       <Foot>
         <div class={`buttons ${styles.pinned}`}>
           <Button href={href('/')}>Stop here</Button>
-          <Onward module={content.module.id} place={place} endsModule={endsModule} />
+          <Onward module={content.module.id} isDeeper={place?.isDeeper === true} next={endsModule ? undefined : next} />
         </div>
       </Foot>
     </>
@@ -81,22 +102,22 @@ export function ReaderEnd({ content, section, model, place }: ReaderEndProps) {
 
 interface OnwardProps {
   readonly module: string;
-  readonly place: SectionPlace | undefined;
-  readonly endsModule: boolean;
+  readonly isDeeper: boolean;
+  readonly next: SectionSummary | undefined;
 }
 
 /** The main action at the end: the next section, or else the check. After the last deeper section it is the module. */
-function Onward({ module, place, endsModule }: OnwardProps) {
-  if (place?.next && !endsModule) {
+function Onward({ module, isDeeper, next }: OnwardProps) {
+  if (next) {
     return (
-      <Button variant="go" href={href(`/learn/${module}/${place.next.id}/`)}>
-        Next: {place.next.title}
+      <Button variant="go" href={href(`/learn/${module}/${next.id}/`)}>
+        Next: {next.title}
       </Button>
     );
   }
   return (
-    <Button variant="go" href={href(place?.isDeeper ? `/learn/${module}/` : `/check/${module}/`)}>
-      {place?.isDeeper ? 'Back to the module' : 'Take the check'}
+    <Button variant="go" href={href(isDeeper ? `/learn/${module}/` : `/check/${module}/`)}>
+      {isDeeper ? 'Back to the module' : 'Take the check'}
     </Button>
   );
 }

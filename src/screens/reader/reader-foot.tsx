@@ -23,7 +23,7 @@ interface ReaderFootProps {
 /** The buttons below the text. Where they are not pinned, a figure that is under way has the main button itself. */
 export function ReaderFoot({ model, stepsBack, onForward, onBack }: ReaderFootProps) {
   const actions = useContext(PinnedActions);
-  const { at, awaitsVerdict } = model.state.value;
+  const { at, awaitsVerdict, isRead } = model.state.value;
   const isOwed = model.owed.value !== undefined;
   const nextVariant = awaitsVerdict ? 'plain' : 'go';
   const goBack = () => {
@@ -39,6 +39,7 @@ export function ReaderFoot({ model, stepsBack, onForward, onBack }: ReaderFootPr
     >
       <div class={`buttons ${actions ? styles.pinned : 'even'}`}>
         {at > 0 && <Button onClick={goBack}>Back</Button>}
+        {at === 0 && !isRead && <Button onClick={() => model.markKnown(true)}>I know this</Button>}
         {(isOwed || !actions) && (
           <Button variant={isOwed ? 'quiet' : nextVariant} onClick={onForward}>
             {isOwed ? 'Skip' : 'Next'}
@@ -111,6 +112,10 @@ function useScrollTowards(target: () => Element | null, button: RefObject<HTMLEl
     };
   });
   if (!hasMore) return null;
-  return () =>
-    scrollBy({ top: Math.min(hiddenPx() + MARGIN_PX, visiblePx() - OVERLAP_PX), behavior: scrollBehavior() });
+  return () => {
+    // The way is divided into equal parts, so that the last tap never moves just a line or two.
+    const wayPx = hiddenPx() + MARGIN_PX;
+    const taps = Math.ceil(wayPx / Math.max(1, visiblePx() - OVERLAP_PX));
+    scrollBy({ top: wayPx / taps, behavior: scrollBehavior() });
+  };
 }

@@ -1,5 +1,4 @@
 import { computed } from '@preact/signals';
-import type { CheckBank, ModuleContent } from '#content/compiled.ts';
 import type { Item } from '#content/item.ts';
 import { blocksOf, predictionOf } from '#content/minutes.ts';
 import { majorOf } from '#content/revision.ts';
@@ -12,19 +11,7 @@ import type { StorageFault } from '#services/study/progress-service.ts';
 import { gradesUndone } from '#features/cards/grades-undone.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { stateOf } from '#features/page/screen-model.ts';
-
-/** What a section needs beside its own text. Only deeper sections have questions at the end. */
-export interface ReadContent extends ModuleContent {
-  readonly bank?: CheckBank;
-}
-
-/** The steps of a section: the guess, the screens, the recall prompts, the questions of a deeper section, and the end. */
-export type Step =
-  | { readonly kind: 'guess' }
-  | { readonly kind: 'screen'; readonly screen: Section['screens'][number] }
-  | { readonly kind: 'recall' }
-  | { readonly kind: 'questions'; readonly bank: CheckBank; readonly items: readonly Item[] }
-  | { readonly kind: 'end' };
+import { ASK_ID, runsBefore, stepOfBlock, stepsOf, type ReadContent, type Step } from './reader-steps.ts';
 
 interface Recalled {
   readonly card: string;
@@ -48,38 +35,13 @@ interface ReaderState {
    * visit.
    */
   readonly isRead: boolean;
+  /** The sections of this module that are only marked as known. */
+  readonly markedKnown: readonly string[];
   /** The ids of the sections that had been read when this visit began. */
   readonly readBefore: readonly string[];
   /** Why the last write failed, or `null`. `retry` tries again. */
   readonly fault: StorageFault | null;
   readonly isLoaded: boolean;
-}
-
-function stepsOf({ id, screens }: Section, { bank }: ReadContent): readonly Step[] {
-  const items = bank?.items.filter(({ teaches }) => teaches.startsWith(`${id}#`)) ?? [];
-  return [
-    { kind: 'guess' },
-    ...screens.map((screen) => ({ kind: 'screen', screen }) as const),
-    { kind: 'recall' },
-    ...(bank && items.length > 0 ? [{ kind: 'questions', bank, items } as const] : []),
-    { kind: 'end' },
-  ];
-}
-
-/** The index of the step that shows a block, or -1. */
-export function stepOfBlock(section: Section, block: string): number {
-  const screen = section.screens.findIndex(({ blocks }) => blocks.some(({ id }) => id === block));
-  return screen < 0 ? -1 : screen + 1;
-}
-
-/** The runs to predict that come before a block on the same screen. */
-function runsBefore(section: Section, block: string): readonly string[] {
-  const blocks = section.screens[stepOfBlock(section, block) - 1]?.blocks ?? [];
-  const before = blocks.slice(
-    0,
-    blocks.findIndex(({ id }) => id === block),
-  );
-  return before.filter(predictionOf).map(({ id }) => id);
 }
 
 /** All points are a good answer, at least half of them a hesitant one, and fewer a miss. */
@@ -102,6 +64,7 @@ export function createReaderModel(services: Services, content: ReadContent, sect
     awaitsVerdict: false,
     recalled: [],
     isRead: false,
+    markedKnown: [],
     readBefore: [],
     fault: null,
     isLoaded: false,
@@ -162,7 +125,7 @@ export function createReaderModel(services: Services, content: ReadContent, sect
     const events = isFinished ? answer : [...answer, read];
     isFinished = true;
     if (events.length === 0) return;
-    set({ isRead: false });
+    set({ isRead: false, markedKnown: state.value.markedKnown.filter((id) => id !== section.id) });
     return queue.write(events, (written) => {
       set({ isRead: true });
       onWritten?.(written);
@@ -195,11 +158,14 @@ export function createReaderModel(services: Services, content: ReadContent, sect
         const row = visited.find((each) => each.section === section.id);
         const readBefore = visited.filter((each) => each.isRead).map((each) => each.section);
         const kept = row && !row.isRead ? row.screen : -1;
-        const named = block === null ? -1 : stepOfBlock(section, block);
+        const markedKnown = visited
+          .filter((each) => each.isSkipped && each.module === section.module)
+          .map((each) => each.section);
+        const named = block === ASK_ID && row?.isRead ? steps.length - 1 : stepOfBlock(section, block ?? '');
         if (block !== null) skip(runsBefore(section, block));
         const at = isMoved ? state.value.at : Math.min(named >= 0 ? named : Math.max(0, kept), steps.length - 1);
         const isRead = state.value.isRead || row?.isRead === true;
-        set({ at, choices: { ...choices, ...state.value.choices }, isRead, readBefore, isLoaded: true });
+        set({ at, choices: { ...choices, ...state.value.choices }, isRead, markedKnown, readBefore, isLoaded: true });
         if (named >= 0 && !isMoved) placeToKeep = kept;
         else if (rows.ok && row === undefined && !isMoved) reached(at);
         return rows;
@@ -221,6 +187,22 @@ export function createReaderModel(services: Services, content: ReadContent, sect
     /** After the recall prompts, this goes back to the text, so that nothing is asked twice on one visit. */
     back: () => goTo(Math.min(state.value.at, recallAt) - 1),
     goTo,
+    /** A section ends only through its recall prompts, and they are asked once on each visit. */
+    jumpTo: (at: number) => goTo(at < recallAt ? at : isFinished ? Math.max(at, recallAt + 1) : recallAt),
+
+    /** Skips the section as already known, or takes that back. */
+    markKnown: (isKnown: boolean) => {
+      const others = (ids: readonly string[]) => ids.filter((id) => id !== section.id);
+      const markedKnown = [...others(state.value.markedKnown), ...(isKnown ? [section.id] : [])];
+      isMoved = true;
+      set({
+        at: isKnown ? steps.length - 1 : 0,
+        isRead: isKnown,
+        markedKnown,
+        readBefore: others(state.value.readBefore),
+      });
+      void queue.write([{ kind: 'sectionMarked', section: section.id, module: section.module, isKnown }]);
+    },
 
     guess: (choice: string) => {
       const option = section.guess.options.find(({ id }) => id === choice);
@@ -280,9 +262,12 @@ export function createReaderModel(services: Services, content: ReadContent, sect
       ]);
     },
 
-    /** Brings the card of a missed question back tomorrow. */
-    missed: (card: string, major: number, elapsedMs: number) =>
-      void queue.write([{ kind: 'recallAnswered', card, major, grade: 'again', elapsedMs }]),
+    /** Brings a missed question back tomorrow. */
+    missed: ({ id, card }: Item, major: number, elapsedMs: number) =>
+      void queue.write([
+        { kind: 'recallAnswered', card, major, grade: 'again', elapsedMs },
+        { kind: 'questionAnswered', item: id, module: section.module, card, isRight: false },
+      ]),
 
     /** Ends a section that has nothing more to recall. */
     finish: () => void finish([]),

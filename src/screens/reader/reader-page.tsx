@@ -12,6 +12,7 @@ import { SourceList } from '#ui/text/source-list.tsx';
 import { citedOrder } from '#features/reading/cited-order.ts';
 import { ProseBlock } from '#features/reading/prose-block.tsx';
 import { References } from '#features/reading/references.tsx';
+import { Bookmark, canBookmark, type Bookmarks } from './bookmarks.tsx';
 import type { ReaderModel } from './reader-model.ts';
 import styles from './reader-screen.module.css';
 
@@ -52,6 +53,7 @@ interface ReaderPageProps {
   readonly content: ModuleContent;
   readonly section: Section;
   readonly screen: Section['screens'][number];
+  readonly bookmarks: Bookmarks;
   readonly kicker: string;
   readonly model: ReaderModel;
 }
@@ -60,7 +62,7 @@ interface ReaderPageProps {
  * One screen of a section, and the sources that it cites. Everything after a run is hidden until the learner has
  * predicted or skipped it, because it tells how the run ends.
  */
-export function ReaderPage({ content, section, screen, kicker, model }: ReaderPageProps) {
+export function ReaderPage({ content, section, screen, kicker, model, bookmarks }: ReaderPageProps) {
   const owed = model.owed.value;
   const blocks = owed ? screen.blocks.slice(0, screen.blocks.indexOf(owed) + 1) : screen.blocks;
   const sources = citedOrder(blocks, content.sources);
@@ -69,11 +71,12 @@ export function ReaderPage({ content, section, screen, kicker, model }: ReaderPa
     <References sources={sources} meanings={content.meanings}>
       <article class="stack loose">
         <p class="kicker">{kicker}</p>
-        <h1>{screen.title}</h1>
+        <h1 key={screen.title}>{screen.title}</h1>
         <div class="stack loose" data-lesson-text>
           {blocks.map((block) => (
             <Fragment key={block.id}>
               <AnyBlock section={section.id} block={block} records={content.records} model={model} />
+              {canBookmark(block) && <Bookmark section={section} block={block} bookmarks={bookmarks} />}
               {block === answersGuess && block !== owed && <GuessAnswered section={section} model={model} />}
             </Fragment>
           ))}

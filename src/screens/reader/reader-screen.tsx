@@ -8,7 +8,7 @@ import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { Deferred } from '#ui/layout/deferred.tsx';
 import { Icon } from '#ui/styles/icon.tsx';
-import { Segments } from '#ui/controls/segments.tsx';
+import { IconButton } from '#ui/controls/icon-button.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { useMedia } from '#ui/layout/use-media.ts';
 import { OnPaper } from '#features/print/on-paper.tsx';
@@ -16,9 +16,12 @@ import { PageHeader } from '#features/page/page-header.tsx';
 import type { Screen } from '#features/page/screen.ts';
 import { placeOf, type SectionPlace } from '#features/reading/section-place.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { canBookmark, useBookmarks, type Bookmarks } from './bookmarks.tsx';
 import { ReaderEnd } from './reader-end.tsx';
 import { ReaderFoot } from './reader-foot.tsx';
-import { createReaderModel, type ReadContent, type ReaderModel } from './reader-model.ts';
+import { createReaderModel, type ReaderModel } from './reader-model.ts';
+import type { ReadContent } from './reader-steps.ts';
+import { StepBar } from './step-bar.tsx';
 import { RecallPrompts } from './recall-prompts.tsx';
 import styles from './reader-screen.module.css';
 import { GuessFirst, ReaderPage } from './reader-page.tsx';
@@ -81,6 +84,8 @@ function ReaderView({ data }: { readonly data: ReaderData }) {
   const actions = useMemo(() => signal<readonly FigureAction[]>([]), []);
   const isPinned = useMedia(PINNED_FOOT) && model.step.value.kind === 'screen';
   const place = placeOf(content.summary, section.id);
+  const step = model.step.value;
+  const bookmarks = useBookmarks(at);
   return (
     <>
       <div class={`page ${styles.reader}`} data-wide data-hue={content.module.hue}>
@@ -90,12 +95,22 @@ function ReaderView({ data }: { readonly data: ReaderData }) {
             isHeading={false}
             title={section.title}
             back={{ path: `/learn/${content.module.id}/`, name: content.module.title }}
-            end={<span class="quiet">{place?.section.minutes ?? 1} min</span>}
+            end={
+              step.kind === 'screen' && step.screen.blocks.some(canBookmark) ? (
+                <IconButton
+                  icon={bookmarks.isChoosing ? 'cross' : 'bookmark'}
+                  label={bookmarks.isChoosing ? 'Cancel the bookmark' : 'Bookmark a paragraph'}
+                  onClick={() => bookmarks.setChoosing(!bookmarks.isChoosing)}
+                />
+              ) : (
+                <span class="quiet">{place?.section.minutes ?? 1} min</span>
+              )
+            }
           />
-          <Segments done={at + 1} of={model.steps.length} label={`Step ${at + 1} of ${model.steps.length}`} />
+          <StepBar model={model} onJump={(step) => turnPage(() => model.jumpTo(step))} />
         </div>
         <PinnedActions.Provider value={isPinned ? actions : null}>
-          <StepView data={data} model={model} place={place}>
+          <StepView data={data} model={model} place={place} bookmarks={bookmarks}>
             <ReaderFoot model={model} stepsBack={stepsBack} onForward={goOn} onBack={goBack} />
           </StepView>
         </PinnedActions.Provider>
@@ -131,11 +146,12 @@ interface StepViewProps {
   readonly data: ReaderData;
   readonly model: ReaderModel;
   readonly place: SectionPlace | undefined;
+  readonly bookmarks: Bookmarks;
   /** The buttons to go on, for steps that have none of their own. */
   readonly children: ComponentChildren;
 }
 
-function StepView({ data, model, place, children }: StepViewProps) {
+function StepView({ data, model, place, bookmarks, children }: StepViewProps) {
   const { content, section } = data;
   const step = model.step.value;
   const kicker = `${content.module.id} · ${place?.words}`;
@@ -150,7 +166,14 @@ function StepView({ data, model, place, children }: StepViewProps) {
     case 'screen':
       return (
         <>
-          <ReaderPage content={content} section={section} screen={step.screen} kicker={kicker} model={model} />
+          <ReaderPage
+            content={content}
+            section={section}
+            screen={step.screen}
+            kicker={kicker}
+            model={model}
+            bookmarks={bookmarks}
+          />
           {children}
         </>
       );

@@ -26,7 +26,7 @@ export function SectionQuestions({ bank, items, model }: SectionQuestionsProps) 
   if (item === undefined) return null;
   const next = () => (at + 1 < items.length ? setAt(at + 1) : model.forward());
   const miss = async (elapsedMs: number) => {
-    model.missed(item.card, bank.cardMajors[item.card] ?? 1, elapsedMs);
+    model.missed(item, bank.cardMajors[item.card] ?? 1, elapsedMs);
     const core = await content.check(bank.module.id).catch(nullIfUnavailable);
     const head = drillAfterMiss(item, core?.drills ?? [], newSeed() >>> 0);
     const drill = head && (await loadDrills())?.(head);

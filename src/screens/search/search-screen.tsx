@@ -8,8 +8,11 @@ import { Notice } from '#ui/layout/notice.tsx';
 import { ScreenHeader } from '#ui/layout/screen-header.tsx';
 import { classNames } from '#ui/styles/class-names.ts';
 import { counted } from '#features/words/counted.ts';
+import { notesMatching } from '#features/notes/note.ts';
+import { useNotes } from '#features/notes/use-notes.ts';
 import { FindField } from '#features/page/find-field.tsx';
 import type { Screen } from '#features/page/screen.ts';
+import { NoteResults } from './note-results.tsx';
 import { createSearchModel, type SearchModel } from './search-model.ts';
 import { SearchResults } from './search-results.tsx';
 import styles from './search-screen.module.css';
@@ -37,7 +40,8 @@ function SearchView() {
     return () => cancelAnimationFrame(frame);
   }, []);
 
-  const count = found && query.trim() !== '' ? found.length : null;
+  const notes = notesMatching(useNotes().notes ?? [], query);
+  const count = found && query.trim() !== '' ? found.length + notes.length : null;
   useEffect(() => {
     if (count !== null) announce(counted(count, 'result'));
   }, [count, query]);
@@ -66,6 +70,7 @@ function SearchView() {
       {model.state.value.isUnavailable && <Unavailable model={model} />}
       {count === null && <Beginning />}
       {count === 0 && <NothingFound query={query.trim()} />}
+      {count !== null && <NoteResults notes={notes} />}
       {count !== null && count > 0 && <SearchResults key={query} model={model} />}
     </div>
   );

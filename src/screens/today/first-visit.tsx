@@ -93,6 +93,12 @@ export function FirstVisit({ track: { hook, modules, subject }, answered, onAnsw
       </section>
       <section class={`stack loose ${styles.about}`}>
         <p>Quorum is a course on {subject} that runs on your phone, works offline and needs no account.</p>
+        {first && first.items > 0 && (
+          <p>
+            Know some of it already? <a href={href(`/check/${first.id}/`)}>Take the check first</a>, and skip what you
+            pass.
+          </p>
+        )}
         <ul class="stack loose">
           {modules.map(({ id, title, hue, minutes, topics }) => (
             <li key={id} class="stack tight" data-hue={hue}>

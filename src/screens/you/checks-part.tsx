@@ -1,9 +1,11 @@
 import type { ModuleSummary } from '#content/compiled.ts';
 import { PASS_RIGHT } from '#assessment/check-result.ts';
+import { isPassed } from '#progress/next-step.ts';
 import type { CheckRow } from '#progress/rows.ts';
 import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
+import { Button } from '#ui/controls/button.tsx';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
@@ -50,6 +52,9 @@ export function ChecksPart({ model, modules }: ChecksPartProps) {
           </Disclosure>
         )}
       </Sheet>
+      {modules.every(({ id, items }) => items === 0 || isPassed(checks, id)) && (
+        <Button href={href('/you/record/')}>See your course record</Button>
+      )}
     </Part>
   );
 }

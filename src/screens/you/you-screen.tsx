@@ -10,6 +10,7 @@ import { ChecksPart } from './checks-part.tsx';
 import { DaysPart } from './days-part.tsx';
 import { ForecastPart } from './forecast-part.tsx';
 import { OwnCardsPart } from './own-cards-part.tsx';
+import { NotesPart } from './notes-part.tsx';
 import { Part, YouPage } from '#features/page/you-page.tsx';
 import { RememberedPart } from './remembered-part.tsx';
 import { createYouModel } from './you-model.ts';
@@ -41,6 +42,7 @@ function YouView({ data: track }: { readonly data: TrackIndex }) {
           <ChecksPart model={model} modules={track.modules} />
         </div>
         <div class="stack">
+          <NotesPart />
           <DaysPart model={model} />
           <ForecastPart model={model} />
           <CalibrationPart model={model} />

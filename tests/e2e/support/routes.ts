@@ -23,6 +23,8 @@ export const addresses = [
   'search/',
   'search/?q=clock',
   'you/',
+  'you/notes/',
+  'you/record/',
   'you/settings/',
   'you/sources/',
   'no-such-page/',

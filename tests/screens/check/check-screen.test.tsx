@@ -206,7 +206,7 @@ test('eight right answers pass, and the result shows each objective, what to rea
   await open();
   await takeAll(2);
   expect(await screen.findByRole('heading', { name: 'Passed: 8 of 10' })).toBeTruthy();
-  const objectives = screen.getByRole('heading', { name: 'By objective' }).parentElement ?? document.body;
+  const objectives = screen.getByText('By objective').parentElement ?? document.body;
   expect(within(objectives).getAllByRole('listitem')).toHaveLength(4);
   const again = screen.getByRole('link', { name: /Two harbours/ });
   expect(again.textContent).toBe('Two harbours2 missed');
@@ -232,12 +232,51 @@ test('a learner who has not passed can take another check, with new items', asyn
   await takeAll(5);
   expect(await screen.findByRole('heading', { name: 'Not yet: 5 of 10' })).toBeTruthy();
   expect(screen.getByText(/^You were overconfident about “/)).toBeTruthy();
-  expect(screen.getByRole('link', { name: 'Read up on what you missed' }).getAttribute('href')).toContain(
-    '/two-harbours/#',
-  );
+  expect(screen.getByRole('link', { name: /^Two harbours/ }).getAttribute('href')).toContain('/two-harbours/#');
   press('Take it again');
   await screen.findByRole('img', { name: 'Question 1 of 10, 0 answered' });
   await waitFor(async () => expect((await kinds()).filter((kind) => kind === 'checkStarted')).toHaveLength(2));
+});
+
+const follow = (name: string | RegExp) => {
+  location.hash = screen.getAllByRole('link', { name })[0]?.getAttribute('href') ?? '';
+  fireEvent(window, new Event('hashchange'));
+};
+
+test('a past attempt shows each mistake with both answers, the reasons and the paragraph, also after a reload', async () => {
+  await open();
+  await takeAll(3);
+  expect(await screen.findAllByRole('link', { name: /^Missed: / })).toHaveLength(3);
+  expect(screen.getAllByRole('link', { name: /^Right: / })).toHaveLength(7);
+  follow('Go through your answers');
+  await waitFor(() => expect(location.hash).toMatch(/\/\d+$/));
+  cleanup();
+  await show();
+  expect(await screen.findByText('You chose this and were sure.')).toBeTruthy();
+  expect(screen.getByText('Right, the quay is free.', { exact: false })).toBeTruthy();
+  expect(await screen.findByRole('heading', { name: 'From “Two harbours”' })).toBeTruthy();
+  expect(document.activeElement).toBe(screen.getByRole('heading', { level: 1 }));
+});
+
+test('missed questions can be retried until they are right, and the score stays as it was', async () => {
+  await open();
+  await takeAll(2);
+  await screen.findByRole('heading', { name: 'Passed: 8 of 10' });
+  const answer = (option: RegExp) => {
+    choose(option);
+    press('Answer');
+    press('Next');
+  };
+  follow('Retry 2 questions');
+  answer(right);
+  answer(wrong);
+  expect(document.activeElement?.textContent).toBe('1 of 2 right this time');
+  press('Retry the last one');
+  answer(right);
+  expect(screen.getByText('You have corrected every mistake.')).toBeTruthy();
+  await waitFor(async () => expect((await valueOf(services.progress.rows('day')))[0]?.questions).toBe(3));
+  follow('Back to the result');
+  expect(screen.getByRole('heading', { name: 'Passed: 8 of 10' })).toBeTruthy();
 });
 
 test('earlier attempts are listed, with links to their results', async () => {

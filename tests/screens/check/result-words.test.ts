@@ -31,6 +31,6 @@ test('if a high score does not pass, the result says why', () => {
   );
 });
 
-test('a learner who has not read the whole module is advised to finish it', () => {
-  expect(resultWords([miss('Retry')], false, 4)).toContain('Finish the 4 sections you have not read');
+test('a learner who has not read the whole module is pointed to the reading list', () => {
+  expect(resultWords([miss('Retry')], false, 4)).toContain('Read the sections below');
 });

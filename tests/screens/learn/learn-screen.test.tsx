@@ -18,11 +18,11 @@ test('the page of the track says what it is about, where it leads, and what to r
   await renderScreen(learnScreen, {}, fakeServices());
   expect(screen.getByRole('heading', { level: 1, name: 'Ferries' })).toBeTruthy();
   expect(screen.getByRole('link', { name: '9.1 Crossing' }).getAttribute('href')).toBe('/learn/9.1/');
-  for (const name of ['Books', 'Papers', 'Why it is hard', 'Where it leads'])
+  for (const name of ['Books', 'Papers', 'Why it is hard'])
     expect(screen.getByRole('heading', { level: 2, name })).toBeTruthy();
   expect(screen.getByText('START')).toBeTruthy();
   expect(screen.getByRole('heading', { name: 'END' })).toBeTruthy();
-  expect(screen.getByText('Leads to sailing')).toBeTruthy();
+  expect(screen.getByText('Where it leads').closest('details')?.open).toBe(false);
   expect(screen.getByText('Ships are safe in harbour.')).toBeTruthy();
 });
 
@@ -31,7 +31,8 @@ test('the state of a module changes from open to begun, read and passed', async 
   await renderScreen(learnScreen, {}, services);
   expect(screen.getByText(/1 sections? · not started/)).toBeTruthy();
   await record(services, { kind: 'sectionReached', section: 'two-harbours', module: '9.1', screen: 1 });
-  expect(await screen.findByText(/0 of 1 section read/)).toBeTruthy();
+  expect(await screen.findByText(/0 of 1 section done/)).toBeTruthy();
+  expect(screen.queryByText('START')).toBeNull();
   await record(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
   expect(await screen.findByText(/read · ready for the check/)).toBeTruthy();
   await waitFor(() =>

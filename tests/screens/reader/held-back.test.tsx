@@ -7,7 +7,8 @@ import type { ModuleContent } from '#content/compiled.ts';
 import { plainText } from '#content/markup.ts';
 import { proseOf } from '#content/minutes.ts';
 import type { Section } from '#content/section.ts';
-import { createReaderModel, stepOfBlock } from '#screens/reader/reader-model.ts';
+import { createReaderModel } from '#screens/reader/reader-model.ts';
+import { stepOfBlock } from '#screens/reader/reader-steps.ts';
 import { ReaderPage } from '#screens/reader/reader-page.tsx';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 
@@ -36,7 +37,16 @@ function opened(content: ModuleContent, section: Section, figure: string) {
     const step = model.step.value;
     if (step.kind !== 'screen') throw new Error('The figure stands on a screen.');
     return wordsOn(
-      renderToString(<ReaderPage content={content} section={section} screen={step.screen} kicker="" model={model} />),
+      renderToString(
+        <ReaderPage
+          content={content}
+          section={section}
+          screen={step.screen}
+          kicker=""
+          model={model}
+          bookmarks={{ notes: [], isChoosing: false, setChoosing: () => {} }}
+        />,
+      ),
     );
   };
   return { model, words };

@@ -32,7 +32,7 @@ test('on a phone, the main button leads through the figure and the text before i
   expect(screen.getByText('Not quite.')).toBeTruthy();
   expect(screen.queryByRole('button', { name: 'Next' })).toBeNull();
   await press('Continue');
-  expect(scroll.mock.calls).toMatchObject([[{ top: 324 }], [{ top: 584 }]]);
+  expect(scroll.mock.calls).toMatchObject([[{ top: 324 }], [{ top: 462 }]]);
   await press('Next');
   expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('On the water');
 });

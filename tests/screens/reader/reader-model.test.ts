@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Services } from '#services/services.ts';
-import { createReaderModel, stepOfBlock } from '#screens/reader/reader-model.ts';
+import { createReaderModel } from '#screens/reader/reader-model.ts';
+import { stepOfBlock } from '#screens/reader/reader-steps.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { holdWrites } from '#tests/support/held-writes.ts';

@@ -70,7 +70,7 @@ test('from the second day on, the learner sees how much longer cards are remembe
   expect(remembered.getByRole('link', { name: /Crossing/ }).textContent).toBe('Crossing2 days');
 });
 
-test('each attempt at a check is listed with its day and its result, and links to the check', async () => {
+test('each attempt at a check is listed with its day and its result, and links to its answers', async () => {
   await record({ kind: 'checkStarted', attempt: 'a1', module: '9.1', items: ['x', 'y'] }, answer('x', true), {
     kind: 'checkFinished',
     attempt: 'a1',
@@ -83,7 +83,7 @@ test('each attempt at a check is listed with its day and its result, and links t
   await open();
   const row = part('Checks').getByRole('link', { name: /9\.1 Crossing/ });
   expect(row.textContent).toMatch(/yesterday · passed.*9 of 10/);
-  expect(row.getAttribute('href')).toBe('/check/9.1/');
+  expect(row.getAttribute('href')).toBe('/check/9.1/#a1');
   part('Confidence and accuracy').getByText('Not enough answers to tell yet.');
 });
 

@@ -1,0 +1,55 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { isPresent } from '#progress/writing.ts';
+import { useWriting } from '#features/writing/use-writing.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import type { Note, NotePlace } from './note.ts';
+import { NoteField, typeNote } from './note-field.tsx';
+import styles from './note.module.css';
+
+interface BookmarkNoteProps {
+  readonly place: NotePlace;
+  /** The note as it was read. Without one, the bookmark is made now. */
+  readonly note: Note | undefined;
+}
+
+/** A bookmark with its note. Removing it can be undone for as long as the screen stays open. */
+export function BookmarkNote({ place, note }: BookmarkNoteProps) {
+  const writing = useWriting('note', place.key, note?.row);
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [removedText, setRemovedText] = useState<string | null>(null);
+  const keep = (text: string) => {
+    typeNote(writing, place, text);
+    void writing.save();
+  };
+  useEffect(() => {
+    if (!writing.isLoaded || note) return;
+    if (!isPresent(writing.row)) keep('');
+    announce('Bookmarked.');
+    field.current?.focus();
+  }, [writing.isLoaded]);
+  const toggle = () => {
+    if (removedText === null) void writing.remove();
+    else keep(removedText);
+    setRemovedText(removedText === null ? writing.text('text') : null);
+    announce(removedText === null ? 'Bookmark removed.' : 'The bookmark is back.');
+  };
+  return (
+    <div class={styles.note}>
+      {removedText === null && (
+        <NoteField
+          writing={writing}
+          label="Your note"
+          fieldRef={field}
+          onInput={(text) => typeNote(writing, place, text)}
+        />
+      )}
+      <div class={styles.actions}>
+        <span class="quiet">{removedText !== null ? 'Removed' : writing.isSaved ? 'Saved' : 'Saves as you type'}</span>
+        <Button variant="quiet" onClick={toggle}>
+          {removedText === null ? 'Remove' : 'Undo'}
+        </Button>
+      </div>
+    </div>
+  );
+}

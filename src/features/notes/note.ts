@@ -1,0 +1,40 @@
+/**
+ * A note belongs to a paragraph, or answers the question at the end of a section. It keeps a copy of the words that it
+ * is about, so it still makes sense after the course has changed, and can be listed without loading any section.
+ */
+import { isPresent, textOf, type WritingRow } from '#progress/writing.ts';
+import { hasWordBeginning, normalized, wordsIn } from '#text-search/find-words.ts';
+import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
+
+/** What a note is about. Its key is `section#block`. */
+export interface NotePlace {
+  readonly key: string;
+  readonly module: string;
+  /** The title of the section. */
+  readonly title: string;
+  readonly quote: string;
+}
+
+export interface Note extends NotePlace {
+  /** Empty for a bookmark without a note. */
+  readonly text: string;
+  readonly path: string;
+  readonly row: WritingRow;
+}
+
+export function notesIn(rows: readonly WritingRow[]): readonly Note[] {
+  return rows.filter(isPresent).map((row) => {
+    const [module = '', title = '', quote = '', text = ''] = ['module', 'title', 'quote', 'text'].map((field) =>
+      textOf(row, field),
+    );
+    return { key: row.key, module, title, quote, text, path: pathOfParagraph(row.key, module), row };
+  });
+}
+
+/** The notes that have every word of the query, in the learner's text or in the words that it is about. */
+export function notesMatching(notes: readonly Note[], query: string): readonly Note[] {
+  const words = wordsIn(query);
+  const matches = (text: string) => words.length > 0 && words.every((word) => hasWordBeginning(normalized(text), word));
+  const found = notes.filter(({ text, quote }) => matches(`${text} ${quote}`));
+  return found.sort((one, other) => Number(matches(other.text)) - Number(matches(one.text)));
+}

@@ -1,0 +1,24 @@
+import { href } from '#services/device/navigation-service.ts';
+import { useWriting } from '#features/writing/use-writing.ts';
+import type { NotePlace } from './note.ts';
+import { NoteField, typeNote } from './note-field.tsx';
+
+/** The learner's answer to the question at the end of a section, which is kept as a note. */
+export function YourAnswer({ place, describedBy }: { readonly place: NotePlace; readonly describedBy: string }) {
+  const writing = useWriting('note', place.key);
+  return (
+    <>
+      <NoteField
+        writing={writing}
+        label="Your answer (optional)"
+        describedBy={describedBy}
+        onInput={(text) => typeNote(writing, text === '' ? null : place, text)}
+      />
+      {writing.text('text') !== '' && (
+        <p class="quiet">
+          Kept in <a href={href('/you/notes/')}>your notes</a>.
+        </p>
+      )}
+    </>
+  );
+}

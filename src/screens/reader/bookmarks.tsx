@@ -1,0 +1,62 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { plainText } from '#content/markup.ts';
+import type { Block, Section } from '#content/section.ts';
+import { useNotes } from '#features/notes/use-notes.ts';
+import { textsOfBlock } from '#features/reading/load-paragraph.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Deferred } from '#ui/layout/deferred.tsx';
+import { Icon } from '#ui/styles/icon.tsx';
+import styles from './reader-screen.module.css';
+
+const loadBookmarkNote = async () => (await import('#features/notes/bookmark-note.tsx')).BookmarkNote;
+
+export type Bookmarks = ReturnType<typeof useBookmarks>;
+
+/** The learner's notes, and whether a paragraph of the step `at` is being chosen for a new one. */
+export function useBookmarks(at: number) {
+  const { notes } = useNotes();
+  const [isChoosing, setChoosing] = useState(false);
+  useEffect(() => setChoosing(false), [at]);
+  useEffect(() => {
+    if (isChoosing) document.querySelector<HTMLElement>('[data-bookmark] button')?.focus();
+  }, [isChoosing]);
+  return { notes, isChoosing, setChoosing };
+}
+
+export const canBookmark = (block: Block): boolean => textsOfBlock(block).length > 0;
+
+interface BookmarkProps {
+  readonly section: Section;
+  readonly block: Block;
+  readonly bookmarks: Bookmarks;
+}
+
+/** What stands below a paragraph: its note, the offer to bookmark it, or usually nothing. */
+export function Bookmark({ section, block, bookmarks: { notes, isChoosing, setChoosing } }: BookmarkProps) {
+  const key = `${section.id}#${block.id}`;
+  const note = notes?.find((each) => each.key === key);
+  // A note stays on the screen once it has been shown, so that its removal can be undone.
+  const isShown = useRef(false);
+  isShown.current ||= note !== undefined;
+  if (isShown.current) {
+    const quote = textsOfBlock(block).map(plainText).join(' ');
+    return (
+      <Deferred
+        load={loadBookmarkNote}
+        props={{ place: { key, module: section.module, title: section.title, quote }, note }}
+      />
+    );
+  }
+  if (!isChoosing) return null;
+  const choose = () => {
+    isShown.current = true;
+    setChoosing(false);
+  };
+  return (
+    <div class={styles.choose} data-bookmark>
+      <Button describedBy={block.id} onClick={choose}>
+        <Icon name="bookmark" /> Bookmark this paragraph
+      </Button>
+    </div>
+  );
+}

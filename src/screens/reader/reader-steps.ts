@@ -1,0 +1,47 @@
+import type { CheckBank, ModuleContent } from '#content/compiled.ts';
+import type { Item } from '#content/item.ts';
+import { predictionOf } from '#content/minutes.ts';
+import type { Section } from '#content/section.ts';
+
+/** The id of the question about the learner's own system, on the last step. */
+export const ASK_ID = 'your-system';
+
+/** What a section needs beside its own text. Only deeper sections have questions at the end. */
+export interface ReadContent extends ModuleContent {
+  readonly bank?: CheckBank;
+}
+
+/** The steps of a section: the guess, the screens, the recall prompts, the questions of a deeper section, and the end. */
+export type Step =
+  | { readonly kind: 'guess' }
+  | { readonly kind: 'screen'; readonly screen: Section['screens'][number] }
+  | { readonly kind: 'recall' }
+  | { readonly kind: 'questions'; readonly bank: CheckBank; readonly items: readonly Item[] }
+  | { readonly kind: 'end' };
+
+export function stepsOf({ id, screens }: Section, { bank }: ReadContent): readonly Step[] {
+  const items = bank?.items.filter(({ teaches }) => teaches.startsWith(`${id}#`)) ?? [];
+  return [
+    { kind: 'guess' },
+    ...screens.map((screen) => ({ kind: 'screen', screen }) as const),
+    { kind: 'recall' },
+    ...(bank && items.length > 0 ? [{ kind: 'questions', bank, items } as const] : []),
+    { kind: 'end' },
+  ];
+}
+
+/** The index of the step that shows a block, or -1. */
+export function stepOfBlock(section: Section, block: string): number {
+  const screen = section.screens.findIndex(({ blocks }) => blocks.some(({ id }) => id === block));
+  return screen < 0 ? -1 : screen + 1;
+}
+
+/** The runs to predict that come before a block on the same screen. */
+export function runsBefore(section: Section, block: string): readonly string[] {
+  const blocks = section.screens[stepOfBlock(section, block) - 1]?.blocks ?? [];
+  const before = blocks.slice(
+    0,
+    blocks.findIndex(({ id }) => id === block),
+  );
+  return before.filter(predictionOf).map(({ id }) => id);
+}

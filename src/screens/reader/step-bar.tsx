@@ -1,0 +1,31 @@
+import { Segments } from '#ui/controls/segments.tsx';
+import type { ReaderModel } from './reader-model.ts';
+import type { Step } from './reader-steps.ts';
+import styles from './reader-screen.module.css';
+
+const stepNames = { guess: 'Guess first', recall: 'From memory', questions: 'Questions', end: 'The end' } as const;
+
+const nameOf = (step: Step): string => (step.kind === 'screen' ? step.screen.title : stepNames[step.kind]);
+
+/** Shows how far the section is. Each segment can be tapped to go to its step. */
+export function StepBar({ model, onJump }: { readonly model: ReaderModel; readonly onJump: (at: number) => void }) {
+  const { at } = model.state.value;
+  const { steps } = model;
+  return (
+    <nav class={styles.steps} aria-label="Steps of this section">
+      <Segments done={at + 1} of={steps.length} label={`Step ${at + 1} of ${steps.length}`} />
+      <div>
+        {steps.map((step, index) => (
+          <button
+            key={index}
+            type="button"
+            title={nameOf(step)}
+            aria-label={`Go to step ${index + 1}: ${nameOf(step)}`}
+            aria-current={index === at ? 'step' : undefined}
+            onClick={() => onJump(index)}
+          />
+        ))}
+      </div>
+    </nav>
+  );
+}

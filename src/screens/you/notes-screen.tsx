@@ -1,0 +1,80 @@
+import { useRef } from 'preact/hooks';
+import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { useServices } from '#services/services.ts';
+import { BookmarkNote } from '#features/notes/bookmark-note.tsx';
+import { notesIn, type Note } from '#features/notes/note.ts';
+import { useNotes } from '#features/notes/use-notes.ts';
+import { PageHeader } from '#features/page/page-header.tsx';
+import type { Screen } from '#features/page/screen.ts';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { counted } from '#features/words/counted.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { EmptyState } from '#ui/layout/empty-state.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { moveJournalToLog } from '#services/journal/journal-to-log.ts';
+import { notesMarkdown } from './notes-markdown.ts';
+import styles from './you-screen.module.css';
+
+export const notesScreen: Screen<TrackIndex> = {
+  load: (_params, content) => content.track(),
+  title: () => 'Your notes',
+  View: NotesView,
+};
+
+const FILE_NAME = 'quorum-notes.md';
+
+function NotesView({ data: { title, modules } }: { readonly data: TrackIndex }) {
+  const services = useServices();
+  const { notes, fault, retry } = useNotes();
+  // A note that is removed here stays on the screen, so that the learner can undo that.
+  const seen = useRef(new Map<string, Note>()).current;
+  for (const note of notes ?? []) seen.set(note.key, note);
+  const save = async () => {
+    // The tap has only just ended the typing in a field, whose text belongs in the file.
+    await moveJournalToLog(services);
+    const rows = await services.progress.rows('note');
+    const latest = inCourseOrder(rows.ok ? notesIn(rows.value) : (notes ?? []), modules);
+    services.device.saveFile(FILE_NAME, 'text/markdown', notesMarkdown(title, latest));
+    announce(`Saved ${counted(latest.length, 'note')} as ${FILE_NAME}.`);
+  };
+  return (
+    <div class="page">
+      <PageHeader title="Your notes" back={{ path: '/you/', name: 'You' }} />
+      <StorageNotice fault={fault} onRetry={() => void retry()} />
+      {notes && seen.size === 0 && (
+        <EmptyState title="No notes yet" action={<Button href={href('/learn/')}>Choose a section</Button>}>
+          Tap the bookmark at the top of a lesson to mark a paragraph, or answer the question at the end of a section.
+        </EmptyState>
+      )}
+      {notes && notes.length > 0 && (
+        <div class={styles.notesHead}>
+          <p class="quiet">{counted(notes.length, 'note')}</p>
+          <Button onClick={() => void save()}>Export as Markdown</Button>
+        </div>
+      )}
+      {inCourseOrder([...seen.values()], modules).map((note) => (
+        <section
+          key={note.key}
+          class={`stack ${styles.note}`}
+          data-hue={modules.find(({ id }) => id === note.module)?.hue}
+        >
+          <h2>
+            <a href={href(note.path)}>
+              {note.module} {note.title}
+            </a>
+          </h2>
+          <blockquote>{note.quote}</blockquote>
+          <BookmarkNote place={note} note={note} />
+        </section>
+      ))}
+    </div>
+  );
+}
+
+/** Notes on a section that has left the course come first. Within a section, the oldest note comes first. */
+function inCourseOrder(notes: readonly Note[], modules: readonly ModuleSummary[]): readonly Note[] {
+  const sections = modules.flatMap((module) => [...module.sections, ...module.deeper].map(({ id }) => id));
+  const placeOf = ({ key }: Note) => sections.indexOf(key.split('#')[0] ?? '');
+  return notes.toSorted((one, other) => placeOf(one) - placeOf(other) || one.row.createdAt - other.row.createdAt);
+}

@@ -1,0 +1,101 @@
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { notesIn } from '#features/notes/note.ts';
+import { readerScreen } from '#screens/reader/reader-screen.tsx';
+import { searchScreen } from '#screens/search/search-screen.tsx';
+import { notesScreen } from '#screens/you/notes-screen.tsx';
+import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
+import { valueOf } from '#tests/support/stores.ts';
+
+let services: FakeServices;
+beforeEach(() => {
+  services = fakeServices();
+});
+afterEach(cleanup);
+
+async function read(hash = '') {
+  cleanup();
+  history.replaceState(null, '', `/learn/9.1/two-harbours/${hash}`);
+  await renderScreen(readerScreen, { module: '9.1', section: 'two-harbours' }, services);
+}
+const press = async (name: string | RegExp) =>
+  fireEvent.click((await screen.findAllByRole('button', { name }))[0] as Element);
+const section = () => valueOf(services.progress.row('section', 'two-harbours'));
+const notes = async () => notesIn(await valueOf(services.progress.rows('note')));
+const hasNotes = (...texts: string[]) =>
+  waitFor(async () => expect((await notes()).map(({ text }) => text)).toEqual(texts));
+
+async function write(label: RegExp, value: string) {
+  const field = await screen.findByRole<HTMLTextAreaElement>('textbox', { name: label });
+  await waitFor(() => expect(field.readOnly).toBe(false));
+  fireEvent.input(field, { target: { value } });
+  fireEvent.blur(field);
+}
+
+async function bookmark(text: string) {
+  await read();
+  await press(/^Go to step 2/);
+  await press('Bookmark a paragraph');
+  await press('Bookmark this paragraph');
+  await hasNotes('');
+  await write(/Your note/, text);
+  await hasNotes(text);
+}
+
+test('"I know this" finishes a section at once, and can be undone', async () => {
+  await read();
+  await press('I know this');
+  expect(screen.getByText(/^You have marked this section as known/)).toBeTruthy();
+  await waitFor(async () => expect(await section()).toMatchObject({ isRead: true, isSkipped: true }));
+  await press('Undo, and read it');
+  expect(screen.getByRole('img', { name: 'Step 1 of 5' })).toBeTruthy();
+  await waitFor(async () => expect((await section())?.isRead).toBe(false));
+});
+
+test('the step bar jumps to any step, but the end is reached only through the recall prompts', async () => {
+  await read();
+  await press('Go to step 3: On the water');
+  expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('On the water');
+  await press('Go to step 5: The end');
+  expect(screen.getByRole('img', { name: 'Step 4 of 5' })).toBeTruthy();
+});
+
+test('a bookmark keeps its note beside the paragraph, and its removal can be undone', async () => {
+  await bookmark('Ask the pilot');
+  await read(`#${(await notes())[0]?.key.split('#')[1]}`);
+  expect(await screen.findByDisplayValue('Ask the pilot')).toBeTruthy();
+  await press('Remove');
+  await hasNotes();
+  await press('Undo');
+  await hasNotes('Ask the pilot');
+});
+
+test('the question about the learner’s own system is answered in place, and an emptied answer is no note', async () => {
+  await read();
+  await press('I know this');
+  await write(/Your answer/, 'We have one quay');
+  await hasNotes('We have one quay');
+  await read('#your-system');
+  expect(await screen.findByDisplayValue('We have one quay')).toBeTruthy();
+  await write(/Your answer/, '');
+  await hasNotes();
+});
+
+test('a note is found by the search, and exported as Markdown in which its text stays text', async () => {
+  await bookmark('Zanzibar <img src=x>');
+  const [note] = await notes();
+  cleanup();
+  history.replaceState(null, '', '/search/?q=zanz');
+  await renderScreen(searchScreen, {}, services);
+  expect(
+    (await screen.findByText('Zanzibar <img src=x>')).parentElement?.querySelector('a')?.getAttribute('href'),
+  ).toBe(note?.path);
+  cleanup();
+  await renderScreen(notesScreen, {}, services);
+  await press('Export as Markdown');
+  await waitFor(() => expect(services.savedFiles).toHaveLength(1));
+  const text = services.savedFiles[0]?.text ?? '';
+  expect(text).toMatch(/^# Notes on Ferries\n\n## 9\\?\.1 Two harbours\n\n> .+\n\nZanzibar /);
+  expect(text).not.toContain(' <img');
+});
