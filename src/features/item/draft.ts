@@ -1,5 +1,6 @@
 import type { Response } from '#assessment/kinds.ts';
 import type { AnswerForms } from '#assessment/response.ts';
+import { numberText } from '#ui/controls/number-typed.ts';
 
 /** An answer while it is being put together. It has the same shape for every kind of item. */
 export interface AnswerDraft {
@@ -25,6 +26,6 @@ export function draftOf(response: Response): AnswerDraft {
     chosen: [chosen].flat(),
     order,
     pairs: matches ?? filled ?? {},
-    typed: value === undefined ? '' : String(value),
+    typed: value === undefined ? '' : numberText(value),
   };
 }

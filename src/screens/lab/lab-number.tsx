@@ -1,4 +1,5 @@
 import { useId, useState } from 'preact/hooks';
+import { ambiguityWords, numberText, numberTyped } from '#ui/controls/number-typed.ts';
 import styles from './lab-screen.module.css';
 import type { Span } from '#lab/settings.ts';
 
@@ -15,8 +16,9 @@ interface LabNumberProps {
 export function LabNumber({ label, value, range: [least, most], isWhole = false, unit, onChange }: LabNumberProps) {
   const id = useId();
   const [draft, setDraft] = useState<{ readonly of: number; readonly text: string } | null>(null);
-  const text = draft?.of === value ? draft.text : String(value);
-  const number = Number(text.trim().replace(',', '.') || Number.NaN);
+  const text = draft?.of === value ? draft.text : numberText(value);
+  const number = numberTyped(text, { unit }) ?? Number.NaN;
+  const ambiguity = ambiguityWords(text, { unit });
   const isFine = number >= least && number <= most && (!isWhole || Number.isInteger(number));
   return (
     <div class={styles.field}>
@@ -31,13 +33,15 @@ export function LabNumber({ label, value, range: [least, most], isWhole = false,
         autoComplete="off"
         value={text}
         aria-invalid={!isFine}
-        aria-describedby={isFine ? undefined : `${id}-fault`}
+        aria-describedby={isFine && !ambiguity ? undefined : `${id}-fault`}
         onInput={(event) => setDraft({ of: value, text: event.currentTarget.value })}
         onChange={() => isFine && number !== value && onChange(number)}
       />
-      {!isFine && (
+      {(!isFine || ambiguity) && (
         <p class="quiet" id={`${id}-fault`}>
-          {isWhole ? 'A whole number' : 'A number'} from {least} to {most}.
+          {[ambiguity, !isFine && `${isWhole ? 'A whole number' : 'A number'} from ${least} to ${most}.`]
+            .filter(Boolean)
+            .join(' ')}
         </p>
       )}
     </div>

@@ -19,7 +19,7 @@ interface NumberSettingProps {
 export function NumberSetting({ label, unit, least, most, value, onChange }: NumberSettingProps) {
   const [typed, setTyped] = useDraft(value, String);
   const numberIn = (text: string): number | undefined => {
-    const number = numberTyped(text);
+    const number = numberTyped(text, { unit });
     return number !== undefined && Number.isInteger(number) && number >= least && number <= most ? number : undefined;
   };
   const keep = (event: Event) => {

@@ -1,7 +1,9 @@
 import type { ComponentChildren } from 'preact';
-import { useId } from 'preact/hooks';
+import { useEffect, useId } from 'preact/hooks';
+import { announce } from '#ui/layout/live-region.tsx';
 import field from './number-field.module.css';
 import css from '#ui/answers/option.module.css';
+import { ambiguityWords } from './number-typed.ts';
 import { showWholeField } from './show-whole-field.ts';
 
 interface NumberFieldProps {
@@ -19,6 +21,9 @@ interface NumberFieldProps {
 /** A text field for a number. A field of type `number` would let a scroll wheel change an answer by accident. */
 export function NumberField({ label, isLabelShown = true, unit, value, onInput, fault }: NumberFieldProps) {
   const id = useId();
+  const ambiguity = ambiguityWords(value, { unit });
+  const note = fault ?? ambiguity;
+  useEffect(() => void (ambiguity && announce(ambiguity)), [ambiguity]);
   return (
     <div class="stack roomy">
       <label class={isLabelShown ? css.legend : 'hidden-text'} for={id}>
@@ -38,8 +43,8 @@ export function NumberField({ label, isLabelShown = true, unit, value, onInput, 
         />
         <span id={`${id}-unit`}>{unit}</span>
       </div>
-      <p class="quiet" id={`${id}-fault`} hidden={fault === undefined}>
-        {fault}
+      <p class="quiet" id={`${id}-fault`} hidden={note === undefined}>
+        {note}
       </p>
     </div>
   );

@@ -19,12 +19,16 @@ export function useShortcuts(shortcuts: Shortcuts): void {
   useEffect(() => {
     const press = (event: KeyboardEvent) => {
       if (!shortcutsEnabled.value || event.defaultPrevented) return;
-      if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
+      // Some layouts need AltGr for a key such as the slash, and Windows reports that as Ctrl and Alt.
+      const isAltGraph = event.ctrlKey && event.altKey && event.getModifierState('AltGraph');
+      if (((event.ctrlKey || event.altKey) && !isAltGraph) || event.metaKey || event.repeat) return;
       const target = event.target instanceof Element ? event.target : null;
       if (target?.closest(typing) || document.querySelector('dialog[open]')) return;
       if ((event.key === ' ' || event.key === 'Enter') && target?.closest(pressable)) return;
       if (event.key.startsWith('Arrow') && target?.closest(moved)) return;
-      const action = latest.current[event.key.length === 1 ? event.key.toLowerCase() : event.key];
+      const action =
+        latest.current[event.key.length === 1 ? event.key.toLowerCase() : event.key] ??
+        (isAltGraph ? undefined : latest.current[physicalKey(event)]);
       if (action === undefined) return;
       event.preventDefault();
       action();
@@ -32,4 +36,16 @@ export function useShortcuts(shortcuts: Shortcuts): void {
     document.addEventListener('keydown', press);
     return () => document.removeEventListener('keydown', press);
   }, []);
+}
+
+/**
+ * What the key has on it on an American keyboard, for layouts that have other characters there, or else ''. A Latin letter
+ * always means itself, wherever a layout puts it.
+ */
+function physicalKey({ key, code, shiftKey }: KeyboardEvent): string {
+  const isCharacter = key.length === 1 || key === 'Dead' || key === 'Process';
+  if (!isCharacter || shiftKey || /^[a-z\d]$/i.test(key)) return '';
+  if (code === 'Slash') return '/';
+  const [, digit, letter] = /^(?:(?:Digit|Numpad)(\d)|Key([A-Z]))$/.exec(code) ?? [];
+  return digit ?? (/^[ -~]$/.test(key) ? undefined : letter?.toLowerCase()) ?? '';
 }

@@ -109,3 +109,20 @@ test('after a change, a key does only what it means now, and does nothing once i
   key(document.body, 'u');
   expect(pressed).toEqual([]);
 });
+
+test.each([
+  ['Russian', 'г', 'KeyU', {}, ['u']],
+  ['Korean', 'Process', 'KeyU', {}, ['u']],
+  ['Persian', '۱', 'Digit1', {}, ['1']],
+  ['Persian', '۱', 'Numpad1', {}, ['1']],
+  ['French', '&', 'Digit1', {}, ['1']],
+  ['French', '1', 'Digit1', { shiftKey: true }, ['1']],
+  ['Dvorak', 'u', 'KeyF', {}, ['u']],
+  ['Dvorak', 'g', 'KeyU', {}, []],
+  ['American', '!', 'Digit1', { shiftKey: true }, []],
+  ['American', 'End', 'Numpad1', {}, []],
+])('on a %s layout, %s on the key %s with %j means %j', (_layout, name, code, more, meant) => {
+  render(<Keys />);
+  key(document.body, name, { code, ...more });
+  expect(pressed).toEqual(meant);
+});

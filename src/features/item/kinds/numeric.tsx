@@ -11,9 +11,9 @@ import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';
 
 export const drawnNumeric: DrawnKind<ItemOf<'numeric'>, AnswerTo<'numeric'>> = {
   Answer: NumericAnswer,
-  answerIn: ({ typed }) => {
-    const value = numberTyped(typed);
-    return value !== undefined && Number.isFinite(value) ? { value } : undefined;
+  answerIn: ({ typed }, { unit }) => {
+    const value = numberTyped(typed, { unit });
+    return value === undefined ? undefined : { value };
   },
 };
 
@@ -24,7 +24,7 @@ const formatted = new Intl.NumberFormat('en-GB', { maximumSignificantDigits: 12 
  * learner's own, if it is a common one.
  */
 function NumericAnswer({ item, draft, onChange, isAnswered, confidence }: AnswerProps<ItemOf<'numeric'>>) {
-  const value = numberTyped(draft.typed);
+  const value = numberTyped(draft.typed, { unit: item.unit });
   if (isAnswered && value !== undefined) return <NumericReasons item={item} value={value} confidence={confidence} />;
   return (
     <NumberField
