@@ -14,8 +14,8 @@ export interface Page {
   readonly view: () => VNode;
 }
 
-/** The path as the routes know it: without query, with a trailing slash. */
-export const canonical = (path: string): string => path.replace(/[?#].*$/, '').replace(/\/*$/, '/');
+/** The path as the routes know it: without query and `index.html`, with a trailing slash. */
+export const canonical = (path: string): string => path.replace(/[?#].*$/, '').replace(/(\/+index\.html)?\/*$/, '/');
 
 /** The key gives every page a new instance of its screen, so that no screen inherits the state of another page. */
 const show =

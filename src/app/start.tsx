@@ -7,6 +7,8 @@ import { moveJournalToLog } from '#services/journal/journal-to-log.ts';
 import { chooseStorageNames } from '#services/device/storage-names.ts';
 import { whenIdle } from '#services/device/when-idle.ts';
 import { applySettings } from './apply-settings.ts';
+import { followTranslation } from './translated-text.ts';
+import { unfoldForPrint } from './unfold-for-print.ts';
 
 /** Starts the app at the current address: takes over a prerendered page, or fills the empty shell. */
 export async function start(): Promise<void> {
@@ -20,12 +22,15 @@ export async function start(): Promise<void> {
     stylesLoaded(),
   ]);
   const app = <App services={services} navigation={navigation} first={first} base={base} />;
-  // A prerendered page says which path it is for. The shell, which is served for any address, does not.
-  if (root.dataset['path'] === first.path) hydrate(app, root);
+  // A prerendered page says which path it is for. The shell, which is served for any address, does not. A page
+  // that the browser has translated already no longer has the nodes that Preact expects.
+  if (root.dataset['path'] === first.path && !root.querySelector('font')) hydrate(app, root);
   else {
     root.replaceChildren();
     render(app, root);
   }
+  followTranslation(root);
+  unfoldForPrint();
   applySettings(services);
   void moveJournalToLog(services);
   whenIdle(async () => {

@@ -26,8 +26,17 @@ test('every route opens a screen', async () => {
   }
 });
 
-test('a path is recognized with a query, with a hash, and without the slash at its end', () => {
-  for (const path of ['/learn', '/learn/', '/learn//', '/learn?x=1', '/learn/#books'])
+test('a path is recognized with a query, with a hash, with index.html, and without the slash at its end', () => {
+  for (const path of [
+    '/learn',
+    '/learn/',
+    '/learn//',
+    '/learn?x=1',
+    '/learn/#books',
+    '/learn/index.html',
+    '/learn/index.html?x=1#y',
+  ])
     expect(canonical(path)).toBe('/learn/');
+  expect(canonical('/index.html')).toBe('/');
   expect(canonical('')).toBe('/');
 });
