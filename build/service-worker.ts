@@ -32,7 +32,14 @@ interface ServiceWorkerParts {
 /** Writes `sw.js`, which is the worker with the list of files that it keeps. */
 export async function writeServiceWorker({ built, outDir, pages }: ServiceWorkerParts): Promise<void> {
   const pageFiles = pages.filter((path) => keptPages.includes(path)).map((path) => `${path.slice(1)}index.html`);
-  writeFileSync(built, readFileSync(built, 'utf8').replace('self.__SITE_NAMES', JSON.stringify(readdirSync(outDir))));
+  const startScript = /data-late="modulepreload"[^>]*\/([^/"]+\.js)"/.exec(
+    readFileSync(join(outDir, 'shell.html'), 'utf8'),
+  );
+  if (!startScript) throw new Error('shell.html names no start script');
+  const code = readFileSync(built, 'utf8')
+    .replace('self.__SITE_NAMES', JSON.stringify(readdirSync(outDir)))
+    .replace('self.__START_SCRIPT', JSON.stringify(startScript[1]));
+  writeFileSync(built, code);
   const { warnings } = await injectManifest({
     swSrc: built,
     swDest: `${outDir}/sw.js`,
@@ -46,6 +53,8 @@ export async function writeServiceWorker({ built, outDir, pages }: ServiceWorker
           const hash = createHash('sha256')
             .update(readFileSync(join(outDir, url)))
             .digest('base64');
+          // Hosts may rewrite a page, so the worker checks it in another way (`src/service-worker/page-version.ts`).
+          if (url.endsWith('.html')) return { url, revision: hash, size };
           return { url, revision: revision && hash.slice(0, 8), integrity: `sha256-${hash}`, size };
         }),
       }),

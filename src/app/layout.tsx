@@ -9,6 +9,7 @@ import styles from './layout.module.css';
 import type { Tab } from './routes.ts';
 import { Deferred } from '#ui/layout/deferred.tsx';
 import { useServices } from '#services/services.ts';
+import { offlineFault } from '#services/updates/offline-fault.ts';
 import { rebuildFraction } from './rebuild-fraction.ts';
 
 const tabs = [
@@ -20,6 +21,7 @@ const tabs = [
 
 const loadEmptiedNotice = () => import('#features/backup/emptied-notice.tsx').then((file) => file.EmptiedNotice);
 const loadInstallOffer = () => import('#features/saving/install-offer.tsx').then((file) => file.InstallOffer);
+const loadOfflineNotice = () => import('./offline-notice.tsx').then((file) => file.OfflineNotice);
 const loadRebuildNotice = () => import('./rebuild-notice.tsx').then((file) => file.RebuildNotice);
 const loadWayBack = () => import('./way-back.tsx').then((file) => file.WayBack);
 const loadUpdatePrompt = () => import('./update-prompt.tsx').then((file) => file.UpdatePrompt);
@@ -57,6 +59,9 @@ export function Layout({ tab: current, isFocused, updates, cameFrom, children }:
       <main id="main" class={styles.main}>
         {rebuildFraction.value < 1 && <Deferred load={loadRebuildNotice} props={{}} />}
         <Emptied />
+        {offlineFault.value && !isFocused && (
+          <Deferred load={loadOfflineNotice} props={{ fault: offlineFault.value }} />
+        )}
         {needsHttps && current === 'today' && !isFocused && <Deferred load={loadInstallOffer} props={{}} />}
         {cameFrom && <Deferred load={loadWayBack} props={{ cameFrom }} />}
         {children}

@@ -1,13 +1,14 @@
 /**
  * Keeps the files of this version in the device's cache. The build lists the files with their hashes, and the browser
- * rejects a file with a different hash. So while a new version is being deployed, a mixture of old and new files is
- * never installed.
+ * rejects a file with a different hash, while `page-version.ts` checks the pages. So while a new version is being
+ * deployed, a mixture of old and new files is never installed.
  *
  * Optional content has a cache of its own. It is downloaded once a page is idle, so neither a first visit nor an update
  * has to wait for it.
  */
 import { PrecacheController } from 'workbox-precaching/PrecacheController.js';
 import type { PrecacheEntry } from 'workbox-precaching/_types.js';
+import { ofThisVersion } from './page-version.ts';
 import { forgetRefusedFile, noteRefusedFile } from './refused-file.ts';
 
 declare const self: ServiceWorkerGlobalScope & {
@@ -24,6 +25,7 @@ const precache = new PrecacheController({
       // Bypass the browser's own cache, because an old file in it would fail the check at every attempt. The server
       // must not answer "not modified" either, because Safari then compares the hash with an empty body.
       requestWillFetch: ({ request }) => Promise.resolve(new Request(request, { cache: 'reload' })),
+      fetchDidSucceed: ({ request, response }) => ofThisVersion(request, response),
       fetchDidFail: ({ request }) => {
         lastFailure = request;
         return Promise.resolve();

@@ -3,6 +3,7 @@
  * the page can then say which file it was (`src/services/updates/refused-file.ts`).
  */
 import { noteAddress, openNotes } from './notes.ts';
+import { ofThisVersion } from './page-version.ts';
 
 const address = noteAddress('refused-file');
 
@@ -13,20 +14,21 @@ interface RefusedFile {
 }
 
 /**
- * Remembers the file of a failed request if it can be downloaded without its hash, but not with it. Otherwise, only the
- * network has failed.
+ * Remembers the file of a failed request if it can be downloaded but fails its check. Otherwise, only the network has
+ * failed.
  */
 export async function noteRefusedFile(request: Request): Promise<void> {
   const { url } = request;
-  if (!(await isAnswered(new Request(url, { cache: 'reload' }))) || (await isAnswered(request))) return;
+  if (!(await isOk(fetch(url, { cache: 'reload' })))) return;
+  if (await isOk(fetch(request).then((response) => ofThisVersion(request, response)))) return;
   const notes = await openNotes();
   const earlier = (await (await notes.match(address))?.json()) as RefusedFile | undefined;
   const note: RefusedFile = { url, failures: (earlier?.failures ?? 0) + 1 };
   await notes.put(address, new Response(JSON.stringify(note)));
 }
 
-const isAnswered = (request: Request): Promise<boolean> =>
-  fetch(request).then(
+const isOk = (response: Promise<Response>): Promise<boolean> =>
+  response.then(
     ({ ok }) => ok,
     () => false,
   );

@@ -1,5 +1,5 @@
 /** What happens if the app cannot start, or cannot be stored on the device. */
-import { appendFileSync, cpSync, readFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
@@ -58,25 +58,53 @@ test('if a version cannot start, the app loads it once more and then explains th
   expect(visits).toBe(2);
 });
 
-test('if a page is modified on its way, the app still runs from the network, and names the page after three failures', async ({
+test('the app works offline from a host that rewrites every page', async ({ page }, testInfo) => {
+  const root = testInfo.outputPath('rewritten');
+  cpSync(thisVersion.outDir, root, { recursive: true });
+  for (const file of readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith('.html'),
+  )) {
+    const html = readFileSync(join(root, file), 'utf8');
+    writeFileSync(join(root, file), `${html.replaceAll(/href="([^"']*)"/g, "href='$1'")}<!-- added on the way -->`);
+  }
+  const site = await serve({ root, noStore: true });
+  try {
+    await open(page, site.url);
+    await installed(page);
+  } finally {
+    await site.close();
+  }
+  await open(page, `${site.url}learn/5.1/index.html`);
+  await expect(page).toHaveTitle(/^(?!No such page|Not on this device).* · Quorum$/);
+  await expect(page.getByRole('link', { name: /Two machines/ }).first()).toBeVisible();
+});
+
+test('in a browser without service workers, the first visit says that the app needs a connection', async ({ page }) => {
+  await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
+  await open(page, '');
+  await expect(page.getByRole('main')).toContainText('Quorum needs a connection here, because this browser');
+});
+
+test('if a script is modified on its way, the app runs from the network, and the first visit names the file', async ({
   page,
 }, testInfo) => {
   const root = testInfo.outputPath('changed');
   cpSync(thisVersion.outDir, root, { recursive: true });
-  appendFileSync(join(root, 'index.html'), '<!-- added on the way -->');
+  appendFileSync(join(root, 'boot.js'), '// added on the way');
   const site = await serve({ root, noStore: true });
   const failures = () =>
     page.evaluate(async () => {
       const note = await caches.match('/refused-file');
       return note === undefined ? 0 : (await note.json()).failures;
     });
-  const notice = page.getByText('New versions of Quorum cannot be saved on this device, because index.html arrives');
+  const notice = page.getByText('New versions of Quorum cannot be saved on this device, because boot.js arrives');
   try {
     for (const failed of [1, 2, 3]) {
       await open(page, `${site.url}you/settings/`);
       await expect(page.getByText('Saved entries')).toBeVisible();
       await expect(notice).toBeHidden();
       await expect.poll(failures).toBe(failed);
+      await expect(page.getByRole('main')).toContainText('the host or the network changes the file boot.js');
     }
     await open(page, `${site.url}you/settings/`);
     await expect(notice).toBeVisible();

@@ -150,12 +150,18 @@ test('if the learner dismisses the offer after a section, it does not come back 
   expect(screen.queryByRole('button', { name: 'Dismiss' })).toBeNull();
 });
 
-test('on iOS, the offer says that the installed app starts empty, and suggests a backup first', async () => {
-  const { services } = offer('ios');
-  expect(screen.getByText(/starts empty/)).toBeTruthy();
-  fireEvent.click(screen.getByRole('button', { name: 'Save a backup' }));
-  await waitFor(() => expect(services.savedFiles).toEqual([{ name: 'quorum.jsonl', text: 'log' }]));
-});
+test.each(['ios', 'safari'] as const)(
+  'on %s, the offer warns of the seven days, even if an earlier offer was dismissed, and begins with a backup',
+  async (browser) => {
+    localStorage.setItem('quorum.install-dismissed', 'yes');
+    const { services } = offer(browser);
+    await screen.findByText(/deletes your progress if you do not open Quorum for seven days/);
+    fireEvent.click(screen.getByText('Install it with your progress'));
+    expect(screen.getByText(/starts empty/)).toBeTruthy();
+    fireEvent.click(screen.getByRole('button', { name: 'Save a backup' }));
+    await waitFor(() => expect(services.savedFiles).toEqual([{ name: 'quorum.jsonl', text: 'log' }]));
+  },
+);
 
 test.each(['unavailable', 'installed'] as const)('if the app is %s, there is no offer to install it', (install) => {
   expect(offer(install).container.textContent).toBe('');

@@ -5,6 +5,10 @@
 import { DAY_MS, localDateOf, type StudyDay } from '#scheduling/study-day.ts';
 
 const LONGEST_LINE_OCTETS = 75;
+/** A file's revision is the number of seconds since then, so that a later file replaces an earlier one in a calendar. */
+const FIRST_REVISION_AT = Date.UTC(2025, 0, 1);
+const ICON =
+  'If you have installed Quorum, open it from its icon, because a link may open a browser without your progress.';
 const encoder = new TextEncoder();
 
 export interface Reminder {
@@ -20,8 +24,8 @@ export interface Reminder {
    * reminder instead of adding another one.
    */
   readonly device: string;
-  /** The full address of the review screen. */
-  readonly url: string;
+  /** The full address of the review screen, or `null` if a link would open a browser that does not have the progress. */
+  readonly url: string | null;
 }
 
 export function reminderCalendar({ day, hour, minutes, at, device, url }: Reminder): string {
@@ -33,13 +37,14 @@ export function reminderCalendar({ day, hour, minutes, at, device, url }: Remind
     'BEGIN:VEVENT',
     `UID:${textValue(`quorum-review-${device}`)}`,
     `DTSTAMP:${utcTime(at)}`,
+    `SEQUENCE:${Math.max(0, Math.floor((at - FIRST_REVISION_AT) / 1000))}`,
     // Without a time zone or a Z, the reminder comes at the same local time wherever the learner is.
     `DTSTART:${dateDigits(day)}T${twoDigits(hour)}0000`,
     `DURATION:PT${minutes}M`,
     'RRULE:FREQ=DAILY',
     `SUMMARY:${textValue('Quorum: review')}`,
-    `DESCRIPTION:${textValue(`A few cards, ${minutes} minutes at most.\n${url}`)}`,
-    `URL:${url}`,
+    `DESCRIPTION:${textValue(`A few cards, ${minutes} minutes at most.\n${url === null ? 'Open Quorum from its icon.' : `${url}\n${ICON}`}`)}`,
+    ...(url === null ? [] : [`URL:${url}`]),
     'TRANSP:TRANSPARENT',
     'BEGIN:VALARM',
     'ACTION:DISPLAY',

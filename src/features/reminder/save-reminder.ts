@@ -1,6 +1,7 @@
 import { DAY_MS } from '#scheduling/study-day.ts';
 import { dismiss } from '#services/device/dismissals.ts';
 import { href } from '#services/device/navigation-service.ts';
+import { hasSeparateStorage } from '#services/device/separate-storage.ts';
 import type { Services } from '#services/services.ts';
 
 /** Saves a calendar file with a daily reminder. After that, the end of a review no longer offers one. */
@@ -12,7 +13,7 @@ export async function saveReminder(
   const [{ reminderCalendar }, summary] = await Promise.all([import('./reminder-calendar.ts'), progress.summary()]);
   const { at, offset } = clock.now();
   const day = Math.floor((at + offset * 60_000) / DAY_MS);
-  const url = location.origin + href('/review/');
+  const url = hasSeparateStorage() ? null : location.origin + href('/review/');
   const text = reminderCalendar({ day, hour, minutes, at, device: summary.ok ? summary.value.device : 'quorum', url });
   device.saveFile('quorum-reminder.ics', 'text/calendar', text);
   dismiss('reminderDismissed');

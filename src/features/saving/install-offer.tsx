@@ -1,14 +1,28 @@
 import { useState } from 'preact/hooks';
 import { dismiss, isDismissed } from '#services/device/dismissals.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { hasSeparateStorage } from '#services/device/separate-storage.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Deferred } from '#ui/layout/deferred.tsx';
 import { Notice } from '#ui/layout/notice.tsx';
+
+const loadSevenDaysNotice = async () => (await import('./seven-days-notice.tsx')).SevenDaysNotice;
+
+/** Whether this browser deletes the progress after seven days without a visit. */
+export function useIsAtRisk(): boolean {
+  const install = useServices().device.install.value;
+  return install === 'ios' || install === 'safari';
+}
 
 /** Offers to install the app after a section or a review, until the learner dismisses the offer on this device. */
 export function InstallOffer() {
-  const [isClosed, setClosed] = useState(() => isDismissed('installDismissed'));
+  const isAtRisk = useIsAtRisk();
+  // Whoever has dismissed the offer in an earlier version has not heard of the deletion yet.
+  const offer = isAtRisk ? 'sevenDaysDismissed' : 'installDismissed';
+  const [isClosed, setClosed] = useState(() => isDismissed(offer));
   const close = () => {
-    dismiss('installDismissed');
+    dismiss(offer);
     setClosed(true);
   };
   return isClosed ? null : <WayToInstall onDismiss={close} />;
@@ -16,14 +30,9 @@ export function InstallOffer() {
 
 /** Tells how to install the app in this browser. Shows nothing if the browser cannot, or if the app is installed. */
 export function WayToInstall({ onDismiss }: { readonly onDismiss?: () => void }) {
-  const { device, backup } = useServices();
-
-  const saveBackup = async () => {
-    const result = await backup.exportBackup();
-    if (result.ok) device.saveFile(result.value.name, 'text/plain', result.value.text);
-  };
-
-  switch (device.install.value) {
+  const { device } = useServices();
+  const install = device.install.value;
+  switch (install) {
     case 'prompt':
       return (
         <Notice onDismiss={onDismiss} actions={<Button onClick={() => void device.promptInstall()}>Install</Button>}>
@@ -31,12 +40,8 @@ export function WayToInstall({ onDismiss }: { readonly onDismiss?: () => void })
         </Notice>
       );
     case 'ios':
-      return (
-        <Notice onDismiss={onDismiss} actions={<Button onClick={() => void saveBackup()}>Save a backup</Button>}>
-          To install: tap Share, then Add to Home Screen. The installed app starts empty, because iOS gives it its own
-          storage. Save a backup first, then restore it there in the settings.
-        </Notice>
-      );
+    case 'safari':
+      return <Deferred load={loadSevenDaysNotice} props={{ browser: install, onDismiss }} />;
     case 'needsHttps':
       return (
         <Notice onDismiss={onDismiss}>
@@ -49,4 +54,14 @@ export function WayToInstall({ onDismiss }: { readonly onDismiss?: () => void })
     case 'installed':
       return null;
   }
+}
+
+/** The last step of installing on an Apple device, for an app that is still empty. */
+export function ProgressFromSafari() {
+  if (!hasSeparateStorage()) return null;
+  return (
+    <Notice actions={<Button href={href('/you/settings/#backup')}>Restore a backup</Button>}>
+      If you have used Quorum in the browser, your progress is still there. Save a backup there, and restore it here.
+    </Notice>
+  );
 }

@@ -16,8 +16,8 @@ export function RefusedFileNotice() {
         works while you are online, and your progress is safe.
       </p>
       <p>
-        Some company networks, VPNs and browser extensions change pages, so try another network or another browser. If
-        you run this site, switch off everything that rewrites its files, such as HTML minification or added scripts.
+        Some company networks, VPNs and browser extensions change files, so try another network or another browser. If
+        you run this site, switch off everything that rewrites or bundles its scripts and styles.
       </p>
     </Notice>
   );

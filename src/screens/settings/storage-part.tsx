@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { BackupModel } from '#features/backup/backup-model.ts';
+import { useIsAtRisk } from '#features/saving/install-offer.tsx';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
@@ -48,14 +49,18 @@ export function StoragePart({ model, backup }: { readonly model: KeepingModel; r
 const KEPT = 'The browser keeps your progress until you delete it.';
 const NOT_KEPT =
   'The browser has not agreed yet. It often does once Quorum is installed or has been used for a few days. Until then, keep a backup.';
+const SEVEN_DAYS =
+  'This browser deletes your progress and its automatic copies if you do not open Quorum for seven days, or if the device runs out of space. Install Quorum as described below, or keep a backup.';
 
 function Kept({ model, isPersisted }: { readonly model: KeepingModel; readonly isPersisted: boolean }) {
   const needsHttps = useServices().device.install.value === 'needsHttps';
   const { isKeepingGranted, isBusy } = model.state.value;
+  const isAtRisk = useIsAtRisk();
   const keep = async () => {
     await model.keep();
     announce(model.state.value.storage?.isPersisted ? KEPT : NOT_KEPT);
   };
+  if (isAtRisk) return <p>{SEVEN_DAYS}</p>;
   if (isPersisted) return <p>{KEPT}</p>;
   if (needsHttps) return <p>Without HTTPS, the browser cannot promise to keep your progress, so keep a backup.</p>;
   return (

@@ -3,6 +3,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
 import type { StorageFault } from '#services/study/progress-service.ts';
 import { RecentDaysRow } from '#features/memory/recent-days-row.tsx';
+import { InstallOffer, ProgressFromSafari, useIsAtRisk } from '#features/saving/install-offer.tsx';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { OfferSheet } from './offer-sheet.tsx';
 import styles from './returning.module.css';
@@ -28,6 +29,7 @@ interface ReturningProps {
 export function Returning({ track, placeholder, onVisitor }: ReturningProps) {
   const model = useWatched((services) => createTodayModel(services, track));
   const state = model.state.value;
+  const isAtRisk = useIsAtRisk();
   const fault = model.fault.value;
   const visitor = visitorOf(state, fault);
   const answered = state?.answered ?? null;
@@ -35,12 +37,14 @@ export function Returning({ track, placeholder, onVisitor }: ReturningProps) {
   return (
     <>
       <StorageNotice fault={fault} onRetry={() => void model.load()} />
+      {visitor === 'first' && <ProgressFromSafari />}
       {visitor === 'unknown' && placeholder}
       {state?.day && (
         <div class={styles.day}>
           <div class="stack loose">
             <CardsDone day={state.day} />
             <BestStepSheet day={state.day} />
+            {isAtRisk && <InstallOffer />}
             <OtherSteps day={state.day} />
           </div>
           <div class="stack loose">

@@ -1,6 +1,7 @@
 import { signal, type Signal } from '@preact/signals';
 import type { DeviceService, KnownLog } from './device-service.ts';
 import { readFirstPaint, saveFirstPaint } from './first-paint.ts';
+import { hasSeparateStorage } from './separate-storage.ts';
 
 export type BrowserDevice = DeviceService & KnownLog;
 
@@ -45,14 +46,13 @@ export function createBrowserDevice(): BrowserDevice {
 
 function installAtStart(): Install {
   if ('isSecureContext' in globalThis && !isSecureContext) return 'needsHttps';
-  const isStandalone =
-    matchMedia('(display-mode: standalone)').matches || ('standalone' in navigator && navigator.standalone === true);
-  if (isStandalone) return 'installed';
+  if (matchMedia('(display-mode: standalone)').matches || hasSeparateStorage()) return 'installed';
   // An iPad says that it is a Mac, but no Mac has a touch screen.
   const isIos =
     /iPhone|iPad|iPod/.test(navigator.userAgent) ||
     (/Macintosh/.test(navigator.userAgent) && navigator.maxTouchPoints > 1);
-  return isIos ? 'ios' : 'unavailable';
+  if (isIos) return 'ios';
+  return /Macintosh.*Version\/.*Safari/.test(navigator.userAgent) ? 'safari' : 'unavailable';
 }
 
 /** Keeps `install` up to date, and returns a function that shows the browser's install prompt. */

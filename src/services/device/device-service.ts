@@ -31,10 +31,10 @@ export interface DeviceService extends Pick<KnownLog, 'acceptLog' | 'forgetLog'>
   /** True if the browser has emptied its storage, so that the log is not the one that this device had before. */
   readonly wasEmptied: ReadonlySignal<boolean>;
   /**
-   * How the app can be installed: with the browser's prompt, by following instructions on iOS, or not at all.
-   * `installed` means that this has already happened, and `needsHttps` that the page came over plain HTTP.
+   * How the app can be installed: with the browser's prompt, by following instructions on iOS or in Safari on a Mac, or
+   * not at all. `installed` means that this has already happened, and `needsHttps` that the page came over plain HTTP.
    */
-  readonly install: ReadonlySignal<'prompt' | 'ios' | 'unavailable' | 'installed' | 'needsHttps'>;
+  readonly install: ReadonlySignal<'prompt' | 'ios' | 'safari' | 'unavailable' | 'installed' | 'needsHttps'>;
   readonly promptInstall: () => Promise<void>;
   readonly storage: () => Promise<StorageState>;
   /** Asks the browser never to delete the storage on its own. Resolves with true if it agrees. */

@@ -1,7 +1,12 @@
 /** What the learner has closed or finished on this device, and does not need to see again. */
 import { keepText, keptText } from './kept-text.ts';
 
-type Dismissable = 'installDismissed' | 'reminderDismissed' | 'toyDismissed';
+type Dismissable =
+  | 'installDismissed'
+  | 'reminderDismissed'
+  | 'sevenDaysDismissed'
+  | 'offlineDismissed'
+  | 'toyDismissed';
 
 export const isDismissed = (what: Dismissable): boolean => keptText('localStorage', what) !== null;
 

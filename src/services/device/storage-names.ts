@@ -17,6 +17,8 @@ const plainNames = {
   installDismissed: 'quorum.install-dismissed',
   reminderDismissed: 'quorum.reminder-dismissed',
   declinedOffers: 'quorum.declined-offers',
+  sevenDaysDismissed: 'quorum.seven-days-dismissed',
+  offlineDismissed: 'quorum.offline-dismissed',
   toyDismissed: 'quorum.toy-dismissed',
 } as const;
 

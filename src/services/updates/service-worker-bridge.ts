@@ -3,6 +3,8 @@ import { Workbox } from 'workbox-window';
 import type { Clock } from '#services/device/clock.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { whenIdle } from '#services/device/when-idle.ts';
+import { offlineFault } from './offline-fault.ts';
+import { refusedFile } from './refused-file.ts';
 
 const HOUR_MS = 60 * 60 * 1000;
 
@@ -12,7 +14,7 @@ const HOUR_MS = 60 * 60 * 1000;
  */
 export async function registerServiceWorker(clock: Clock, onReady: (switchVersion: () => void) => void): Promise<void> {
   // The worker may now delete the files of older versions, unless another page still runs one of them.
-  const registration = await navigator.serviceWorker.getRegistration(href('/'));
+  const registration = await navigator.serviceWorker.getRegistration(href('/')).catch(noteRefusal);
   registration?.active?.postMessage({ type: 'PAGE_STARTED' });
   const workbox = new Workbox(href('/sw.js'));
   workbox.addEventListener('waiting', () =>
@@ -24,10 +26,27 @@ export async function registerServiceWorker(clock: Clock, onReady: (switchVersio
     }),
   );
   noticeOtherTabs(() => onReady(() => location.reload()));
-  await workbox.register();
+  if (!registration?.active) workbox.addEventListener('redundant', () => void noteFailedInstall());
+  await workbox.register().catch(registration?.active ? undefined : noteRefusal);
   // The worker is ready once it has the whole core course. Only then does it fetch the optional content.
   void navigator.serviceWorker.ready.then(({ active }) => whenIdle(() => active?.postMessage({ type: 'PAGE_IDLE' })));
   checkOnReturn(clock, () => workbox.update());
+}
+
+async function noteFailedInstall(): Promise<void> {
+  // A worker also becomes redundant when a newer one replaces it.
+  if ((await navigator.serviceWorker.getRegistration(href('/')))?.active) return;
+  const file = await refusedFile(1);
+  offlineFault.value = file === null ? { kind: 'failed' } : { kind: 'changed', file };
+}
+
+/** Notes why the browser has not even begun to install the worker, and throws the error again. */
+async function noteRefusal(error: unknown): Promise<never> {
+  const script = await fetch(href('/sw.js')).catch(() => undefined);
+  if (!script?.ok || !script.headers.get('content-type')?.includes('javascript'))
+    offlineFault.value = { kind: 'failed' };
+  else if (error instanceof DOMException) offlineFault.value = { kind: 'unsupported' };
+  throw error;
 }
 
 /**

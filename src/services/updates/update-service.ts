@@ -4,6 +4,7 @@
  */
 import { signal, type ReadonlySignal } from '@preact/signals';
 import { forgetChunkReload, reloadOnMissingChunk } from './chunk-reload.ts';
+import { offlineFault } from './offline-fault.ts';
 import type { Clock } from '#services/device/clock.ts';
 import { whenIdle } from '#services/device/when-idle.ts';
 
@@ -33,8 +34,11 @@ export function createUpdateService(clock: Clock): UpdateService {
   return {
     updateReady,
     register: () => {
+      if (import.meta.env.DEV) return;
       // If this fails, the app works as it is, and the next page tries again.
-      if ('serviceWorker' in navigator && !import.meta.env.DEV) whenIdle(() => void start().catch(() => {}));
+      if ('serviceWorker' in navigator) whenIdle(() => void start().catch(() => {}));
+      // Over plain HTTP, the install offer explains everything that is missing.
+      else if (isSecureContext) offlineFault.value = { kind: 'unsupported' };
     },
     apply: () => switchVersion(),
   };

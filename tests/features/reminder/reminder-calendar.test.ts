@@ -48,7 +48,9 @@ test('the parts of the file are nested correctly, and every line ends with CRLF'
 
 test('commas and line breaks in a text are escaped', () => {
   const description = linesOf(reminderCalendar(reminder)).find((line) => line.startsWith('DESCRIPTION:'));
-  expect(description).toBe('DESCRIPTION:A few cards\\, 15 minutes at most.\\nhttps://example.org/quorum/review/');
+  expect(description).toContain(
+    'DESCRIPTION:A few cards\\, 15 minutes at most.\\nhttps://example.org/quorum/review/\\n',
+  );
 });
 
 test('a folded line has at most 75 octets in each part, and can be put together again', () => {
@@ -60,4 +62,17 @@ test('a folded line has at most 75 octets in each part, and can be put together 
       expect(parts.map((part, index) => (index === 0 ? part : part.slice(1))).join('')).toBe(line);
     }),
   );
+});
+
+test('a later file has a higher revision, so that a calendar takes its hour', () => {
+  const revision = (at: number) => Number(/^SEQUENCE:(\d+)/m.exec(reminderCalendar({ ...reminder, at }))?.[1]);
+  expect(revision(reminder.at + 1000)).toBeGreaterThan(revision(reminder.at));
+  expect(revision(Date.UTC(2080, 0))).toBeLessThan(2 ** 31);
+  expect(revision(0)).toBe(0);
+});
+
+test('if a link would open a browser without the progress, the reminder points to the icon instead', () => {
+  const text = linesOf(reminderCalendar({ ...reminder, url: null })).join('\n');
+  expect(text).toContain('Open Quorum from its icon.');
+  expect(text).not.toMatch(/URL:|https?:/);
 });
