@@ -19,6 +19,7 @@ const page = (path: string, title: string, about: string, words: string): Search
 const pages: readonly SearchEntry[] = [
   page('/learn/', 'The track', 'The whole course on one page.', 'learn path modules books papers start'),
   page('/review/', 'Review', 'The cards that are due today.', 'cards flashcards due practise practice recall'),
+  page('/cards/', 'Cards', 'Browse, add, edit and cram cards.', 'flashcards own new cram browse deck tags'),
   page('/concepts/', 'Concepts', 'The key concepts and the glossary.', 'glossary terms words definitions'),
   page('/questions/', 'Questions to ask', 'Questions for any design.', 'questions design'),
   page(

@@ -73,6 +73,8 @@ export const routes: readonly Route[] = [
   route('/practise/drills/:family/', 'practise', () =>
     import('#screens/practise/drill-screen.tsx').then((file) => file.drillScreen),
   ),
+  route('/cards/', 'practise', () => import('#screens/cards/cards-screen.tsx').then((file) => file.cardsScreen)),
+  route('/cards/cram/', 'practise', () => import('#screens/cards/cram-screen.tsx').then((file) => file.cramScreen)),
   route('/review/', 'practise', () => import('#screens/review/review-screen.tsx').then((file) => file.reviewScreen)),
 ];
 

@@ -32,6 +32,7 @@ const forgotten = {
   reps: 0,
   firstOfDay: [],
   daysKnown: 0,
+  missedDays: 0,
   isMissedOnLastDay: false,
   lengthsExceeded: [],
   retention: 1,
@@ -98,6 +99,7 @@ function graded(
   const seenDay = lastSeenDay(before, day);
   const isNewDay = seenDay === null || day > seenDay || isImpossible(seenDay, day);
   const lastDay = isNewDay ? day : seenDay;
+  const wasMissedOnThisDay = lastDay === before.lastDay && before.isMissedOnLastDay;
   const after = nextMemory(memory, before, day, outcome.grade);
   const isPromiseKept =
     memoryDigest(before) === outcome.memoryBefore &&
@@ -114,7 +116,8 @@ function graded(
     reps: before.reps + 1,
     firstOfDay: isNewDay ? [...before.firstOfDay, isSuccess].slice(-FIRST_GRADES_KEPT) : before.firstOfDay,
     daysKnown: daysKnownAfter(before.daysKnown, outcome.grade, isNewDay),
-    isMissedOnLastDay: !isSuccess || (lastDay === before.lastDay && before.isMissedOnLastDay),
+    missedDays: before.missedDays + (isSuccess || wasMissedOnThisDay ? 0 : 1),
+    isMissedOnLastDay: !isSuccess || wasMissedOnThisDay,
     lengthsExceeded: lengthsExceededAfter(before, lastDay, after.stability),
     retention: outcome.retention,
     misses: missesAfter(before, day, isSuccess),

@@ -3,6 +3,7 @@ import { cardProjection } from './card-projection.ts';
 import { calibrationProjection, checkProjection } from './check-projection.ts';
 import { dayProjection } from './day-projection.ts';
 import type { ProgressEvent } from './event.ts';
+import { ownDeckProjection } from './own-deck-projection.ts';
 import { practiceProjection } from './practice-projection.ts';
 import type { Projection } from './projection.ts';
 import { puzzleProjection } from './puzzle-projection.ts';
@@ -21,6 +22,7 @@ const projections: { readonly [Kind in SubjectKind]: Projection<Kind> } = {
   day: dayProjection,
   puzzle: puzzleProjection,
   calibration: calibrationProjection,
+  ownDeck: ownDeckProjection,
   ownCard: writingProjection,
   wording: writingProjection,
   note: writingProjection,

@@ -23,12 +23,25 @@ export interface CardRow extends CardMemory, ReviewCard, DurabilityCard, GrownCa
   readonly major: number;
   /** On how many study days the card was graded since the last day on which it was forgotten or hard to recall. */
   readonly daysKnown: number;
+  /** On how many study days the card was missed. */
+  readonly missedDays: number;
   /** Whether any grade on `lastDay` was Again. */
   readonly isMissedOnLastDay: boolean;
   /** The learner's own wording, and the major revision that it was written for, which is 0 if that is not known. */
   readonly reworded: { readonly prompt: string; readonly answer: string; readonly major: number } | null;
   /** A copy of the card's row of the kind `wording`, so that a review needs to read only one row. */
   readonly wording?: WritingRow | undefined;
+}
+
+/** The ids of the learner's own cards, so that a queue can be made without reading any of their texts. */
+export interface OwnDeckRow {
+  /**
+   * In the order in which they are introduced: the cards that were written by hand, whose `version` is empty, and then
+   * those of each import, beginning with the latest import.
+   */
+  readonly groups: readonly { readonly version: string; readonly cards: readonly string[] }[];
+  /** The keys of deleted texts. Their cards keep their places, because a deletion can be undone. */
+  readonly deleted: readonly string[];
 }
 
 export interface SectionRow {
@@ -122,8 +135,8 @@ export interface PuzzleRow {
 export type SettingsRow = Settings;
 
 /**
- * The type of row for each kind of subject. A subject is `<kind>:<key>`. `practice`, `calibration` and `settings` have
- * one row each, with the key `all`.
+ * The type of row for each kind of subject. A subject is `<kind>:<key>`. `ownDeck`, `practice`, `calibration` and
+ * `settings` have one row each, with the key `all`.
  */
 export interface Rows extends Record<WritingKind, WritingRow> {
   card: CardRow;
@@ -131,6 +144,7 @@ export interface Rows extends Record<WritingKind, WritingRow> {
   prompt: PromptRow;
   concept: ConceptRow;
   check: CheckRow;
+  ownDeck: OwnDeckRow;
   practice: PracticeRow;
   day: DayRow;
   puzzle: PuzzleRow;

@@ -13,5 +13,6 @@ export const settingsProjection: Projection<'settings'> = {
 function accepts(name: SettingName, value: unknown): boolean {
   const rule = settingRules[name];
   if ('options' in rule) return rule.options.some((option) => option === value);
+  if ('longest' in rule) return typeof value === 'string' && value.length <= rule.longest;
   return typeof value === 'number' && value >= rule.least && value <= rule.most;
 }

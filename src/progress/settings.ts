@@ -9,6 +9,8 @@ export const settingRules = {
   reviewMinutesPerDay: { default: 15, least: 1, most: 1440 },
   /** The study day by which the learner wants to have started every card, or 0 if there is none. */
   readyBy: { default: 0, least: 0, most: 100_000 },
+  /** The id of the module that `readyBy` applies to, or empty for the whole course. */
+  readyByModule: { default: '', longest: 200 },
   /** Whether single keys work, such as 1 to 4 to grade a card. */
   shortcuts: { default: true, options: [true, false] },
   theme: { default: 'system', options: ['system', 'light', 'dark'] },
@@ -20,7 +22,11 @@ export const settingRules = {
 } as const;
 
 export type SettingName = keyof typeof settingRules;
-type ValueOf<Rule> = Rule extends { readonly options: readonly (infer Value)[] } ? Value : number;
+type ValueOf<Rule> = Rule extends { readonly options: readonly (infer Value)[] }
+  ? Value
+  : Rule extends { readonly longest: number }
+    ? string
+    : number;
 export type Settings = { readonly [Name in SettingName]: ValueOf<(typeof settingRules)[Name]> };
 
 export const defaultSettings = Object.fromEntries(

@@ -38,8 +38,10 @@ const subjects: SubjectsOfKind = {
   },
   puzzleAttempted: ({ puzzle }) => [`puzzle:${puzzle}`],
   puzzleSolved: (event) => [`puzzle:${event.puzzle}`, dayOf(event)],
-  textsWritten: ({ of, edits }) =>
-    edits.flatMap(({ key }): Subject[] => (of === 'wording' ? [`wording:${key}`, `card:${key}`] : [`${of}:${key}`])),
+  textsWritten: ({ of, edits }) => [
+    ...edits.flatMap(({ key }): Subject[] => (of === 'wording' ? [`wording:${key}`, `card:${key}`] : [`${of}:${key}`])),
+    ...(of === 'ownCard' ? (['ownDeck:all'] as const) : []),
+  ],
   designReviewSaved: ({ review }) => [`designReview:${review}`],
   designReviewDeleted: ({ review }) => [`designReview:${review}`],
   settingChanged: () => ['settings:all'],

@@ -27,7 +27,10 @@ export interface StudyPlan extends NewCardSettings {
   readonly today: StudyDay;
   /** The cards that are in the reviews already. */
   readonly cards: readonly PlannedCard[];
+  /** How many of the cards that `readyBy` applies to are still new. */
   readonly toLearn: number;
+  /** How many other cards are still new. They get what is left of the usual number of new cards. */
+  readonly unplanned?: number;
   readonly introducedToday: number;
   /** What is left of today's minutes. */
   readonly leftMs: number;
@@ -53,19 +56,22 @@ type PlayedCard = PlannedCard & { readonly random: Random };
 export function outlook(memory: Memory, plan: StudyPlan, days = OUTLOOK_DAYS): Outlook {
   const cards: PlayedCard[] = plan.cards.map((card, index) => ({ ...card, random: randomFrom(index) }));
   const end = plan.today + days;
-  let { toLearn, leftMs, introducedToday } = plan;
+  let { toLearn, unplanned = 0, leftMs, introducedToday } = plan;
   let reviews = 0;
   let fullDays = 0;
   for (let day = plan.today; day < end; day++) {
     const due = cards.filter(({ dueDay }) => dueDay <= day).sort((one, other) => one.dueDay - other.dueDay);
     const allowed = newCardsOn(day, toLearn + introducedToday, plan) - introducedToday;
-    const wanted = due.length + Math.max(0, Math.min(toLearn, allowed));
+    const planned = Math.max(0, Math.min(toLearn, allowed));
+    const others = Math.max(0, Math.min(unplanned, plan.newCardsPerDay - introducedToday - planned));
+    const wanted = due.length + planned + others;
     let asked = 0;
     for (; asked < wanted && hasTimeForCard(leftMs); asked++) {
       const card = due[asked] ?? { memory: null, lastDay: day, dueDay: day, random: randomFrom(cards.length) };
       if (asked >= due.length) {
         cards.push(card);
-        toLearn--;
+        if (asked < due.length + planned) toLearn--;
+        else unplanned--;
       }
       const answers = review(memory, plan, card, day);
       reviews += answers;

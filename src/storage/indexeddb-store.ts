@@ -59,9 +59,9 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
   };
 
   return {
-    record: async (bodies, time, token = options.newToken()) => {
+    record: async (bodies, time, token = options.newToken(), onProgress) => {
       const { record } = await import('./recording.ts');
-      const recorded = await run((connection) => record(connection, bodies, time, token));
+      const recorded = await run((connection) => record(connection, bodies, time, token, onProgress));
       if (!recorded.ok) return recorded;
       changes.announce(recorded.value.kinds);
       return ok(recorded.value.events);

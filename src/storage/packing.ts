@@ -6,7 +6,7 @@ import type { LogEvent } from '#progress/event.ts';
 import { FURTHEST_OFFSET_MINUTES } from '#progress/limits.ts';
 import { compareText, type Correction, correctionsIn } from '#progress/order.ts';
 import type { Subject } from '#progress/rows.ts';
-import { partsOf, subjectsOf } from '#progress/subjects.ts';
+import { isKnown, partsOf, subjectsOf } from '#progress/subjects.ts';
 import { dayStartMs } from '#scheduling/study-day.ts';
 import { eventsIn, type LogRecord } from './log-records.ts';
 import type { Transaction } from './transaction.ts';
@@ -25,10 +25,16 @@ const EVENTS_PER_STRETCH = 20_000;
  */
 export function packRecords(events: readonly LogEvent[]): readonly LogRecord[] {
   const byTick = [...events].sort((one, other) => one.tick - other.tick);
-  return slicesOf(byTick, EVENTS_PER_STRETCH).flatMap((stretch) =>
-    slicesOf(sortedBySubject(stretch), EVENTS_PER_RECORD).map(packRecord),
-  );
+  const small = byTick.filter((event) => !isBatch(event));
+  return [
+    ...slicesOf(small, EVENTS_PER_STRETCH).flatMap((stretch) => slicesOf(sortedBySubject(stretch), EVENTS_PER_RECORD)),
+    ...slicesOf(byTick.filter(isBatch), 1),
+  ].map(packRecord);
 }
+
+/** An event that changes many texts, as in an import, is large enough to fill a record by itself. */
+const isBatch = (event: LogEvent): boolean =>
+  isKnown(event) && event.kind === 'textsWritten' && event.edits.length > 10;
 
 /** Packs events that are written together into one record. There must be at least one event. */
 export function packRecord(events: readonly LogEvent[]): LogRecord {
@@ -76,7 +82,7 @@ function sortedBySubject(events: readonly LogEvent[]): readonly LogEvent[] {
   return [...events].sort((one, other) => compareText(subjects.get(one) ?? '', subjects.get(other) ?? ''));
 }
 
-function slicesOf<Value>(values: readonly Value[], size: number): readonly (readonly Value[])[] {
+export function slicesOf<Value>(values: readonly Value[], size: number): readonly (readonly Value[])[] {
   return Array.from({ length: Math.ceil(values.length / size) }, (_, index) =>
     values.slice(index * size, (index + 1) * size),
   );

@@ -42,12 +42,13 @@ export interface ProgressStore {
    *
    * `token` consists of random lower-case letters and digits, and becomes the last part of the events' ids. If you do
    * not know whether a call has succeeded, repeat it with the same token: the events are written only once, and every
-   * call returns them.
+   * call returns them. `onProgress` is called now and then with the fraction of the rows that is written, 0 to 1.
    */
   readonly record: (
     bodies: readonly EventBody[],
     time: Instant,
     token?: string,
+    onProgress?: (fraction: number) => void,
   ) => Promise<Result<readonly ProgressEvent[], StorageFault>>;
   readonly row: <Kind extends SubjectKind>(
     kind: Kind,

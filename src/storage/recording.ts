@@ -14,7 +14,7 @@ import type { Instant } from '#scheduling/study-day.ts';
 import { loadMemoryModel } from './memory-model.ts';
 import type { Connection } from './schema.ts';
 import { eventsIn } from './log-records.ts';
-import { packRecord } from './packing.ts';
+import { packRecords, slicesOf } from './packing.ts';
 import { groupBySubject, updateRow, kindsOf } from './projecting.ts';
 import type { StorageFault } from './progress-store.ts';
 import { requestEach, inWriteTransaction, type WriteTransaction } from './transaction.ts';
@@ -25,11 +25,15 @@ export interface Recorded {
   readonly kinds: ReadonlySet<SubjectKind>;
 }
 
+/** An import changes thousands of rows. The page can respond between two slices of this many. */
+const ROWS_PER_SLICE = 250;
+
 export async function record(
   connection: Connection,
   bodies: readonly EventBody[],
   time: Instant,
   token: string,
+  onProgress?: (fraction: number) => void,
 ): Promise<Result<Recorded, StorageFault>> {
   assert(Number.isSafeInteger(time.at) && time.at >= 0 && Number.isFinite(time.offset), 'an event needs a real time');
   const reason = bodies.map(unfitReason).find((unfit) => unfit !== null);
@@ -47,9 +51,12 @@ export async function record(
     const needsCorrection = isAheadOfClock(head, time.at, bodies.length);
     const corrections = needsCorrection ? clockCorrections(await eventsAheadOf(transaction, time.at)) : [];
     const { events, end } = newEvents(head, corrections, bodies, time, token);
-    if (events.length > 0) await transaction.objectStore('log').add(packRecord(events));
+    for (const packed of packRecords(events)) await transaction.objectStore('log').add(packed);
     const touched = groupBySubject(events);
-    await requestEach(touched, ([subject, added]) => updateRow(transaction, subject, added, memory));
+    for (const [index, slice] of slicesOf([...touched], ROWS_PER_SLICE).entries()) {
+      onProgress?.((index * ROWS_PER_SLICE) / touched.size);
+      await requestEach(slice, ([subject, added]) => updateRow(transaction, subject, added, memory));
+    }
     await transaction.objectStore('meta').put({ ...head, ...end, events: head.events + events.length }, 'head');
     return ok({ events: events.slice(corrections.length), kinds: kindsOf(touched.keys()) });
   });

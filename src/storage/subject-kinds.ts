@@ -11,6 +11,7 @@ const kinds: { readonly [Kind in SubjectKind]: true } = {
   puzzle: true,
   day: true,
   calibration: true,
+  ownDeck: true,
   ownCard: true,
   wording: true,
   note: true,

@@ -102,7 +102,7 @@ test('in a review, Space shows the answer, 1 to 4 grade, U undoes, and the focus
 }) => {
   await restoreStudiedWeeks(page, site.url);
   await openReview(page);
-  await expect(openCard(page)).toBeFocused();
+  await expect(openCard(page).locator('p:focus')).toBeVisible();
   // The first card is graded Again, so it returns after three others.
   const counts = [/^1 of /, /^2 of /, /^3 of /, /^4 of \d+$/, /^4 of \d+ · retry 1$/, /^5 of /];
   for (const [number, key] of ['1', '2', '3', '4', ' '].entries()) {
@@ -112,21 +112,21 @@ test('in a review, Space shows the answer, 1 to 4 grade, U undoes, and the focus
     await readAnswer(page);
     await page.keyboard.press(key === ' ' ? 'Space' : key);
     await expect(counter(page)).toHaveText(counts[number + 1] ?? '');
-    await expect(openCard(page)).toBeFocused();
+    await expect(openCard(page).locator('p:focus')).toBeVisible();
   }
   for (const number of [5, 4, 3, 2, 1]) {
     await page.keyboard.press('u');
     await expect(counter(page)).toHaveText(counts[number - 1] ?? '');
-    await expect(openCard(page)).toBeFocused();
+    await expect(openCard(page).locator('p:focus')).toBeVisible();
   }
   // The same with the buttons: when a button disappears, the focus must go to the card and not get lost.
   await press(page, button(page, 'Show answer'));
   await expect(gradeButton(page, 'Good')).toBeVisible();
-  await expect(openCard(page)).toBeFocused();
+  await expect(openCard(page).locator('p:focus')).toBeVisible();
   await readAnswer(page);
   await press(page, gradeButton(page, 'Hard'));
   await expect(counter(page)).toHaveText(/^2 of /);
-  await expect(openCard(page)).toBeFocused();
+  await expect(openCard(page).locator('p:focus')).toBeVisible();
 });
 
 test('Space operates the control that has the focus, and the focus returns to its place when a dialog is closed', async ({
@@ -138,15 +138,15 @@ test('Space operates the control that has the focus, and the focus returns to it
   const more = page.locator('summary', { hasText: 'Card options' });
   await tabTo(page, more);
   await page.keyboard.press('Space');
-  await expect(button(page, 'Reword')).toBeVisible();
+  await expect(button(page, 'Edit')).toBeVisible();
   await expect(button(page, 'Show answer')).toBeVisible();
-  await press(page, button(page, 'Reword'));
+  await press(page, button(page, 'Edit'));
   const dialog = page.getByRole('dialog', { name: 'In your words' });
   await expect(dialog).toBeVisible();
   await expect(dialog.locator(':focus')).toHaveCount(1);
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
-  await expect(button(page, 'Reword')).toBeFocused();
+  await expect(button(page, 'Edit')).toBeFocused();
 
   await page.keyboard.press('Enter');
   await tabTo(page, dialog.getByLabel('Question'));
@@ -166,7 +166,7 @@ test('a dialog can be opened again right after Escape, and its Close button retu
   await restoreStudiedWeeks(page, site.url);
   await openReview(page);
   await page.locator('summary', { hasText: 'Card options' }).click();
-  await press(page, button(page, 'Reword'));
+  await press(page, button(page, 'Edit'));
   const dialog = page.getByRole('dialog', { name: 'In your words' });
   const first = await dialog.elementHandle();
   // A busy browser handles the next key before the `close` event, so the test holds that event back.
@@ -179,7 +179,7 @@ test('a dialog can be opened again right after Escape, and its Close button retu
   await first?.dispatchEvent('close');
   await press(page, dialog.getByRole('button', { name: 'Close' }));
   await expect(dialog).toBeHidden();
-  await expect(button(page, 'Reword')).toBeFocused();
+  await expect(button(page, 'Edit')).toBeFocused();
 });
 
 test('in a check, digits choose an option, a letter says how sure the learner is, and Space continues', async ({

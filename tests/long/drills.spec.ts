@@ -66,6 +66,6 @@ test('a drill in a review can be answered and undone with the keyboard', async (
   await expect(counter(page)).not.toHaveText(before);
   expect(await violationsOn(page, {})).toEqual([]);
   await page.keyboard.press('u');
-  await expect(openCard(page)).toBeFocused();
+  await expect(openCard(page).locator('p:focus')).toBeVisible();
   await expect(counter(page)).toHaveText(before);
 });

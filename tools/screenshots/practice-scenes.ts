@@ -123,21 +123,11 @@ export const practiceScenes: readonly Scene[] = [
     study: asUsual,
     act: async (page) => {
       await page.getByText('Card options', { exact: true }).click();
-      await press(page, 'Reword');
+      await press(page, 'Edit');
     },
     shows: 'In your words',
   },
   { name: 'review-done', path: 'review/', study: asUsual, act: answerAll, shows: 'Done for today' },
-  {
-    name: 'review-ahead',
-    path: 'review/',
-    study: asUsual,
-    act: async (page) => {
-      await answerAll(page);
-      await press(page, 'Practise ahead (not graded)');
-    },
-    shows: 'Practising ahead',
-  },
   { name: 'review-nothing-due', path: 'review/', shows: 'Nothing is due' },
   { name: 'check-start-first', path: check, shows: 'Start' },
   { name: 'check-start', path: check, study: asUsual, shows: 'Your attempts' },

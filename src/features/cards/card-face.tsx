@@ -1,25 +1,53 @@
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { sidesOf } from '#content/own-card-sides.ts';
 import { Prose } from '#figures/prose.tsx';
-import type { Card } from '#content/card.ts';
+import type { CardWords } from '#services/cards/study-card.ts';
 import { hiddenBlank } from '#ui/text/markup.tsx';
 import styles from './card-face.module.css';
+import { OwnText } from './own-text.tsx';
 
 interface CardFaceProps {
-  readonly card: Pick<Card, 'prompt' | 'answer' | 'note'>;
+  readonly card: CardWords;
   readonly isShown: boolean;
+  /** Moves the focus to the question, and to the answer when it appears, so that a screen reader says each. */
+  readonly takesFocus?: boolean;
 }
 
 /** Shows a card's prompt and, once `isShown`, its answer. In a cloze card, the answer fills the blank. */
-export function CardFace({ card: { prompt, answer, note }, isShown }: CardFaceProps) {
+export function CardFace({ card, isShown, takesFocus = false }: CardFaceProps) {
+  const spoken = useRef<HTMLParagraphElement>(null);
+  useLayoutEffect(() => {
+    if (takesFocus) spoken.current?.focus({ preventScroll: true });
+  }, [isShown]);
+  const answer = isShown && answerOf(card);
+  const note = isShown && 'note' in card && card.note;
+  const isAnswerSpoken = answer && !('text' in card && sidesOf(card, true).hasGap);
+  const focusable = { ref: spoken, tabIndex: -1 };
   return (
     <div class={`stack ${styles.face}`}>
-      <p class={styles.prompt}>{isShown ? <Prose text={prompt} /> : <Prose text={prompt} blank={hiddenBlank} />}</p>
-      {isShown && (answer !== undefined || note !== undefined) && (
-        <>
-          <hr />
-          {answer !== undefined && <Prose as="p" class={styles.answer} text={answer} />}
-          {note !== undefined && <Prose as="p" class="quiet" text={note} />}
-        </>
+      {/* A screen reader only speaks a filled gap if the focus moves to a new element. */}
+      <p key={isShown} class={styles.prompt} {...(!isAnswerSpoken && focusable)}>
+        <CardPrompt card={card} isShown={isShown} />
+      </p>
+      {(answer || note) && <hr />}
+      {answer && (
+        <p class={styles.answer} {...(isAnswerSpoken && focusable)}>
+          {answer}
+        </p>
       )}
+      {note && <Prose as="p" class="quiet" text={note} />}
     </div>
   );
+}
+
+/** The question of a card, inline. */
+export function CardPrompt({ card, isShown }: Omit<CardFaceProps, 'takesFocus'>) {
+  if ('text' in card) return <OwnText passages={sidesOf(card, isShown).prompt} isShown={isShown} />;
+  return isShown ? <Prose text={card.prompt} /> : <Prose text={card.prompt} blank={hiddenBlank} />;
+}
+
+function answerOf(card: CardWords) {
+  if (!('text' in card)) return card.answer ? <Prose text={card.answer} /> : null;
+  const { answer } = sidesOf(card, true);
+  return answer.length > 0 ? <OwnText passages={answer} isShown /> : null;
 }

@@ -90,7 +90,6 @@ export function createConceptModel(services: Services, concept: Concept) {
     /** Resolves to whether the change has been written. */
     keep: () => queue.write([{ kind: 'conceptKept', concept: concept.id }]),
     drop: () => queue.write([{ kind: 'conceptDropped', concept: concept.id }]),
-    bringBack: (card: string) => queue.write([{ kind: 'cardResumed', card }]),
     retry: async () => {
       await queue.flush();
       await load();

@@ -2,6 +2,7 @@ import type { FamilySummary, ModuleSummary, RecordSummary } from '#content/compi
 import type { Concept, Source } from '#content/track.ts';
 import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';
@@ -151,18 +152,28 @@ function LookAlikes({ data: { concept, names } }: { readonly data: ConceptData }
   );
 }
 
+/** Of more related concepts than this, only the first are shown until the reader asks for the rest. */
+const SHOWN_RELATED = 6;
+
 function Below({ data: { below } }: { readonly data: ConceptData }) {
   if (below.length === 0) return null;
+  const shown = below.length > SHOWN_RELATED + 2 ? SHOWN_RELATED : below.length;
+  const chips = (concepts: readonly Concept[]) => (
+    <ul class="chips">
+      {concepts.map(({ id, name }) => (
+        <li key={id}>
+          <a href={href(`/concepts/${id}/`)}>{name}</a>
+        </li>
+      ))}
+    </ul>
+  );
   return (
     <section class="stack">
       <h2>Related concepts</h2>
-      <ul class="chips">
-        {below.map(({ id, name }) => (
-          <li key={id}>
-            <a href={href(`/concepts/${id}/`)}>{name}</a>
-          </li>
-        ))}
-      </ul>
+      {chips(below.slice(0, shown))}
+      {below.length > shown && (
+        <Disclosure summary={`${below.length - shown} more`}>{chips(below.slice(shown))}</Disclosure>
+      )}
     </section>
   );
 }

@@ -34,7 +34,7 @@ const RIGHT = 316;
 const TOP = 22;
 const BASE = 120;
 
-/** Screen readers skip the chart, because the sentence above it and the history of each card say the same. */
+/** Screen readers skip the chart, because the sentence above it says the same. */
 function CurveChart({ curve: { past, ahead, reviews, first, now, last } }: { readonly curve: RecallCurve }) {
   const lowest = Math.min(0.8, Math.floor(10 * Math.min(last.recall, ...past.map(({ recall }) => recall))) / 10);
   const xOf = ({ day }: RecallPoint) => LEFT + ((RIGHT - LEFT) * (day - first.day)) / (last.day - first.day);

@@ -3,8 +3,10 @@ import type { CheckRow } from '#progress/rows.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
+import { counted } from '#features/words/counted.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
 import type { Screen } from '#features/page/screen.ts';
@@ -42,6 +44,7 @@ function PractiseView({ data: { modules, drills } }: { readonly data: PractiseDa
           </Button>
         </Sheet>
         <Sheet tone="list">
+          <LinkRow href={href('/cards/')}>Cards: browse, add and cram</LinkRow>
           {!import.meta.env.WITHOUT_LAB && (
             <>
               <LinkRow href={href('/puzzles/')}>Puzzles: play the network</LinkRow>
@@ -69,22 +72,30 @@ function PractiseView({ data: { modules, drills } }: { readonly data: PractiseDa
                   <strong>Check {id}</strong>
                 </LinkRow>
               </div>
-              {drills.some(({ module }) => module === id) && (
-                <Sheet tone="list">
-                  {drills
-                    .filter(({ module }) => module === id)
-                    .map((family) => (
-                      <LinkRow key={family.id} href={href(`/practise/drills/${family.id}/`)}>
-                        {family.title}
-                      </LinkRow>
-                    ))}
-                </Sheet>
-              )}
+              <Sheet tone="list">
+                <LinkRow href={href(`/cards/cram/?module=${id}`)}>Cram the cards of {id}</LinkRow>
+                <Drills drills={drills.filter(({ module }) => module === id)} module={id} />
+              </Sheet>
             </div>
           ))}
         </div>
       </section>
     </>
+  );
+}
+
+function Drills({ drills, module }: { readonly drills: readonly FamilySummary[]; readonly module: string }) {
+  if (drills.length === 0) return null;
+  return (
+    <Disclosure summary={`${counted(drills.length, 'drill')} for ${module}`}>
+      <div>
+        {drills.map(({ id, title }) => (
+          <LinkRow key={id} href={href(`/practise/drills/${id}/`)}>
+            {title}
+          </LinkRow>
+        ))}
+      </div>
+    </Disclosure>
   );
 }
 

@@ -23,5 +23,7 @@ function offerFor(queue: TodaysQueue | null) {
   if (queue === null) return { words: 'The cards that are due today.', action: 'Review' };
   if (queue.entries.length > 0)
     return { words: `${counted(queue.entries.length, 'card')} · ${queue.minutes} min`, action: 'Review' };
+  if (queue.rows.size > 0)
+    return { words: 'Nothing is due, but you can cram any cards.', action: 'Choose cards to cram', path: '/cards/' };
   return { words: 'Nothing is due. Reading adds new cards.', action: 'Choose a section', path: '/learn/' };
 }

@@ -1,6 +1,7 @@
 /** The state of one review and its commands, which show the next card at once and write to the log. */
 import { computed } from '@preact/signals';
-import type { DeckCard } from '#content/compiled.ts';
+import { ok } from '#base/result.ts';
+import { isOwnCardId } from '#content/own-card-id.ts';
 import { majorOf } from '#content/revision.ts';
 import type { EventBody, LogEvent } from '#progress/event.ts';
 import type { CardRow } from '#progress/rows.ts';
@@ -15,7 +16,9 @@ import {
   type Session,
 } from '#scheduling/session.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
+import type { StudyCard } from '#services/cards/study-card.ts';
 import { cardGraded, previewAt, previewGrades, type GradePreview } from '#services/study/grading.ts';
+import { rowsByCard } from '#services/study/own-deck.ts';
 import type { Services } from '#services/services.ts';
 import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
 import type { StorageFault } from '#services/study/progress-service.ts';
@@ -30,6 +33,8 @@ type Undo = readonly EventBody[];
 
 interface ReviewState {
   readonly queue: TodaysQueue | null;
+  /** The learner's own cards in this review. No other texts are read. */
+  readonly own: ReadonlyMap<string, StudyCard>;
   /** The last screen compares these with the rows of the queue, which are read again at the end. */
   readonly rowsAtStart: TodaysQueue['rows'];
   /** Set if the learner has asked for only a part of the queue. */
@@ -63,6 +68,7 @@ export function createReviewModel(services: Services) {
   const { progress, clock, pageAgeMs } = services;
   const { state, set } = stateOf<ReviewState>({
     queue: null,
+    own: new Map(),
     rowsAtStart: new Map(),
     session: empty,
     preview: null,
@@ -92,9 +98,9 @@ export function createReviewModel(services: Services) {
     if (fault !== state.value.fault) set({ fault });
   });
 
-  const card = computed<DeckCard | undefined>(() => {
+  const card = computed<StudyCard | undefined>(() => {
     const queued = currentCard(state.value.session);
-    return queued && state.value.queue?.cards.get(queued.card);
+    return queued && (state.value.queue?.cards.get(queued.card) ?? state.value.own.get(queued.card));
   });
 
   /**
@@ -112,7 +118,7 @@ export function createReviewModel(services: Services) {
     const { queue } = state.value;
     const today = studyDayOf(clock.now());
     if (rows.ok && queue)
-      set({ queue: { ...queue, today, rows: new Map(rows.value.map((row) => [row.card, row])) }, isWriting: false });
+      set({ queue: { ...queue, today, rows: rowsByCard(rows.value, queue.ownCards) }, isWriting: false });
     return rows;
   };
 
@@ -145,6 +151,13 @@ export function createReviewModel(services: Services) {
       .then((file) => file.loadMissed(services, queue))
       .catch(() => []);
 
+  /** Most reviews have no own cards, so the code that reads them is only loaded for those that do. */
+  const readOwn = async ({ entries, deck }: TodaysQueue) => {
+    const ids = entries.map(({ card }) => card).filter(isOwnCardId);
+    if (ids.length === 0) return ok(new Map<string, StudyCard>());
+    return (await import('#services/cards/read-own-cards.ts')).readOwnCards(progress, deck, ids);
+  };
+
   const canAnswer = () => !state.value.isWriting && card.peek() !== undefined;
   /** The row in the preview is newer, because the rows in the queue were read at the start. */
   const rowOf = (id: string): CardRow | undefined => {
@@ -170,11 +183,23 @@ export function createReviewModel(services: Services) {
       const queue = await todaysQueue(services);
       if (!queue.ok) return queue;
       standIns = queue.value.missed.length > 0 ? await missedOf(queue.value) : [];
-      const session = startSession(queue.value.entries.slice(0, mostCards), queue.value.leftMs);
+      const own = await readOwn(queue.value);
+      if (!own.ok) return own;
+      const entries = queue.value.entries.filter(({ card }) => !isOwnCardId(card) || own.value.has(card));
+      const session = startSession(entries.slice(0, mostCards), queue.value.leftMs);
       const counts = sessionCounts(session);
       askedCards.clear();
       const drill = ask(session);
-      set({ queue: queue.value, rowsAtStart: queue.value.rows, mostCards, session, counts, undos: [], drill });
+      set({
+        queue: queue.value,
+        own: own.value,
+        rowsAtStart: queue.value.rows,
+        mostCards,
+        session,
+        counts,
+        undos: [],
+        drill,
+      });
       if (currentCard(session)) void writeQueue.add(readNext).then(() => prepareDrills(queue.value));
       return queue;
     });
@@ -225,21 +250,22 @@ export function createReviewModel(services: Services) {
     /** Puts the open card off until tomorrow. */
     bury: () => setAside((id) => ({ kind: 'cardBuried', card: id, until: studyDayOf(clock.now()) + 1 })),
 
-    /** Saves the learner's own wording of the open card. Empty strings restore the wording of the course. */
-    reword: async (prompt: string, answer: string) => {
-      const openCard = card.peek();
-      if (!openCard) return;
-      await writeQueue.write(
-        [{ kind: 'cardReworded', card: openCard.id, prompt, answer }],
-        () => void writeQueue.add(readNext),
-      );
-    },
+    /** Reads the open card again after an edit. If the edit has removed the gap of a card, that card leaves the review. */
+    refresh: () =>
+      writeQueue.add(async () => {
+        const { queue, own: before } = state.value;
+        const own = queue ? await readOwn(queue) : ok(before);
+        if (!own.ok) return own;
+        const gone = [...before.keys()].filter((id) => !own.value.has(id));
+        const session = { ...gone.reduce(removeCard, state.value.session), past: state.value.session.past };
+        const isOpenGone = gone.includes(card.peek()?.id ?? '');
+        set({ own: own.value, session, counts: sessionCounts(session) });
+        // Undoing a step would bring a removed card back.
+        if (gone.length > 0) set({ undos: [], ...(isOpenGone && { isShown: false, preview: null }) });
+        return readNext();
+      }),
 
-    /** The text of a card to show, which is the learner's own wording if there is one. */
-    wordsOf: (deckCard: DeckCard) => {
-      const own = rowOf(deckCard.id)?.reworded;
-      return own ? { prompt: own.prompt, answer: own.answer } : deckCard;
-    },
+    rowOf,
 
     /** Repeats the read or write that failed, then does everything that waits for it. */
     retry: writeQueue.flush,

@@ -1,8 +1,9 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ModuleSummary } from '#content/compiled.ts';
+import { isOwnCardId } from '#content/own-card-id.ts';
 import { nextStep, type NextStep } from '#progress/next-step.ts';
 import type { CardRow } from '#progress/rows.ts';
-import { askedOn, dueOn } from '#scheduling/next-day.ts';
+import { askedOn } from '#scheduling/next-day.ts';
 import { firstGrades } from '#scheduling/session.ts';
 import { describeDue } from '#scheduling/study-day.ts';
 import { isDismissed } from '#services/device/dismissals.ts';
@@ -17,7 +18,6 @@ import type { ReviewModel } from './review-model.ts';
 import { GainList } from './gain-list.tsx';
 import { ReminderOffer } from './reminder-offer.tsx';
 import { biggestGains, knownWords } from './review-gains.ts';
-import { PractiseAhead } from './practise-ahead.tsx';
 
 interface ReviewOverProps {
   readonly model: ReviewModel;
@@ -30,30 +30,22 @@ const nextDayOf = (row: CardRow, today: number) => Math.max(askedOn(row, today) 
 
 /** The end of the review: says what was gained and when the next review is, and leads on to the next section. */
 export function ReviewOver({ model, modules, queue: { rows, cards, today, entries, deck } }: ReviewOverProps) {
-  const [isPractising, setPractising] = useState(false);
   const [isReminderOffered] = useState(() => !isDismissed('reminderDismissed'));
   const step = useNextStep(modules);
   const message = useRef<HTMLDivElement>(null);
   const { answered, past } = model.state.value.session;
-  const wasJustOpened = useRef(past === null);
   // The card that had the focus has disappeared, so this message takes it. If the page has just been opened, the focus
   // stays on the heading.
   useEffect(() => {
-    if (!wasJustOpened.current) message.current?.focus();
-    wasJustOpened.current = false;
-  }, [isPractising]);
-  const scheduled = [...rows.values()].filter((row) => row.dueDay !== null && !row.isSuspended && cards.has(row.card));
-  const ahead = scheduled
-    .filter((row) => (dueOn(row, today) ?? 0) > today)
-    .sort((one, other) => (one.dueDay ?? 0) - (other.dueDay ?? 0));
+    if (past !== null) message.current?.focus();
+  }, []);
+  const scheduled = [...rows.values()].filter(
+    (row) => row.dueDay !== null && !row.isSuspended && (cards.has(row.card) || isOwnCardId(row.card)),
+  );
   const next = scheduled.reduce((first, row) => Math.min(first, nextDayOf(row, today)), Number.POSITIVE_INFINITY);
   const isDone = answered > 0 || scheduled.some(({ lastDay }) => lastDay === today);
   // After "just five", some cards of the day's queue have not been asked.
   const isPart = entries.length > (model.state.value.mostCards ?? Infinity);
-  if (isPractising) {
-    const nearest = ahead.flatMap(({ card }) => cards.get(card) ?? []);
-    return <PractiseAhead cards={nearest} model={model} modules={modules} onEnd={() => setPractising(false)} />;
-  }
   const graded = firstGrades(model.state.value.session);
   const gains = biggestGains(deck.cards, graded, model.state.value.rowsAtStart, rows);
   const onward = isPart ? null : linkTo(step);
@@ -84,7 +76,9 @@ export function ReviewOver({ model, modules, queue: { rows, cards, today, entrie
         ) : (
           <InstallOffer />
         ))}
-      {!isPart && ahead.length > 0 && <Button onClick={() => setPractising(true)}>Practise ahead (not graded)</Button>}
+      {!isPart && scheduled.length > 0 && (
+        <Button href={href('/cards/cram/?show=started')}>Practise ahead (not graded)</Button>
+      )}
       <Foot>
         {onward && (
           <Button variant="go" href={href(onward.path)}>

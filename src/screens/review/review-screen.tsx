@@ -1,9 +1,10 @@
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
 import { grades, type Grade } from '#scheduling/memory.ts';
 import type { Session } from '#scheduling/session.ts';
 import { describeDue } from '#scheduling/study-day.ts';
+import { wordsOf } from '#services/cards/study-card.ts';
 import { onTimePassed } from '#services/device/time-passed.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -35,7 +36,7 @@ export const reviewScreen: Screen<TrackIndex> = {
 };
 
 /** This is loaded while the learner reads the question, so that it is ready when the answer is shown. */
-const loadCardOrigin = async () => (await import('./card-origin.tsx')).CardOrigin;
+const loadCardOrigin = async () => (await import('#features/cards/card-origin.tsx')).CardOrigin;
 
 const loadReviewDrill = async () => (await import('./review-drill.tsx')).ReviewDrill;
 const loadReviewOver = async () => (await import('./review-over.tsx')).ReviewOver;
@@ -118,27 +119,26 @@ function useReviewKeys(model: ReviewModel) {
   });
 }
 
-function OpenCard({ card, model, onSetAside }: Pick<CardMenuProps, 'card' | 'model' | 'onSetAside'>) {
+function OpenCard({ card, model, onSetAside }: CardMenuProps) {
   const { isShown, preview, queue } = model.state.value;
-  const question = useRef<HTMLDivElement>(null);
-  const [isRewording, setRewording] = useState(false);
-  // This also runs when the answer appears, because the button that showed it has disappeared.
-  useEffect(() => question.current?.focus({ preventScroll: true }), [isShown]);
+  const row = model.rowOf(card.id);
   const concept = queue?.deck.concepts.find(({ id }) => id === card.concept);
   const isRestarted = preview?.row && preview.row.major > 0 && preview.row.major < majorOf(card);
   return (
     <>
-      <div class={`stack roomy ${styles.question}`} ref={question} tabIndex={-1} role="group" aria-label="Card">
+      <div class={`stack roomy ${styles.question}`} role="group" aria-label="Card">
         {/* The name of the concept is often the answer. */}
-        <p class="kicker">{isShown ? concept?.name : 'Question'}</p>
-        <CardFace card={model.wordsOf(card)} isShown={isShown} />
+        <p class="kicker">{isShown ? (concept?.name ?? 'Your card') : 'Question'}</p>
+        <CardFace card={wordsOf(card, row)} isShown={isShown} takesFocus />
       </div>
-      {isRestarted && <p class="quiet">This card has changed, so it starts over: {card.revReason}</p>}
+      {isRestarted && 'revReason' in card && (
+        <p class="quiet">This card has changed, so it starts over: {card.revReason}</p>
+      )}
       <Deferred
         load={loadCardOrigin}
-        props={{ card, isShown, sources: queue?.deck.sources ?? [], onLeave: pauseReview }}
+        props={{ card, row, isShown, sources: queue?.deck.sources ?? [], onLeave: pauseReview }}
       />
-      <CardMenu {...{ card, model, isRewording, onSetAside }} onReword={setRewording} />
+      <CardMenu {...{ card, model, onSetAside }} />
       <AnswerButtons model={model} />
     </>
   );

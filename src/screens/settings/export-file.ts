@@ -2,6 +2,7 @@
 import { ok, type Result } from '#base/result.ts';
 import { isPresent } from '#progress/writing.ts';
 import { ankiText, designReviewMarkdown, reviewLogCsv } from '#services/backup/exports.ts';
+import { ownCardsOf } from '#services/cards/study-card.ts';
 import type { StorageFault } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
 import { counted } from '#features/words/counted.ts';
@@ -24,11 +25,13 @@ export type Export = keyof typeof exports;
 export const exportFile = (what: Export, services: Dependencies) => exports[what](services);
 
 async function ankiFile({ progress, content }: Dependencies): Promise<Result<ExportFile, StorageFault>> {
-  const [deck, rows] = await Promise.all([content.deck(), progress.rows('card')]);
+  const [deck, rows, writings] = await Promise.all([content.deck(), progress.rows('card'), progress.rows('ownCard')]);
   if (!rows.ok) return rows;
+  if (!writings.ok) return writings;
+  const own = writings.value.filter(isPresent).flatMap((writing) => ownCardsOf(writing, deck));
   const name = 'quorum-cards.txt';
-  const words = `Saved ${counted(deck.cards.length, 'card')} as ${name}. In Anki, choose File, Import, and the note type with a front and a back.`;
-  return ok({ name, type: 'text/plain', text: ankiText(deck.cards, rows.value), words });
+  const words = `Saved ${counted(deck.cards.length + own.length, 'card')} as ${name}. In Anki, choose File, Import, and the note type with a front and a back.`;
+  return ok({ name, type: 'text/plain', text: ankiText(deck.cards, rows.value, own), words });
 }
 
 async function reviewsFile({ progress }: Dependencies): Promise<Result<ExportFile, StorageFault>> {

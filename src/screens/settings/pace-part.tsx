@@ -22,7 +22,7 @@ export function PacePart({ model: { settings, plan, field } }: { readonly model:
               {...field('reviewMinutesPerDay')}
             />
             <NumberSetting label="New cards a day" unit="cards" least={0} most={50} {...field('newCardsPerDay')} />
-            {plan.value && <ReadyBySetting plan={plan.value} {...field('readyBy')} />}
+            {plan.value && <ReadyBySetting plan={plan.value} module={field('readyByModule')} {...field('readyBy')} />}
           </div>
         </Sheet>
       )}

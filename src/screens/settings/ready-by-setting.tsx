@@ -1,7 +1,12 @@
-import { useId, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks';
+import type { ModuleSummary } from '#content/compiled.ts';
 import { LONGEST_PLAN_DAYS, type StudyPlan } from '#scheduling/outlook.ts';
 import { DAY_MS, type StudyDay } from '#scheduling/study-day.ts';
+import { queryOfFilter } from '#services/cards/card-filter.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { ChoiceField } from '#features/cards/choice-field.tsx';
 import { dateWords } from '#features/words/date-words.ts';
 import { readyByWords } from './ready-by-words.ts';
 import styles from './settings-screen.module.css';
@@ -9,17 +14,29 @@ import { useDraft } from './use-draft.ts';
 
 interface ReadyBySettingProps {
   readonly plan: StudyPlan;
+  /** The module that the date applies to, which is empty for the whole course. */
+  readonly module: { readonly value: string; readonly onChange: (value: string) => void };
   /** 0 if no date is chosen. */
   readonly value: StudyDay;
   readonly onChange: (value: StudyDay) => void;
 }
 
-/** Sets the date by which the learner wants to have started every card, and says whether it can be met. */
-export function ReadyBySetting({ plan, value, onChange }: ReadyBySettingProps) {
+/** Sets the date by which the learner wants to have started the cards of the course or of a module, and says whether it can be met. */
+export function ReadyBySetting({ plan, module, value, onChange }: ReadyBySettingProps) {
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useDraft(value, textOf);
-  const { words, laterDay } = useMemo(() => readyByWords(plan), [plan]);
+  const { content } = useServices();
+  const [modules, setModules] = useState<readonly ModuleSummary[]>([]);
+  useEffect(
+    () =>
+      void content.track().then(
+        (track) => setModules(track.modules),
+        () => {},
+      ),
+    [],
+  );
+  const { words, laterDay } = useMemo(() => readyByWords(plan, module.value), [plan]);
   const { today } = plan;
   const latest = today + LONGEST_PLAN_DAYS;
   const isAllowed = (day: StudyDay) => day === 0 || day === value || (day >= today && day <= latest);
@@ -54,11 +71,24 @@ export function ReadyBySetting({ plan, value, onChange }: ReadyBySettingProps) {
         />
         {value > 0 && <Button onClick={() => choose(0)}>Clear</Button>}
       </div>
+      <ChoiceField
+        label="Ready with"
+        options={[['', 'The whole course'], ...modules.map(({ id, title }) => [id, `${id} ${title}`] as const)]}
+        {...module}
+      />
       <p class="quiet" id={`${id}-words`} aria-live="polite">
         {isValid ? words : 'Choose a date between today and a year from now.'}
       </p>
       {isValid && laterDay !== undefined && (
         <Button onClick={() => choose(laterDay)}>Move it to {dateWords(laterDay, today)}</Button>
+      )}
+      {plan.toLearn > 0 && (
+        <Button
+          variant="quiet"
+          href={href(`/cards/${queryOfFilter({ module: module.value, from: 'course', show: 'new' })}`)}
+        >
+          See or cram the remaining cards
+        </Button>
       )}
     </div>
   );

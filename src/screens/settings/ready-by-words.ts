@@ -5,11 +5,12 @@ import type { StudyDay } from '#scheduling/study-day.ts';
 import { counted } from '#features/words/counted.ts';
 import { dateWords } from '#features/words/date-words.ts';
 
-/** Says what the chosen date means. If it cannot be met, `laterDay` is one that can. */
-export function readyByWords(plan: StudyPlan): { readonly words: string; readonly laterDay?: StudyDay } {
+/** Says what the chosen date means. If it cannot be met, `laterDay` is one that can. `module` is empty for the whole course. */
+export function readyByWords(plan: StudyPlan, module = ''): { readonly words: string; readonly laterDay?: StudyDay } {
   const { readyBy, today, toLearn, introducedToday, newCardsPerDay, reviewMinutesPerDay } = plan;
-  const remaining = `the remaining ${counted(toLearn, 'card')}`;
-  if (toLearn === 0) return { words: 'You have started every card of the core course, so only reviews remain.' };
+  const remaining = `the remaining ${counted(toLearn, 'card')}${module && ` of ${module}`}`;
+  if (toLearn === 0)
+    return { words: `You have started every card of ${module || 'the core course'}, so only reviews remain.` };
   if (readyBy === 0)
     return {
       words: `If you have a deadline, set it here to spread ${remaining} over the days until then.`,

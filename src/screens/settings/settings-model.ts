@@ -1,8 +1,8 @@
 import { computed, signal } from '@preact/signals';
-import { majorOf } from '#content/revision.ts';
 import { defaultSettings, type SettingName, type Settings } from '#progress/settings.ts';
 import { askedOn } from '#scheduling/next-day.ts';
 import type { StudyPlan } from '#scheduling/outlook.ts';
+import { isStarted } from '#services/cards/card-status.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { StorageFault } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
@@ -69,13 +69,15 @@ export function createSettingsModel(services: Services) {
   };
 }
 
-function planOf({ deck, rows, settings, today, toLearn, introducedToday, leftMs, forgetting }: TodaysQueue): StudyPlan {
-  const cards = deck.cards.flatMap((card) => {
+function planOf(queue: TodaysQueue): StudyPlan {
+  const { rows, settings, today, toLearn, introducedToday, leftMs, forgetting } = queue;
+  const cards = [...queue.deck.cards, ...queue.ownCards.map((id) => ({ id, rev: undefined }))].flatMap((card) => {
     const row = rows.get(card.id);
-    if (!row?.memory || row.isSuspended || row.major < majorOf(card)) return [];
+    if (!row || !isStarted(card, row)) return [];
     return { memory: row.memory, lastDay: row.lastDay ?? today, dueDay: askedOn(row, today) ?? today };
   });
+  const unplanned = queue.toStart.length - toLearn + queue.ownToStart.length;
   const { retention, readyBy, newCardsPerDay, reviewMinutesPerDay } = settings;
   const pace = { retention, readyBy, newCardsPerDay, reviewMinutesPerDay };
-  return { ...pace, cards, today, toLearn, introducedToday, leftMs, forgetting };
+  return { ...pace, cards, today, toLearn, unplanned, introducedToday, leftMs, forgetting };
 }

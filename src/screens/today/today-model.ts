@@ -75,7 +75,11 @@ export function createTodayModel(services: Services, { modules }: TrackIndex) {
     if (!sections.ok || !checks.ok || !days.ok || !concepts.ok || !puzzles.ok || !hook.ok) return;
     fault.value = null;
     const answered = hook.value?.choice ?? null;
-    if ([sections, checks, days, concepts].every(({ value }) => value.length === 0)) {
+    const hasBegun = [sections, checks, days, concepts].some(({ value }) => value.length > 0);
+    // A learner may also begin with cards of their own.
+    const ownDeck = hasBegun ? null : await progress.row('ownDeck', 'all');
+    if (own !== loads) return;
+    if (!hasBegun && !(ownDeck?.ok && ownDeck.value)) {
       state.value = { answered, day: null };
       return;
     }

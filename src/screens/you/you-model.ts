@@ -1,12 +1,13 @@
 import { signal } from '@preact/signals';
-import type { Deck, DeckCard, TrackIndex } from '#content/compiled.ts';
-import type { EventBody } from '#progress/event.ts';
+import type { TrackIndex } from '#content/compiled.ts';
+import { isOwnCardId } from '#content/own-card-id.ts';
 import type { CardRow, CheckRow, DayRow, Rows, SectionRow, SubjectKind } from '#progress/rows.ts';
 import { calibration, type Calibration } from '#assessment/calibration.ts';
 import { forecast, type ForecastDay } from '#scheduling/forecast.ts';
 import { askedOn } from '#scheduling/next-day.ts';
 import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
 import { memoriesOf, type Memories } from '#services/study/concept-memories.ts';
+import { ownCardsIn, rowsByCard } from '#services/study/own-deck.ts';
 import { readSettings } from '#services/study/settings.ts';
 import type { StorageFault } from '#services/study/progress-service.ts';
 import type { Settings } from '#progress/settings.ts';
@@ -15,12 +16,6 @@ import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { rememberedConcepts, type RememberedConcepts } from './remembered.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { keepLoading } from '#features/page/screen-model.ts';
-
-/** A card that the learner has reworded or taken out of the reviews. */
-export interface OwnCard {
-  readonly card: DeckCard;
-  readonly row: CardRow;
-}
 
 export interface YouState {
   readonly today: StudyDay;
@@ -33,8 +28,7 @@ export interface YouState {
   readonly forecast: readonly ForecastDay[];
   /** Latest first. */
   readonly checks: readonly CheckRow[];
-  readonly reworded: readonly OwnCard[];
-  readonly putAway: readonly OwnCard[];
+  readonly cardCounts: { readonly own: number; readonly edited: number; readonly putAway: number };
   readonly settings: Settings;
 }
 
@@ -62,7 +56,7 @@ export function createYouModel(services: Services, track: TrackIndex) {
 
   const load = async () => {
     const turn = ++loads;
-    const [deck, settings, cards, days, sections, checks, confidences] = await Promise.all([
+    const [deck, settings, cards, days, sections, checks, confidences, ownDeck] = await Promise.all([
       content.deck().catch(nullIfUnavailable),
       readSettings(progress),
       read('card'),
@@ -70,11 +64,17 @@ export function createYouModel(services: Services, track: TrackIndex) {
       read('section'),
       read('check'),
       read('calibration'),
+      read('ownDeck'),
     ]);
     // A load that began earlier but ends later has older data, so we ignore it.
     if (turn !== loads) return;
     const today = studyDayOf(clock.now());
-    const own = deck === null ? [] : ownCards(deck, cards);
+    const ownCards = ownCardsIn(ownDeck[0]);
+    const inCourse = new Set(deck?.cards.map(({ id }) => id));
+    // Cards that were removed from the course, or deleted by the learner, are left out.
+    const rows = [...rowsByCard(cards, ownCards).values()].filter(
+      ({ card }) => inCourse.has(card) || isOwnCardId(card),
+    );
     const memories = deck && memoriesOf(deck.cards, cards, today, settings.retention);
     state.value = {
       today,
@@ -83,23 +83,21 @@ export function createYouModel(services: Services, track: TrackIndex) {
       remembered: deck && memories && rememberedConcepts(track, deck.concepts, memories.concepts),
       growth: memories?.growth ?? null,
       calibration: calibration(confidences[0]?.counts ?? noAnswers),
-      forecast: forecast(dueCounts(own, today), today, FORECAST_DAYS),
+      forecast: forecast(dueCounts(rows, today), today, FORECAST_DAYS),
       checks: checks.filter(({ startedAt }) => startedAt > 0).sort((one, other) => other.startedAt - one.startedAt),
-      reworded: own.filter(({ row }) => row.reworded !== null),
-      putAway: own.filter(({ row }) => row.isSuspended),
+      cardCounts: {
+        own: ownCards.length,
+        edited: rows.filter(({ reworded }) => reworded !== null).length,
+        putAway: rows.filter(({ isSuspended }) => isSuspended).length,
+      },
       settings,
     };
   };
-
-  const write = (body: EventBody): Promise<boolean> => queue.write([body], load);
 
   return {
     state,
     fault,
     watch: () => keepLoading(progress, load),
-    /** Resolves to whether the change has been written. */
-    bringBack: (card: string) => write({ kind: 'cardResumed', card }),
-    restoreWords: (card: string) => write({ kind: 'cardReworded', card, prompt: '', answer: '' }),
     retry: async () => {
       await queue.flush();
       if (fault.peek() === null) await load();
@@ -108,24 +106,12 @@ export function createYouModel(services: Services, track: TrackIndex) {
 }
 
 /**
- * The cards that the log knows, in the order in which the course teaches them. Cards that were removed from the course
- * are left out.
- */
-function ownCards(deck: Deck, rows: readonly CardRow[]): readonly OwnCard[] {
-  const byCard = new Map(rows.map((row) => [row.card, row]));
-  return deck.cards.flatMap((card) => {
-    const row = byCard.get(card.id);
-    return row === undefined ? [] : [{ card, row }];
-  });
-}
-
-/**
  * How many cards are due on each day. Suspended cards do not count, and a buried card counts on the day when it
  * returns.
  */
-function dueCounts(own: readonly OwnCard[], today: StudyDay): ReadonlyMap<StudyDay, number> {
+function dueCounts(rows: readonly CardRow[], today: StudyDay): ReadonlyMap<StudyDay, number> {
   const counts = new Map<StudyDay, number>();
-  for (const { row } of own) {
+  for (const row of rows) {
     const asked = row.isSuspended ? null : askedOn(row, today);
     if (asked === null) continue;
     const day = Math.max(asked, today);

@@ -1,6 +1,9 @@
 /** Exports the learner's data as text for other programs. For backups, see `log-backup.ts`. */
 import type { DeckCard, QuestionPages } from '#content/compiled.ts';
 import { parseMarkup, type MarkupNode } from '#content/markup.ts';
+import { guidPrefix, keyOfOwnCard, partOfOwnCard } from '#content/own-card-id.ts';
+import { type Passage, sidesOf } from '#content/own-card-sides.ts';
+import type { OwnCard } from '#content/own-card.ts';
 import type { LogEvent, ProgressEvent } from '#progress/event.ts';
 import type { CardRow } from '#progress/rows.ts';
 import { isKnown } from '#progress/subjects.ts';
@@ -9,14 +12,14 @@ import { DAY_MS, studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
 import { harmlessMarkdown } from './harmless-markdown.ts';
 
 /**
- * The deck in Anki's text format, with the learner's own wording of a card if there is one. Each note has the id of its
- * card, so that a later import updates the notes instead of adding new ones.
+ * The course's cards, in the learner's wording if there is one, and the learner's own cards, in Anki's text format. Each
+ * note has the id of its card, so that a later import updates the notes instead of adding new ones.
  *
  * Anki translates the names of its note types, and skips a row whose type it cannot find. So there is no column for the
  * type, and a card with a blank becomes a question and an answer too. If Anki has no type called Basic, it ignores that
  * line and offers its own. The deck is a column, because older versions create only a deck that is named there.
  */
-export function ankiText(cards: readonly DeckCard[], rows: readonly CardRow[]): string {
+export function ankiText(cards: readonly DeckCard[], rows: readonly CardRow[], own: readonly OwnCard[] = []): string {
   const rowOf = new Map(rows.map((row) => [row.card, row]));
   const head = [
     '#separator:tab',
@@ -37,7 +40,36 @@ export function ankiText(cards: readonly DeckCard[], rows: readonly CardRow[]): 
     const tags = [`quorum::${card.module}`, `quorum::${card.concept}`, ...(isSuspended ? ['quorum::suspended'] : [])];
     return [`quorum-${card.id}`, 'Quorum', front, back.join('<br><br>'), tags.join(' ')].map(tabField).join('\t');
   });
-  return [...head, ...notes].map((line) => `${line}\n`).join('');
+  const ownNotes = own.map((card) =>
+    ownNote(card, rowOf.get(card.id)?.isSuspended === true)
+      .map(tabField)
+      .join('\t'),
+  );
+  return [...head, ...notes, ...ownNotes].map((line) => `${line}\n`).join('');
+}
+
+/** A text that gives one plain card has the guid by which an import into Quorum recognises it. */
+function ownNote(card: OwnCard, isSuspended: boolean): readonly string[] {
+  const { prompt, answer, hasGap } = sidesOf(card, true);
+  const key = keyOfOwnCard(card.id);
+  const guid = guidPrefix + key + (hasGap || card.text.isReversed ? `.${partOfOwnCard(card.id)}` : '');
+  const back = [hasGap ? passagesHtml(prompt, true) : '', passagesHtml(answer, true)].filter((part) => part !== '');
+  const tags = [...card.text.tags, ...(isSuspended ? ['quorum::suspended'] : [])];
+  return [guid, 'Quorum', passagesHtml(sidesOf(card, false).prompt, false), back.join('<br><br>'), tags.join(' ')];
+}
+
+function passagesHtml(passages: readonly Passage[], isShown: boolean): string {
+  const gapHtml = (text: string) => (isShown ? `<b>${escaped(text)}</b>` : `[${escaped(text.trim()) || '…'}]`);
+  return passages
+    .map(({ kind, runs }) => {
+      const html = runs.map(({ text, isGap }) => (isGap ? gapHtml(text) : escaped(text))).join('');
+      return {
+        text: html,
+        code: `<code>${html}</code>`,
+        block: `<pre><code>${html.replaceAll('\t', '&#9;')}</code></pre>`,
+      }[kind];
+    })
+    .join('');
 }
 
 /**

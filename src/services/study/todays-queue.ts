@@ -4,10 +4,12 @@
  */
 import { ok, type Result } from '#base/result.ts';
 import type { Deck, DeckCard } from '#content/compiled.ts';
+import { isOwnCardId, keyOfOwnCard } from '#content/own-card-id.ts';
 import { majorOf } from '#content/revision.ts';
 import type { Settings } from '#progress/settings.ts';
 import { isPassed } from '#progress/next-step.ts';
 import type { CardRow, MissedQuestion } from '#progress/rows.ts';
+import { newCardsToday } from '#scheduling/new-cards.ts';
 import { isImpossible, isBuried } from '#scheduling/next-day.ts';
 import { forgettingRatio } from '#scheduling/own-forgetting.ts';
 import { type QueuedCard, reviewQueue } from '#scheduling/queue.ts';
@@ -16,6 +18,7 @@ import { hasTimeForCard, SECONDS_PER_CARD } from '#scheduling/review-time.ts';
 import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
 import type { StorageFault } from '#storage/progress-store.ts';
 import { returningFirst, returningQuestions, withReturning } from './missed-questions.ts';
+import { ownCardsIn, rowsByCard } from './own-deck.ts';
 import { readSettings } from './settings.ts';
 import type { Services } from '../services.ts';
 
@@ -29,28 +32,32 @@ export interface TodaysQueue {
   readonly leftMs: number;
   /** The learner's `forgettingRatio`. */
   readonly forgetting: number;
-  /** How many cards are still new. Those of a deeper section only count once the learner has chosen them. */
+  /** The course's cards that are still new. Those of a deeper section only count once the learner has chosen them. */
+  readonly toStart: readonly string[];
+  /** How many of those "Ready by" applies to, and how many such cards were introduced today. */
   readonly toLearn: number;
   readonly introducedToday: number;
+  /** The ids of the learner's own cards, and of those among them that are still new. Their texts are not read. */
+  readonly ownCards: readonly string[];
+  readonly ownToStart: readonly string[];
   readonly deck: Deck;
+  /** The cards of the course. */
   readonly cards: ReadonlyMap<string, DeckCard>;
+  /** The rows of the course's cards and of the learner's own. */
   readonly rows: ReadonlyMap<string, CardRow>;
   readonly today: StudyDay;
   readonly settings: Settings;
 }
-
-/** The most due cards that a review can choose from. They would take eleven hours, so nobody needs more. */
-const MOST_DUE = 2_000;
 
 export async function todaysQueue(
   services: Pick<Services, 'content' | 'progress' | 'clock'>,
 ): Promise<Result<TodaysQueue, StorageFault>> {
   const { content, progress, clock } = services;
   const today = studyDayOf(clock.now());
-  const [deck, settings, due, cardRows, sections, concepts, puzzles, days, checks, practice] = await Promise.all([
+  const [deck, settings, ownDeck, cardRows, sections, concepts, puzzles, days, checks, practice] = await Promise.all([
     content.deck(),
     readSettings(progress),
-    progress.dueCards(today, MOST_DUE),
+    progress.row('ownDeck', 'all'),
     progress.rows('card'),
     progress.rows('section'),
     progress.rows('concept'),
@@ -59,7 +66,7 @@ export async function todaysQueue(
     progress.rows('check'),
     progress.row('practice', 'all'),
   ]);
-  if (!due.ok) return due;
+  if (!ownDeck.ok) return ownDeck;
   if (!cardRows.ok) return cardRows;
   if (!sections.ok) return sections;
   if (!concepts.ok) return concepts;
@@ -69,15 +76,16 @@ export async function todaysQueue(
   if (!practice.ok) return practice;
 
   const cards = new Map(deck.cards.map((card) => [card.id, card]));
-  const rows = new Map(cardRows.value.map((row) => [row.card, row]));
+  const ownCards = ownCardsIn(ownDeck.value);
+  const rows = rowsByCard(cardRows.value, ownCards);
   const readSections = new Set(sections.value.filter(({ isRead }) => isRead).map(({ section }) => section));
   const keptConcepts = new Set(concepts.value.filter(({ isKept }) => isKept).map(({ concept }) => concept));
   const cardsFromPuzzles = new Set(puzzles.value.flatMap((puzzle) => puzzle.cards));
-  const isNew = (card: DeckCard) => {
-    const row = rows.get(card.id);
+  const isNew = (id: string, major = 1) => {
+    const row = rows.get(id);
     if (!row) return true;
     const isHidden = row.isSuspended || isBuried(row.buriedUntil, today);
-    return !isHidden && (row.memory === null || row.major < majorOf(card));
+    return !isHidden && (row.memory === null || row.major < major);
   };
   const isStudied = (card: DeckCard) =>
     (card.section !== undefined && readSections.has(card.section)) ||
@@ -89,30 +97,53 @@ export async function todaysQueue(
   const missed = returningQuestions(practice.value?.missed ?? [], rows, today);
   const returning = new Set(missed.map(({ card }) => card));
   const studied = days.value.filter(({ graded, day }) => graded > 0 && !isImpossible(day, today)).map(({ day }) => day);
-  // These cards were graded while a clock was ahead. `dueCards` does not return them, because their due days are too
-  // late.
-  const gradedAhead = cardRows.value.filter(
-    ({ lastDay, dueDay }) => isImpossible(lastDay, today) && (dueDay ?? 0) > today,
-  );
   const todaysRow = days.value.find(({ day }) => day === today);
-  const introducedToday = todaysRow?.introduced ?? 0;
   const spentMsToday = todaysRow?.reviewMs ?? 0;
   const leftMs = settings.reviewMinutesPerDay * 60_000 - spentMsToday;
-  const unseen = deck.cards.filter(isNew);
-  const toLearn = unseen.filter((card) => !card.isDeeper || isStudied(card)).length;
-  const newCardsPerDay = newCardsOn(today, toLearn + introducedToday, settings);
+  const unseen = deck.cards.filter((card) => isNew(card.id, majorOf(card)));
+  const toStart = unseen.filter((card) => !card.isDeeper || isStudied(card));
+  const ownToStart = ownCards.filter((id) => isNew(id));
+  const ownRows = [...rows.values()].filter(({ card }) => isOwnCardId(card));
+
+  const isPlanned = ({ module }: DeckCard) => [module, ''].includes(settings.readyByModule);
+  const isOfToday = (row: CardRow | undefined) => row?.introducedDay === today;
+  const ownToday = ownRows.filter(isOfToday).length;
+  const courseToday = Math.max(0, (todaysRow?.introduced ?? 0) - ownToday);
+  const unplannedToday = deck.cards.filter((card) => !isPlanned(card) && isOfToday(rows.get(card.id))).length;
+  const introducedToday = Math.max(0, courseToday - unplannedToday);
+  const toLearn = toStart.filter(isPlanned).length;
+  const hasPlan = settings.readyBy >= today;
+  // What the learner is reading now comes before what they knew already.
+  const available = [...new Set([...unseen.filter(isStudied), ...unseen.filter(isTestedOut)])];
+  const idsOf = (inPlan: boolean) =>
+    available.filter((card) => (hasPlan && isPlanned(card)) === inPlan).map(({ id }) => id);
+  const newCards = newCardsToday(
+    {
+      planned: {
+        cards: idsOf(true),
+        introducedToday: hasPlan ? introducedToday : 0,
+        perDay: newCardsOn(today, toLearn + introducedToday, settings),
+      },
+      course: { cards: idsOf(false), introducedToday: hasPlan ? unplannedToday : courseToday },
+      own: { cards: ownToStart, introducedToday: ownToday },
+    },
+    settings.newCardsPerDay,
+  );
+  // The cards of one text count as a concept, so that the queue keeps them apart.
+  const ownInQueue = [...new Set([...ownRows.map(({ card }) => card), ...newCards.filter(isOwnCardId)])].map((id) => ({
+    id,
+    concept: keyOfOwnCard(id),
+  }));
 
   const queue = reviewQueue({
-    cards: withReturning([...due.value, ...gradedAhead], returning, rows).filter((row) => {
-      const card = cards.get(row.card);
-      return card !== undefined && row.major >= majorOf(card);
-    }),
-    // What the learner is reading now comes before what they knew already.
-    newCards: [...new Set([...unseen.filter(isStudied), ...unseen.filter(isTestedOut)])].map(({ id }) => id),
-    deck,
-    settings: { ...settings, newCardsPerDay },
+    cards: withReturning([...rows.values()], returning, rows).filter(
+      (row) => row.major >= majorOf(cards.get(row.card) ?? {}),
+    ),
+    newCards,
+    deck: { ...deck, cards: [...deck.cards, ...ownInQueue] },
+    settings: { ...settings, newCardsPerDay: newCards.length },
     today,
-    introducedToday,
+    introducedToday: 0,
     // Quick answers do not make room for more cards, or a finished review would fill up again.
     spentMsToday: Math.max(spentMsToday, (todaysRow?.graded ?? 0) * SECONDS_PER_CARD * 1000),
     lastStudyDay: studied.length > 0 ? Math.max(...studied) : null,
@@ -127,8 +158,11 @@ export async function todaysQueue(
     minutes,
     leftMs,
     forgetting,
+    toStart: toStart.map(({ id }) => id),
     toLearn,
     introducedToday,
+    ownCards,
+    ownToStart,
     deck,
     cards,
     rows,

@@ -1,7 +1,7 @@
 import { keepText, keptText } from '#services/device/kept-text.ts';
 
-/** A learner's own wording of a card, while it is being typed. */
-export interface TypedWords {
+/** The text of a card, while it is being typed. The form of an own card keeps its other fields here too. */
+interface TypedWords {
   readonly card: string;
   readonly prompt: string;
   readonly answer: string;

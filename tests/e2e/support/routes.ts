@@ -10,6 +10,8 @@ export const addresses = [
   'check/5.1/',
   'practise/',
   'practise/mixed/',
+  'cards/',
+  'cards/cram/',
   'practise/drills/compare-vectors/',
   'puzzles/',
   'puzzles/charged-or-not/',

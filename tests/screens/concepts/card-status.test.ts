@@ -26,6 +26,7 @@ const row: CardRow = {
   firstOfDay: [true],
   retention: 0.9,
   misses: { real: 0, expected: 0 },
+  missedDays: 0,
   daysKnown: 1,
   isMissedOnLastDay: false,
   lengthsExceeded: [2, 0, 0, 0, 0, 0, 0, 0],
@@ -65,12 +66,6 @@ test('a card that was put away says so', () => {
 
 test('a card with a new major revision is new again', () => {
   expect(words({}, { ...card, rev: '2.0' })).toBe('new');
-});
-
-test('the learner’s own words replace those of the course', () => {
-  const own = { ...row, reworded: { prompt: 'Mine?', answer: 'Yes.', major: 1 } };
-  expect(withStatus(card, own, today).words).toEqual({ prompt: 'Mine?', answer: 'Yes.', major: 1 });
-  expect(withStatus(card, row, today).words.prompt).toBe('How many?');
 });
 
 test('the summary leaves out states that no card has', () => {

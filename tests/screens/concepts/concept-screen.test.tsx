@@ -74,15 +74,13 @@ test('the page links to the sections that teach the concept and to the check tha
   expect(screen.getByRole('link', { name: 'the check for 9.1' }).getAttribute('href')).toBe('/check/9.1/');
 });
 
-test('the cards show their questions, and their answers only on request', async () => {
+test('the cards show their questions without their answers, and each leads to its place in the list of cards', async () => {
   await show();
   expect(await screen.findByText('3 new')).toBeTruthy();
-  const card = screen.getByText('North hears nothing. What was lost?').closest('li');
-  const answer = card?.querySelector('details');
-  expect(answer?.open).toBe(false);
-  expect(answer?.textContent).toContain('The letter or the reply.');
-  const cloze = screen.getByText(/A crossing needs/, { selector: 'li > p' });
-  expect(cloze.textContent).not.toContain('two');
+  const link = screen.getByText('North hears nothing. What was lost?').closest('a');
+  expect(link?.getAttribute('href')).toBe('/cards/?concept=crossing&card=reply-is-lost');
+  expect(screen.queryByText('The letter or the reply.')).toBeNull();
+  expect(screen.getByText(/A crossing needs/, { selector: 'bdi' }).textContent).not.toContain('two');
 });
 
 test('if a learner keeps a concept, its cards join the reviews, until the learner stops keeping it', async () => {
@@ -115,14 +113,11 @@ test('if all cards of a concept are already in the reviews, it does not need to 
   expect(screen.queryByRole('button', { name: 'Add to my reviews' })).toBeNull();
 });
 
-test('a card that was put away can be brought back', async () => {
+test('a card that was put away says so', async () => {
   const services = fakeServices();
   await record(services, { kind: 'cardSuspended', card: 'reply-is-lost' });
   await show(services);
   expect(await screen.findByText('put away, so not in your reviews')).toBeTruthy();
-  fireEvent.click(screen.getByText('Bring it back'));
-  await waitFor(() => expect(screen.queryByText('put away, so not in your reviews')).toBeNull());
-  expect(await kinds(services)).toEqual(['cardSuspended', 'cardResumed']);
 });
 
 test('if keeping a concept fails, the page says so, and the learner can try again', async () => {
@@ -138,12 +133,11 @@ test('if keeping a concept fails, the page says so, and the learner can try agai
   expect(await kinds(services)).toEqual(['conceptKept']);
 });
 
-test('after the first grade, the page shows how long the memory lasts, how it fades, and the history of the card', async () => {
+test('after the first grade, the page shows how long the memory lasts and how it fades', async () => {
   const services = await show();
   await screen.findByText(/^Your forgetting curve will appear/);
   const card = (await services.content.deck()).cards.find(({ concept }) => concept === 'crossing');
   await record(services, cardGraded(await valueOf(previewGrades(services, card?.id ?? '', 1)), 'good', 'review', 0));
   await screen.findByText(/about 100 % today\. Without a review, it would be 81 % in 7 days/);
   expect(screen.getByRole('link', { name: /^Your memory/ }).textContent).toContain('learning');
-  expect(screen.getAllByRole('cell').map((cell) => cell.textContent)).toEqual(['today', 'good', '2 days']);
 });

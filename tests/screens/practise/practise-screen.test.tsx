@@ -23,11 +23,13 @@ test('the page offers the review of the day, five mixed questions, the checks, t
     '/search/',
     '/review/',
     '/practise/mixed/',
+    '/cards/',
     '/puzzles/',
     '/lab/',
     '/questions/',
     '/questions/review/',
     '/check/9.1/',
+    '/cards/cram/?module=9.1',
     '/practise/drills/compare-vectors/',
   ]);
 });

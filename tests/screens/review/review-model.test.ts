@@ -239,22 +239,6 @@ test('if the due days for the buttons cannot be read, the learner can try again,
   expect(model.state.value.fault).toBeNull();
 });
 
-test('own words that could not be saved are saved when the learner tries again, and the card then shows them', async () => {
-  const { services, model } = await reviewOf(1);
-  services.breakStorage({ kind: 'quota' });
-  await model.reword('In my words?', 'Yes.');
-  expect(model.state.value.fault).toEqual({ kind: 'quota' });
-  services.breakStorage(null);
-  await model.retry();
-  await settle();
-  expect(await kinds(services)).toEqual(['cardReworded']);
-  const card = model.card.value;
-  expect(card && model.wordsOf(card)).toMatchObject({ prompt: 'In my words?', answer: 'Yes.' });
-  await model.reword('', '');
-  await settle();
-  expect(card && model.wordsOf(card).prompt).toBe('Question of watch-1?');
-});
-
 test('a buried or suspended card leaves the session, and undo brings it back', async () => {
   const { services, model } = await reviewOf(2);
   const [first, second] = waiting(model);

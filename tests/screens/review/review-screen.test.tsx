@@ -78,19 +78,18 @@ test('the answer is hidden until the learner asks for it, and then each grade bu
   );
 });
 
-test('after a grade the focus moves to the next question, and it stays on the card when the answer is shown', async () => {
+test('the focus carries the question itself, then its answer, and after a grade the next question', async () => {
   await begin();
   await show();
-  await waitFor(async () => expect(document.activeElement).toBe(await card()));
+  const first = await question();
+  expect(document.activeElement?.textContent).toBe(`Question of ${first}?`);
   press('Show answer');
-  await waitFor(async () => expect(document.activeElement).toBe(await card()));
+  expect(document.activeElement?.textContent).toBe(`Answer of ${first}.`);
   await read();
-  const first = await card();
   press(/^Good/);
   await screen.findByText('2 of 5');
-  const second = await card();
-  expect(second).not.toBe(first);
-  expect(document.activeElement).toBe(second);
+  expect(await question()).not.toBe(first);
+  expect(document.activeElement?.textContent).toBe(`Question of ${await question()}?`);
 });
 
 test('Space shows the answer and then grades it Good, the digits grade it, and U undoes', async () => {
@@ -220,7 +219,7 @@ test('a learner who has not read any section is told that nothing is due', async
   await show();
   expect(await screen.findByRole('heading', { name: 'Nothing is due' })).toBeTruthy();
   expect(screen.getByText('Read a section to add cards to your reviews.')).toBeTruthy();
-  expect(screen.queryByRole('button', { name: /Practise ahead/ })).toBeNull();
+  expect(screen.queryByRole('link', { name: /Practise ahead/ })).toBeNull();
 });
 
 test('a learner who comes back after today’s review is told that it is done', async () => {
@@ -231,28 +230,27 @@ test('a learner who comes back after today’s review is told that it is done', 
   expect(screen.getByText('Your next review is tomorrow.')).toBeTruthy();
 });
 
-test('practising ahead starts with the card that is due first, and writes nothing to the log', async () => {
-  await begin(withManyCards(2));
-  await grade('watch-2', 'again');
+test('after the review, the learner can cram the cards that are not due yet', async () => {
+  await begin(withManyCards(1));
   await grade('watch-1', 'easy');
-  const before = await kinds();
   await show();
-  await screen.findByRole('heading', { name: 'Done for today' });
-  press(/Practise ahead/);
-  await waitFor(async () => expect(document.activeElement).toBe(await card()));
-  expect(screen.getByText('Practising ahead · 1 of 2')).toBeTruthy();
-  expect(await question()).toBe('watch-2');
-  press('Show answer');
-  expect(screen.getByText('Answer of watch-2.')).toBeTruthy();
-  await waitFor(async () => expect(document.activeElement).toBe(await card()));
-  press('Next');
-  expect(await question()).toBe('watch-1');
-  press('Show answer');
-  expect(screen.queryByRole('button', { name: 'Next' })).toBeNull();
-  press('Stop');
-  await screen.findByRole('heading', { name: 'Done for today' });
-  await waitFor(() => expect(document.activeElement).not.toBe(document.body));
-  expect(await kinds()).toEqual(before);
+  const link = await screen.findByRole('link', { name: /Practise ahead/ });
+  expect(link.getAttribute('href')).toBe('/cards/cram/?show=started');
+});
+
+test('own words that could not be saved are saved when the learner tries again, and the card then shows them', async () => {
+  await begin();
+  await show();
+  await card();
+  press('Edit');
+  fireEvent.input(await screen.findByRole('textbox', { name: 'Question' }), { target: { value: 'In my words?' } });
+  services.breakStorage({ kind: 'quota' });
+  press('Save');
+  await screen.findByRole('button', { name: 'Try again' });
+  services.breakStorage(null);
+  press('Try again');
+  await waitFor(async () => expect((await card()).textContent).toContain('In my words?'));
+  expect(await kinds()).toEqual(['sectionRead', 'textsWritten']);
 });
 
 test('a notice says that a card was put off or put away, and its Undo button brings the card back', async () => {
@@ -266,14 +264,14 @@ test('a notice says that a card was put off or put away, and its Undo button bri
   const second = await question();
   expect(second).not.toBe(first);
   press('Put away');
-  const notice = (await said('Put away. You can bring it back under You.')).parentElement;
+  const notice = (await said('Put away. You can bring it back from the Cards screen.')).parentElement;
   expect(await kinds()).toEqual(['sectionRead', 'cardBuried', 'cardSuspended']);
   fireEvent.click(within(notice ?? document.body).getByRole('button', { name: 'Undo' }));
   await waitFor(async () => expect(await kinds()).toContain('cardResumed'));
   expect(await question()).toBe(second);
   expect(screen.queryByText(/^Put .*\./, { selector: 'main *' })).toBeNull();
   press('Put away');
-  await said('Put away. You can bring it back under You.');
+  await said('Put away. You can bring it back from the Cards screen.');
   await answer(/^Good/);
   await screen.findByText('2 of 3');
   expect(screen.queryByText(/^Put .*\./, { selector: 'main *' })).toBeNull();
@@ -296,14 +294,15 @@ test('a reworded card shows the learner’s own words until they restore those o
   await begin();
   await show();
   await card();
-  press('Reword');
+  press('Edit');
   fireEvent.input(await screen.findByRole('textbox', { name: 'Question' }), { target: { value: '  Who waits? ' } });
   fireEvent.input(screen.getByRole('textbox', { name: 'Answer' }), { target: { value: 'I do.' } });
   press('Save');
   expect(await screen.findByText('Who waits?')).toBeTruthy();
   press('Show answer');
   expect(screen.getByText('I do.')).toBeTruthy();
-  press('Reword');
+  await screen.findByText(/You have edited this card/);
+  press('Edit');
   await screen.findByRole('textbox', { name: 'Question' });
   press('Restore the original');
   expect(await screen.findByText('Question of watch-1?')).toBeTruthy();
@@ -352,15 +351,16 @@ test('own words that were not saved yet are still there after a reload, unless t
     cleanup();
     await show();
     await card();
-    press('Reword');
+    press('Edit');
     return screen.findByRole<HTMLTextAreaElement>('textbox', { name: 'Question' });
   };
   fireEvent.input(await reopen(), { target: { value: 'Why two watches?' } });
   expect((await reopen()).value).toBe('Why two watches?');
   press('Save');
-  await waitFor(async () => expect(await kinds()).toContain('cardReworded'));
+  await waitFor(async () => expect(await kinds()).toContain('textsWritten'));
   fireEvent.input(await reopen(), { target: { value: 'Something else' } });
-  press('Restore the original');
+  fireEvent.click(await screen.findByRole('button', { name: 'Restore the original' }));
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
   expect((await reopen()).value).toBe('Question of watch-1?');
 });
 

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
+import { cleanup, screen, within } from '@testing-library/preact';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { EventBody, ProgressEvent } from '#progress/event.ts';
+import type { EventBody } from '#progress/event.ts';
 import { youScreen } from '#screens/you/you-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { valueOf } from '#tests/support/stores.ts';
@@ -17,9 +17,7 @@ const open = async () => {
   await screen.findByRole('link', { name: 'All concepts' });
 };
 const record = (...bodies: EventBody[]) => valueOf(services.progress.record(bodies, services.clock.now()));
-const log = () => valueOf(services.progress.events()) as Promise<readonly ProgressEvent[]>;
 const part = (name: string) => within(screen.getByRole('region', { name }));
-const press = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
 
 const grade = (card: string): EventBody => ({
   kind: 'cardGraded',
@@ -87,24 +85,18 @@ test('each attempt at a check is listed with its day and its result, and links t
   part('Confidence and accuracy').getByText('Not enough answers to tell yet.');
 });
 
-test('a card that was put away can be brought back', async () => {
-  await record({ kind: 'cardSuspended', card: 'reply-is-lost' });
-  await open();
-  part('Your cards').getByText('North hears nothing. What was lost?');
-  press('Bring back');
-  await waitFor(async () => expect((await log()).at(-1)).toMatchObject({ kind: 'cardResumed', card: 'reply-is-lost' }));
-  await waitFor(() => expect(document.activeElement?.textContent).toBe('Your cards'));
-});
-
-test('the learner can restore the course’s text of a card', async () => {
-  await record({ kind: 'cardReworded', card: 'reply-is-lost', prompt: 'What got lost?', answer: 'One of the two.' });
-  await open();
-  part('Your cards').getByText('What got lost?');
-  press('Restore the original words');
-  await waitFor(async () =>
-    expect((await log()).at(-1)).toMatchObject({ kind: 'cardReworded', prompt: '', answer: '' }),
+test('cards that were edited or put away are counted, with links to them', async () => {
+  await record(
+    { kind: 'cardSuspended', card: 'reply-is-lost' },
+    { kind: 'cardReworded', card: 'reply-is-lost', prompt: 'What got lost?', answer: 'One of the two.' },
   );
-  await waitFor(() => expect(screen.queryByText('What got lost?')).toBeNull());
+  await open();
+  const links = part('Your cards').getAllByRole('link');
+  expect(links.map((link) => [link.getAttribute('href'), link.textContent])).toEqual([
+    ['/cards/?from=mine', 'Your own cards0'],
+    ['/cards/?show=edited', 'Edited cards1'],
+    ['/cards/?show=away', 'Cards put away1'],
+  ]);
 });
 
 test.each([

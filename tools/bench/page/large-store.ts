@@ -31,6 +31,7 @@ export async function fillStore(cards: number): Promise<void> {
       firstOfDay: [true, true, true],
       retention: 0.9,
       misses: { real: 0, expected: 0 },
+      missedDays: 0,
       daysKnown: 5,
       isMissedOnLastDay: false,
       lengthsExceeded: [1, 1, 1, 1, 0, 0, 0, 0],

@@ -2,7 +2,7 @@ import type { CardHistory } from '#scheduling/card-history.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { dateWords } from '#features/words/date-words.ts';
 import { lengthWords } from '#features/memory/memory-words.ts';
-import styles from './concept-screen.module.css';
+import styles from './cards-screen.module.css';
 
 /** The grades of a card, and how long its memory lasted after each. */
 export function HistoryTable({ history, today }: { readonly history: CardHistory; readonly today: StudyDay }) {

@@ -1,0 +1,65 @@
+/** Turns the text of an own card into what one of its sides shows. The result is data, so the text never becomes HTML. */
+import { type ClozeNode, filledIn, parseClozes } from './clozes.ts';
+import { type CardPart, partOfOwnCard } from './own-card-id.ts';
+import type { OwnCard } from './own-card.ts';
+
+/** Words that are either all inside the gap that the card asks for, or all outside it. */
+interface Run {
+  readonly text: string;
+  readonly isGap: boolean;
+}
+
+export interface Passage {
+  readonly kind: 'text' | 'code' | 'block';
+  readonly runs: readonly Run[];
+}
+
+/** The question of a card, with its gaps hidden until `isShown`, and the answer below it. */
+export function sidesOf({ id, text }: Pick<OwnCard, 'id' | 'text'>, isShown: boolean) {
+  const part = partOfOwnCard(id);
+  const [prompt, answer] = part === 'back' ? [text.answer, text.prompt] : [text.prompt, text.answer];
+  return {
+    prompt: passagesOf(runsOf(parseClozes(prompt), part, isShown)),
+    answer: passagesOf([{ text: answer, isGap: false }]),
+    hasGap: typeof part === 'number',
+  };
+}
+
+/** A hidden gap keeps only its hint, or a space so that it has a place in the text. */
+function runsOf(nodes: readonly ClozeNode[], part: CardPart, isShown: boolean): readonly Run[] {
+  return nodes.flatMap((node) => {
+    if (typeof node === 'string') return { text: node, isGap: false };
+    if (!node.numbers.some((number) => number === part)) return runsOf(node.children, part, isShown);
+    return { text: isShown ? filledIn(node.children) : node.hint || ' ', isGap: true };
+  });
+}
+
+/** A fenced block may name its language on the first line. The line breaks around a block belong to it. */
+const CODE = /(\n?```[\w+#-]*\n)([^]*?)\n?```\n?|(`)([^`\n]+)`/g;
+
+/** Code may contain gaps and gaps may contain code, so the code is looked for in the text of all runs together. */
+function passagesOf(runs: readonly Run[]): readonly Passage[] {
+  const whole = runs.map(({ text }) => text).join('');
+  const passages: Passage[] = [];
+  const add = (kind: Passage['kind'], from: number, to: number) => {
+    if (to > from) passages.push({ kind, runs: sliceOf(runs, from, to) });
+  };
+  let done = 0;
+  for (const { 0: all, 1: fence, 2: block, 4: code, index } of whole.matchAll(CODE)) {
+    add('text', done, index);
+    const start = index + (fence?.length ?? 1);
+    add(fence ? 'block' : 'code', start, start + (block ?? code ?? '').length);
+    done = index + all.length;
+  }
+  add('text', done, whole.length);
+  return passages;
+}
+
+function sliceOf(runs: readonly Run[], from: number, to: number): readonly Run[] {
+  let start = 0;
+  return runs.flatMap(({ text, isGap }) => {
+    const inside = text.slice(Math.max(0, from - start), Math.max(0, to - start));
+    start += text.length;
+    return inside === '' ? [] : { text: inside, isGap };
+  });
+}

@@ -1,0 +1,39 @@
+/**
+ * The cards that learners write or import. One text gives one card, or two if it is also asked in reverse, or one for
+ * each number of its gaps. Each of these cards has its own schedule.
+ */
+import { clozeNumbers } from './clozes.ts';
+import type { CardPart } from './own-card-id.ts';
+
+/** Plain text with line breaks, in which only `code`, fenced blocks of code and gaps (`clozes.ts`) have a meaning. */
+export interface CardText {
+  readonly prompt: string;
+  /** If the prompt has gaps, this is an optional remark that is shown with the answer. */
+  readonly answer: string;
+  readonly isReversed: boolean;
+  /** Without spaces. */
+  readonly tags: readonly string[];
+  /** The id of a concept of the course, or empty. */
+  readonly concept: string;
+  /** The path of the page that the card was made from, or empty. */
+  readonly place: string;
+}
+
+export interface OwnCard {
+  readonly id: string;
+  readonly text: CardText;
+  readonly concept: string;
+  /** The module of its concept, or empty. */
+  readonly module: string;
+}
+
+export const emptyCardText: CardText = { prompt: '', answer: '', isReversed: false, tags: [], concept: '', place: '' };
+
+/** The cards that a prompt gives by itself, without the one that asks in reverse. */
+export function partsOfPrompt(prompt: string): readonly CardPart[] {
+  const numbers = clozeNumbers(prompt);
+  return numbers.length > 0 ? numbers : ['front'];
+}
+
+export const partsOfText = ({ prompt, isReversed }: CardText): readonly CardPart[] =>
+  isReversed ? [...partsOfPrompt(prompt), 'back'] : partsOfPrompt(prompt);

@@ -1,0 +1,70 @@
+/** The text that a new card starts with, and the rules of the form in which it is written. */
+import { clozeNumbers } from '#content/clozes.ts';
+import type { Deck } from '#content/compiled.ts';
+import type { Item } from '#content/item.ts';
+import { type MarkupNode, parseMarkup } from '#content/markup.ts';
+import { type CardText, emptyCardText } from '#content/own-card.ts';
+import { LONGEST_OWN_WORDS_CHARACTERS } from '#progress/limits.ts';
+import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
+
+/** Why a card with these sides cannot be saved yet, or `null`. */
+export function draftFault({ prompt, answer }: Pick<CardText, 'prompt' | 'answer'>, hasGap: boolean): string | null {
+  if (prompt.trim() === '') return 'Write a question first.';
+  if (!hasGap && answer.trim() === '') return 'Write an answer, or hide some words of the question.';
+  const longest = Math.max(prompt.length, answer.length);
+  if (longest <= LONGEST_OWN_WORDS_CHARACTERS) return null;
+  return `A side of a card holds ${LONGEST_OWN_WORDS_CHARACTERS} characters, and this one has ${longest}. Split it into several cards.`;
+}
+
+/** Turns the words from `start` to `end` into a gap with a new number. Spaces at their ends stay outside it. */
+export function withGap(text: string, start: number, end: number): string {
+  const number = (clozeNumbers(text).at(-1) ?? 0) + 1;
+  // Two colons would begin the gap's hint and two braces would end the gap, so they stay outside it too.
+  const hidden = text
+    .slice(start, end)
+    .split(/(::|\}+)/)
+    .map((part, index) => (index % 2 === 1 ? part : part.replace(/\S(?:[^]*\S)?/, `{{c${number}::$&}}`)));
+  return text.slice(0, start) + hidden.join('') + text.slice(end);
+}
+
+/** Someone who selects more words than this wants them as an answer, and not as a gap in their sentence. */
+const MOST_HIDDEN_WORDS = 8;
+
+/** A card about words that were selected in a paragraph, given the text before and after them. */
+export function draftOfSelection(before: string, selected: string, after: string): CardText {
+  const start = before.replace(/^[^]*[.?!]\s+/, '');
+  const end = /[.?!]\s*$/.test(selected) ? '' : (/^[^]*?[.?!](?=\s|$)/.exec(after)?.[0] ?? after);
+  if (selected.trim().split(/\s+/).length > MOST_HIDDEN_WORDS || !/\p{L}/u.test(start + end))
+    return { ...emptyCardText, answer: selected.trim() };
+  const prompt = withGap(start + selected + end, start.length, start.length + selected.length);
+  return { ...emptyCardText, prompt: prompt.trim() };
+}
+
+/** A question that needs its picture or its options makes no card, so the course's card on the same fact is the start. */
+export function draftOfItem(item: Item, deck: Pick<Deck, 'cards' | 'concepts'>): CardText {
+  const card = deck.cards.find(({ id }) => id === item.card);
+  const module = card?.module ?? deck.concepts.find(({ id }) => id === item.concept)?.module ?? '';
+  const about = { ...emptyCardText, concept: item.concept, place: pathOfParagraph(item.teaches, module) };
+  const answer = item.grid || 'run' in item ? undefined : answerOfItem(item);
+  const sides = answer === undefined ? card : { prompt: item.prompt, answer };
+  return { ...about, prompt: ownTextOf(sides?.prompt ?? ''), answer: ownTextOf(sides?.answer ?? '') };
+}
+
+function answerOfItem(item: Item): string | undefined {
+  if ('options' in item)
+    return item.options.flatMap(({ isRight, text, why }) => (isRight ? `${text}\n${why}` : [])).join('\n\n');
+  if (item.kind === 'numeric') return `${item.answer} ${item.unit}\n${item.why}`;
+  return undefined;
+}
+
+/** The course's markup as the text of an own card, which keeps code and gaps. */
+function ownTextOf(markup: string): string {
+  const textOf = (node: MarkupNode): string => {
+    if ('children' in node) return node.children.map(textOf).join('');
+    if (node.kind === 'citation') return '';
+    return { text: node.text, code: `\`${node.text}\``, blank: `{{c1::${node.text}}}` }[node.kind];
+  };
+  return parseMarkup(markup.replaceAll(/ *\[@[a-z0-9-]+\]/g, ''))
+    .map(textOf)
+    .join('');
+}

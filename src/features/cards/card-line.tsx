@@ -1,0 +1,22 @@
+import { markupNodes } from '#content/markup.ts';
+import { sidesOf } from '#content/own-card-sides.ts';
+import type { CardRow } from '#progress/rows.ts';
+import { type StudyCard, wordsOf } from '#services/cards/study-card.ts';
+
+const LONGEST_LINE = 200;
+
+/** The question of a card as plain words for a list, with "…" in its gap and without links. */
+export function CardLine({ card, row }: { readonly card: StudyCard; readonly row: CardRow | undefined }) {
+  const shown = wordsOf(card, row);
+  const pieces =
+    'text' in shown
+      ? sidesOf(shown, false).prompt.flatMap(({ kind, runs }) => {
+          const words = runs.map(({ text, isGap }) => (isGap ? '[…]' : text));
+          return kind === 'block' ? [' ', ...words, ' '] : words;
+        })
+      : markupNodes(shown.prompt.replaceAll(/ \[@[a-z0-9-]+\]/g, '')).map((node) =>
+          node.kind === 'blank' ? '[…]' : 'text' in node ? node.text : '',
+        );
+  const line = pieces.join('');
+  return <bdi>{line.length > LONGEST_LINE ? `${line.slice(0, LONGEST_LINE)}…` : line}</bdi>;
+}

@@ -1,0 +1,42 @@
+import type { Source } from '#content/track.ts';
+import type { CardRow } from '#progress/rows.ts';
+import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
+import type { StudyCard } from '#services/cards/study-card.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { SourceLine } from '#ui/text/source-line.tsx';
+
+interface CardOriginProps {
+  readonly card: StudyCard;
+  readonly row: CardRow | undefined;
+  readonly sources: readonly Source[];
+  /** False until the answer is shown, because the origin of the card would give it away. */
+  readonly isShown: boolean;
+  /** Called before the link to the paragraph is followed. */
+  readonly onLeave?: () => void;
+}
+
+/**
+ * Says where a card comes from, with a link to the paragraph that teaches it. Only the course's own words are credited to
+ * its sources.
+ */
+export function CardOrigin({ card, row, sources, isShown, onLeave }: CardOriginProps) {
+  const path = 'text' in card ? card.text.place : pathOfParagraph(card.paragraph, card.module);
+  // A place can come from a file, and must not lead out of the app.
+  if (!isShown || !/^\/(learn|concepts)\//.test(path)) return null;
+  const cited = 'text' in card || row?.reworded ? [] : sources.filter(({ id }) => card.sources.includes(id));
+  return (
+    <div class="quiet stack">
+      <p>
+        {row?.reworded && 'You have edited this card. '}
+        <a href={href(path)} onClick={onLeave}>
+          Where it is taught
+        </a>
+      </p>
+      {cited.map((source) => (
+        <p key={source.id}>
+          <SourceLine source={source} />
+        </p>
+      ))}
+    </div>
+  );
+}

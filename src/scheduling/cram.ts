@@ -1,0 +1,60 @@
+/**
+ * One round of cramming, as a pure reducer. It asks every card once and repeats a missed card until the learner has known
+ * it twice in a row. It knows nothing about memory or due days, so cramming can never change them.
+ */
+
+/** After a miss, a card returns after this many other answers, and after the second number once it was known again. */
+const OTHERS_BEFORE_RETURN = [3, 8] as const;
+
+interface Retry {
+  /** The card's place in the round. */
+  readonly place: number;
+  /** How often it was known since its last miss. */
+  readonly known: number;
+  /** It returns when this many answers have been given. */
+  readonly dueAt: number;
+}
+
+export interface Cram {
+  /** How many cards the round has. */
+  readonly size: number;
+  /** The place of the first card that has not been asked yet. */
+  readonly next: number;
+  readonly answered: number;
+  /** The card that returns first is at the front. */
+  readonly retries: readonly Retry[];
+  /** The places of the cards that were missed at least once. */
+  readonly missed: readonly number[];
+}
+
+export const startCram = (size: number): Cram => ({ size, next: 0, answered: 0, retries: [], missed: [] });
+
+function openRetry({ retries: [first], answered, next, size }: Cram): Retry | undefined {
+  return first && (first.dueAt <= answered || next >= size) ? first : undefined;
+}
+
+/** The place of the open card, or `undefined` once every card sticks. */
+export function openPlace(cram: Cram): number | undefined {
+  return openRetry(cram)?.place ?? (cram.next < cram.size ? cram.next : undefined);
+}
+
+/** How many cards will not be asked again. */
+export const doneCount = ({ next, retries }: Cram): number => next - retries.length;
+
+export function answerCram(cram: Cram, isKnown: boolean): Cram {
+  const place = openPlace(cram);
+  if (place === undefined) return cram;
+  const retry = openRetry(cram);
+  const answered = cram.answered + 1;
+  const known = isKnown ? (retry?.known ?? Infinity) + 1 : 0;
+  const wait = OTHERS_BEFORE_RETURN[known];
+  const others = cram.retries.filter((each) => each !== retry);
+  const retries = wait === undefined ? others : [...others, { place, known, dueAt: answered + wait }];
+  return {
+    size: cram.size,
+    next: retry ? cram.next : cram.next + 1,
+    answered,
+    retries: retries.toSorted((one, other) => one.dueAt - other.dueAt),
+    missed: isKnown || retry ? cram.missed : [...cram.missed, place],
+  };
+}

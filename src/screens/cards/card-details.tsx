@@ -1,0 +1,92 @@
+import { useEffect, useState } from 'preact/hooks';
+import { majorOf } from '#content/revision.ts';
+import type { CardHistory } from '#scheduling/card-history.ts';
+import type { CardList, ListedCard } from '#services/cards/card-list.ts';
+import { statusOf } from '#services/cards/card-status.ts';
+import { wordsOf } from '#services/cards/study-card.ts';
+import { useServices } from '#services/services.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { CardFace } from '#features/cards/card-face.tsx';
+import { CardOrigin } from '#features/cards/card-origin.tsx';
+import { useCardDialog } from '#features/cards/use-card-dialog.tsx';
+import { TaughtParagraph } from '#features/reading/taught-paragraph.tsx';
+import { TextChoice } from '#features/writing/text-choice.tsx';
+import { type CardChange, changesFor } from './card-changes.ts';
+import { aboutCard } from './card-words.ts';
+import { ChangeButtons } from './change-buttons.tsx';
+import { HistoryTable } from './history-table.tsx';
+
+interface CardDetailsProps {
+  readonly listed: ListedCard;
+  readonly queue: CardList['queue'];
+  readonly onApply: (change: CardChange) => void;
+  readonly onClose: () => void;
+}
+
+const labels = {
+  prompt: 'Question',
+  answer: 'Answer',
+  tags: 'Tags',
+  concept: 'Concept',
+  reversed: 'Asked in reverse',
+  import: 'Import',
+};
+
+/** One card with its answer, its history and the paragraph that teaches it, and what can be done with it. */
+export function CardDetails({ listed, queue, onApply, onClose }: CardDetailsProps) {
+  const { card, isDeleted, fromImport } = listed;
+  const { progress } = useServices();
+  const row = queue.rows.get(card.id);
+  const status = statusOf(card, row, queue.today);
+  const [saved, setSaved] = useState('');
+  const { open, dialog } = useCardDialog(setSaved);
+  const [history, setHistory] = useState<CardHistory>([]);
+  useEffect(() => {
+    if (!row?.memory || row.major < majorOf(card)) setHistory([]);
+    else void progress.cardHistories([card.id]).then((read) => read.ok && setHistory(read.value.get(card.id) ?? []));
+  }, [row?.reps]);
+  const isOwn = 'text' in card;
+  return (
+    <>
+      <Dialog title={isOwn ? 'Your card' : 'Card'} isOpen onClose={onClose}>
+        <CardFace card={wordsOf(card, row)} isShown />
+        <p class="quiet">
+          {aboutCard(listed, queue)}
+          {status.kind === 'learning' && ` · recall now about ${Math.round(status.recall * 100)}\u00a0%`}
+        </p>
+        {isOwn && card.text.tags.length > 0 && <p class="quiet">Tags: {card.text.tags.join(', ')}</p>}
+        {fromImport && <p class="quiet">Imported from {fromImport}</p>}
+        <TextChoice kind={isOwn ? 'ownCard' : 'wording'} row={isOwn ? card.writing : row?.wording} labels={labels} />
+        {isOwn && <CardOrigin card={card} row={row} sources={[]} isShown />}
+        <div class="lines">
+          {!isOwn && row?.reworded && (
+            <Disclosure summary="The original card">
+              <CardFace card={card} isShown />
+            </Disclosure>
+          )}
+          {!isOwn && (
+            <Disclosure summary="Where it is taught">
+              <TaughtParagraph paragraph={card.paragraph} module={card.module} />
+            </Disclosure>
+          )}
+          {history.length > 0 && (
+            <Disclosure summary="History">
+              <HistoryTable history={history} today={queue.today} />
+            </Disclosure>
+          )}
+        </div>
+        <div class="buttons even">
+          {!isDeleted && <Button onClick={() => open({ kind: 'edit', card, row })}>Edit</Button>}
+          {!isOwn && <Button onClick={() => open({ kind: 'report', what: 'card', reported: card })}>Report</Button>}
+        </div>
+        <ChangeButtons changes={changesFor([listed], queue.rows)} onApply={onApply} />
+        <p class="quiet" role="status">
+          {saved}
+        </p>
+      </Dialog>
+      {dialog}
+    </>
+  );
+}

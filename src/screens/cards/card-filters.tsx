@@ -1,0 +1,103 @@
+import { useMemo } from 'preact/hooks';
+import type { ModuleSummary } from '#content/compiled.ts';
+import type { CardFilter, CardState } from '#services/cards/card-filter.ts';
+import type { CardList } from '#services/cards/card-list.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { ChoiceField, conceptOptions } from '#features/cards/choice-field.tsx';
+import styles from './cards-screen.module.css';
+
+const stateNames: Readonly<Record<CardState, string>> = {
+  due: 'Due today',
+  missed: 'Often missed',
+  new: 'Still to start',
+  started: 'In your reviews',
+  edited: 'Edited',
+  away: 'Put away',
+  deleted: 'Deleted',
+};
+
+/** An imported deck can have thousands of tags. The search finds those that the menu leaves out. */
+const MOST_TAGS = 200;
+
+interface CardFiltersProps {
+  readonly modules: readonly ModuleSummary[];
+  readonly list: CardList | null;
+  readonly filter: Omit<CardFilter, 'q'>;
+  readonly onChange: (change: Partial<CardFilter>) => void;
+}
+
+export function CardFilters({ modules, list, filter, onChange }: CardFiltersProps) {
+  const { tags, imports } = useMemo(() => namesIn(list?.own ?? []), [list?.own]);
+  const concepts = useMemo(() => conceptOptions(list?.queue.deck.concepts ?? []), [list?.queue.deck]);
+  const toggle = (name: keyof typeof filter, value: string, words: string) => (
+    <Button
+      isPressed={filter[name] === value}
+      onClick={() => onChange({ [name]: filter[name] === value ? '' : value })}
+    >
+      {words}
+    </Button>
+  );
+  const menus = {
+    show: { label: 'Show', options: [['', 'All cards'], ...Object.entries(stateNames)] },
+    from: {
+      label: 'From',
+      options: [
+        ['', 'Anywhere'],
+        ['course', 'The course'],
+        ['mine', 'Mine'],
+        ...imports.map((name) => [name, name] as const),
+      ],
+    },
+    concept: { label: 'Concept', options: [['', 'Any concept'], ...concepts] },
+    tag: {
+      label: 'Tag',
+      options: [
+        ['', 'Any tag'],
+        ...[...new Set([filter.tag, ...tags])].filter(Boolean).map((tag) => [tag, tag] as const),
+      ],
+    },
+  } as const;
+  const names = ['show', 'from', 'concept', 'tag'] as const;
+  // The folded menus must not hide a filter that is on.
+  const folded = names
+    .filter((name) => !['', 'mine', 'due', 'missed'].includes(filter[name]) || (name === 'tag' && filter.tag !== ''))
+    .map((name) => menus[name].options.find(([value]) => value === filter[name])?.[1] ?? filter[name]);
+  return (
+    <div class="stack">
+      <div class={styles.toggles} role="group" aria-label="Filters">
+        {modules.map(({ id, hue }) => (
+          <div key={id} data-hue={hue}>
+            {toggle('module', id, id)}
+          </div>
+        ))}
+        <div>{toggle('from', 'mine', 'Mine')}</div>
+        <div>{toggle('show', 'due', stateNames.due)}</div>
+        <div>{toggle('show', 'missed', stateNames.missed)}</div>
+      </div>
+      <Disclosure summary={folded.length > 0 ? `More filters: ${folded.join(', ')}` : 'More filters'}>
+        {names.map((name) => (
+          <ChoiceField
+            key={name}
+            {...menus[name]}
+            value={filter[name]}
+            onChange={(value) => onChange({ [name]: value })}
+          />
+        ))}
+      </Disclosure>
+    </div>
+  );
+}
+
+/** The imports, and the tags that are used most. */
+function namesIn(own: CardList['own']) {
+  const uses = new Map<string, number>();
+  const imports = new Set<string>();
+  for (const { card, fromImport, isDeleted } of own) {
+    if (isDeleted || !('text' in card)) continue;
+    if (fromImport !== '') imports.add(fromImport);
+    for (const tag of card.text.tags) uses.set(tag, (uses.get(tag) ?? 0) + 1);
+  }
+  const mostUsed = [...uses].sort((one, other) => other[1] - one[1]).slice(0, MOST_TAGS);
+  return { tags: mostUsed.map(([tag]) => tag).sort(), imports: [...imports] };
+}

@@ -1,0 +1,63 @@
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { CardList, ListedCard } from '#services/cards/card-list.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { CardLine } from '#features/cards/card-line.tsx';
+import { aboutCard } from './card-words.ts';
+import styles from './cards-screen.module.css';
+
+/** Only this many cards are drawn at first, however many there are. */
+const CARDS_PER_PAGE = 20;
+
+interface CardRowsProps {
+  readonly found: readonly ListedCard[];
+  readonly queue: CardList['queue'];
+  /** Changes with the filter, which begins the list anew. */
+  readonly query: string;
+  /** `null` unless the learner is selecting cards. */
+  readonly ticked: ReadonlySet<string> | null;
+  readonly onPress: (id: string) => void;
+}
+
+export function CardRows({ found, queue, query, ticked, onPress }: CardRowsProps) {
+  const [more, setMore] = useState({ query, from: 0, to: CARDS_PER_PAGE });
+  const shown = found.slice(0, more.query === query ? more.to : CARDS_PER_PAGE);
+  const list = useRef<HTMLUListElement>(null);
+  useLayoutEffect(() => {
+    if (more.from > 0) list.current?.querySelectorAll<HTMLElement>('button, input')[more.from]?.focus();
+  }, [more]);
+  const next = Math.min(found.length - shown.length, 5 * CARDS_PER_PAGE);
+  return (
+    <>
+      <ul class="box lines" ref={list} aria-label="Cards">
+        {shown.map((listed) => {
+          const { id } = listed.card;
+          const words = (
+            <span>
+              <CardLine card={listed.card} row={queue.rows.get(id)} />{' '}
+              <span class={`quiet ${styles.about}`}>{aboutCard(listed, queue)}</span>
+            </span>
+          );
+          return (
+            <li key={id}>
+              {ticked ? (
+                <label class={styles.card}>
+                  <input type="checkbox" checked={ticked.has(id)} onChange={() => onPress(id)} />
+                  {words}
+                </label>
+              ) : (
+                <button class={styles.card} type="button" onClick={() => onPress(id)}>
+                  {words}
+                </button>
+              )}
+            </li>
+          );
+        })}
+      </ul>
+      {next > 0 && (
+        <Button onClick={() => setMore({ query, from: shown.length, to: shown.length + next })}>
+          Show {next} more
+        </Button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,46 @@
+import { useState } from 'preact/hooks';
+import { queryOfFilter } from '#services/cards/card-filter.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Foot } from '#ui/layout/foot.tsx';
+import { useCardDialog } from '#features/cards/use-card-dialog.tsx';
+import { counted } from '#features/words/counted.ts';
+import type { CardsModel } from './cards-model.ts';
+import styles from './cards-screen.module.css';
+import { crammable, handOverTicked, TICKED_QUERY } from './cram-round.ts';
+import { SelectionDialog } from './selection-dialog.tsx';
+
+/** The main actions of the list, which apply to the ticked cards while the learner is selecting. */
+export function CardsFoot({ model }: { readonly model: CardsModel }) {
+  const [list, filter, chosen] = [model.list.value, model.filter.value, model.chosen.value];
+  const [isActing, setActing] = useState(false);
+  const { open, dialog } = useCardDialog((words) => (model.outcome.value = { words }));
+  const isSelecting = model.ticked.value !== null;
+  const count = list ? crammable(chosen, list.queue, isSelecting || filter.show === 'away').length : 0;
+  const start = { concept: filter.concept, tags: filter.tag === '' ? [] : [filter.tag] };
+  return (
+    <>
+      <Foot>
+        <div class={`buttons even ${styles.actions}`}>
+          {isSelecting ? (
+            <Button isOff={chosen.length === 0} onClick={() => setActing(true)}>
+              Actions
+            </Button>
+          ) : (
+            <Button onClick={() => open({ kind: 'new', start })}>New card</Button>
+          )}
+          <Button
+            variant="go"
+            isOff={count === 0}
+            href={count === 0 ? undefined : href(`/cards/cram/${isSelecting ? TICKED_QUERY : queryOfFilter(filter)}`)}
+            onClick={() => isSelecting && handOverTicked(chosen.map(({ card }) => card.id))}
+          >
+            {count === 0 ? 'Cram' : `Cram ${counted(count, 'card')}`}
+          </Button>
+        </div>
+      </Foot>
+      {isActing && <SelectionDialog model={model} onClose={() => setActing(false)} />}
+      {dialog}
+    </>
+  );
+}

@@ -1,0 +1,101 @@
+/** The list of cards: its filter, the cards that the learner has ticked, and the changes that they make. */
+import { computed, signal } from '@preact/signals';
+import type { EventBody } from '#progress/event.ts';
+import { type CardFilter, filterCards, noFilter } from '#services/cards/card-filter.ts';
+import { type CardList, readCardList } from '#services/cards/card-list.ts';
+import type { Services } from '#services/services.ts';
+import { newVersion } from '#services/study/new-version.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
+import { keepLoading } from '#features/page/screen-model.ts';
+import { createWriteQueue } from '#features/saving/write-queue.ts';
+import type { CardChange } from './card-changes.ts';
+
+/** Says what has just happened. */
+interface Outcome {
+  readonly words: string;
+  readonly undo?: (() => Promise<void>) | undefined;
+}
+
+/** The journal is in localStorage, which has little room, so a change to more cards than this goes straight to the log. */
+const MOST_JOURNAL_CHARACTERS = 50_000;
+
+export type CardsModel = ReturnType<typeof createCardsModel>;
+
+export function createCardsModel(services: Services) {
+  const { progress, clock } = services;
+  const list = signal<CardList | null>(null);
+  const filter = signal<CardFilter>(noFilter);
+  /** `null` unless the learner is selecting cards. */
+  const ticked = signal<ReadonlySet<string> | null>(null);
+  const outcome = signal<Outcome | null>(null);
+  const fault = signal<StorageFault | null>(null);
+  const isWriting = signal(false);
+  const found = computed(() => (list.value ? filterCards(list.value, filter.value) : []));
+  const queue = createWriteQueue(services, (failure) => (fault.value = failure));
+
+  let own: CardList['own'] | undefined;
+  let loads = 0;
+  const load = async () => {
+    const turn = ++loads;
+    await queue.leftoversWritten;
+    const read = await readCardList(services, own);
+    if (turn !== loads) return;
+    if (!read.ok) fault.value = read.fault;
+    else [list.value, own] = [read.value, read.value.own];
+  };
+
+  const write = (events: readonly EventBody[], after: Outcome): Promise<unknown> => {
+    isWriting.value = true;
+    const finish = () => {
+      isWriting.value = false;
+      outcome.value = after;
+    };
+    if (JSON.stringify(events).length <= MOST_JOURNAL_CHARACTERS) return queue.write(events, finish);
+    return queue.add(async () => {
+      const written = await progress.record(events, clock.now());
+      if (written.ok) finish();
+      return written;
+    });
+  };
+
+  return {
+    list,
+    filter,
+    found,
+    ticked,
+    outcome,
+    fault,
+    isWriting,
+    /** The cards that an action applies to: the ticked ones that the filter shows or, outside selecting, all it shows. */
+    chosen: computed(() => {
+      const ids = ticked.value;
+      return ids ? found.value.filter(({ card }) => ids.has(card.id)) : found.value;
+    }),
+    watch: () => {
+      // This listener comes first, so the load that follows a change to the texts reads them again.
+      const stopListening = progress.subscribe((kinds) => {
+        if (kinds.has('ownCard')) own = undefined;
+      });
+      const stopLoading = keepLoading(progress, load);
+      return () => {
+        stopListening();
+        stopLoading();
+      };
+    },
+    toggle: (id: string) => {
+      const ids = new Set(ticked.value);
+      if (!ids.delete(id)) ids.add(id);
+      ticked.value = ids;
+    },
+    apply: async ({ events, undo, done }: CardChange) => {
+      const version = newVersion(services);
+      ticked.value = null;
+      const takeBack = undo && (async () => void (await write(undo(version), { words: 'That is undone.' })));
+      await write(events(version), { words: done, undo: takeBack });
+    },
+    retry: async () => {
+      await queue.flush();
+      await load();
+    },
+  };
+}

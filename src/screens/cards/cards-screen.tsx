@@ -1,0 +1,133 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { TrackIndex } from '#content/compiled.ts';
+import { type CardFilter, filterOfQuery, noFilter, queryOfFilter } from '#services/cards/card-filter.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { EmptyState } from '#ui/layout/empty-state.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { Notice } from '#ui/layout/notice.tsx';
+import { FindField } from '#features/page/find-field.tsx';
+import { PageHeader } from '#features/page/page-header.tsx';
+import { useWatched } from '#features/page/screen-model.ts';
+import type { Screen } from '#features/page/screen.ts';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { counted } from '#features/words/counted.ts';
+import { CardDetails } from './card-details.tsx';
+import { CardFilters } from './card-filters.tsx';
+import { CardRows } from './card-rows.tsx';
+import { CardsFoot } from './cards-foot.tsx';
+import { type CardsModel, createCardsModel } from './cards-model.ts';
+import styles from './cards-screen.module.css';
+
+export const cardsScreen: Screen<TrackIndex> = {
+  load: async (_params, content) => {
+    // The model reads the deck itself. It is loaded here too, so that the page says so if the deck is unavailable.
+    const [track] = await Promise.all([content.track(), content.deck()]);
+    return track;
+  },
+  title: () => 'Cards',
+  View: CardsView,
+};
+
+function CardsView({ data: { modules } }: { readonly data: TrackIndex }) {
+  const model = useWatched(createCardsModel);
+  const [openId, setOpenId] = useState('');
+  const [list, filter, found, ticked] = [model.list.value, model.filter.value, model.found.value, model.ticked.value];
+  const query = queryOfFilter(filter);
+  useEffect(() => {
+    model.filter.value = filterOfQuery(location.search);
+    setOpenId(new URLSearchParams(location.search).get('card') ?? '');
+  }, []);
+  useAddress(list && queryOfFilter({ ...filter, ...{ card: openId } }));
+  const change = (part: Partial<CardFilter>) => {
+    model.filter.value = { ...model.filter.value, ...part };
+    announce(counted(model.found.value.length, 'card'));
+  };
+  const opened = openId === '' ? undefined : list?.cards.find(({ card }) => card.id === openId);
+  return (
+    <div class="page" data-hue={modules.find(({ id }) => id === filter.module)?.hue} data-columns>
+      <PageHeader title="Cards" back={{ path: '/practise/', name: 'Practise' }} />
+      <div class={styles.columns}>
+        <div class={`stack ${styles.filters}`}>
+          <FindField label="Search all cards" value={filter.q} onInput={(q) => change({ q })} />
+          <CardFilters modules={modules} list={list} filter={filter} onChange={change} />
+        </div>
+        <div class={`page ${styles.results}`}>
+          <StorageNotice fault={model.fault.value} onRetry={() => void model.retry()} />
+          <Outcome model={model} />
+          {list && found.length > 0 && (
+            <>
+              <SelectionBar model={model} />
+              <CardRows {...{ found, query, ticked }} queue={list.queue} onPress={ticked ? model.toggle : setOpenId} />
+            </>
+          )}
+          {list && found.length === 0 && (
+            <EmptyState
+              title={query === '?from=mine' ? 'You have no cards of your own yet' : 'No card matches'}
+              action={<Button onClick={() => change(noFilter)}>Show all cards</Button>}
+            />
+          )}
+          <CardsFoot model={model} />
+        </div>
+      </div>
+      {list && opened && (
+        <CardDetails
+          key={openId}
+          listed={opened}
+          queue={list.queue}
+          onClose={() => setOpenId('')}
+          onApply={(chosen) => {
+            setOpenId('');
+            void model.apply(chosen);
+          }}
+        />
+      )}
+    </div>
+  );
+}
+
+/** Keeps the filter and the open card in the address, so that going back from a lesson or from cramming returns to them. */
+function useAddress(query: string | null) {
+  useEffect(() => {
+    if (query !== null && query !== location.search && /\/cards\/?$/.test(location.pathname))
+      history.replaceState(history.state, '', location.pathname + query);
+  }, [query]);
+}
+
+function SelectionBar({ model: { found, ticked, chosen } }: { readonly model: CardsModel }) {
+  const isAll = chosen.value.length === found.value.length;
+  const tickAll = () => (ticked.value = new Set(isAll ? [] : found.value.map(({ card }) => card.id)));
+  return (
+    <div class={`row ${styles.bar}`}>
+      <h2>
+        {ticked.value
+          ? `${chosen.value.length} of ${found.value.length} selected`
+          : counted(found.value.length, 'card')}
+      </h2>
+      {ticked.value && (
+        <Button variant="quiet" onClick={tickAll}>
+          {isAll ? 'None' : 'All'}
+        </Button>
+      )}
+      <Button key="mode" variant="quiet" onClick={() => (ticked.value = ticked.value ? null : new Set())}>
+        {ticked.value ? 'Cancel' : 'Select'}
+      </Button>
+    </div>
+  );
+}
+
+/** Says what a change has done. It takes the focus, because the button that made the change has disappeared. */
+function Outcome({ model }: { readonly model: CardsModel }) {
+  const outcome = model.outcome.value;
+  const words = useRef<HTMLParagraphElement>(null);
+  useEffect(() => words.current?.focus(), [outcome]);
+  if (model.isWriting.value) return model.fault.value ? null : <Notice>Saving…</Notice>;
+  if (outcome === null) return null;
+  const { undo } = outcome;
+  return (
+    <Notice actions={undo && <Button onClick={() => void undo()}>Undo</Button>}>
+      <p key={outcome} ref={words} tabIndex={-1}>
+        {outcome.words}
+      </p>
+    </Notice>
+  );
+}

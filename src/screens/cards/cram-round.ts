@@ -1,0 +1,41 @@
+/** Which cards a round of cramming asks, and in which order. */
+import { isOwnCardId, partOfOwnCard } from '#content/own-card-id.ts';
+import { filterCards, filterOfQuery } from '#services/cards/card-filter.ts';
+import type { CardList, ListedCard } from '#services/cards/card-list.ts';
+import { OFTEN_MISSED_DAYS, statusOf } from '#services/cards/card-status.ts';
+
+/** Ticked cards are too many for an address, so the list hands them over in memory and the address only says so. */
+export const TICKED_QUERY = '?ticked';
+let handedOver: ReadonlySet<string> = new Set();
+
+export function handOverTicked(ids: readonly string[]): void {
+  handedOver = new Set(ids);
+}
+
+/** Cards that are put away are only crammed if the learner has asked for exactly them. */
+export const crammable = (cards: readonly ListedCard[], { rows }: CardList['queue'], withPutAway: boolean) =>
+  cards.filter(({ card, isDeleted }) => !isDeleted && (withPutAway || rows.get(card.id)?.isSuspended !== true));
+
+/**
+ * The ids of the cards that an address asks for. Time may run out, so the weakest come first: those that are often missed,
+ * then unseen ones, then the others by how far they have faded, and last the unseen cards of optional sections.
+ */
+export function cardsToCram(list: CardList, query: string): readonly string[] {
+  const { rows, today } = list.queue;
+  const filter = filterOfQuery(query);
+  const isTicked = query === TICKED_QUERY;
+  const chosen = isTicked ? list.cards.filter(({ card }) => handedOver.has(card.id)) : filterCards(list, filter);
+  const rankOf = ({ card }: ListedCard): number => {
+    const row = rows.get(card.id);
+    const status = statusOf(card, row, today);
+    if (status.kind === 'learning') return status.recall + ((row?.missedDays ?? 0) >= OFTEN_MISSED_DAYS ? 0 : 3);
+    if ('isDeeper' in card) return 5;
+    // The cards of one text give each other away, so they are kept apart.
+    const part = isOwnCardId(card.id) ? partOfOwnCard(card.id) : 'front';
+    return 3 - 1 / (part === 'front' ? 1 : part === 'back' ? 2 : part);
+  };
+  return crammable(chosen, list.queue, isTicked || filter.show === 'away')
+    .map((listed) => ({ id: listed.card.id, rank: rankOf(listed) }))
+    .sort((one, other) => one.rank - other.rank)
+    .map(({ id }) => id);
+}

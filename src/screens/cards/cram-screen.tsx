@@ -1,0 +1,136 @@
+import { useEffect, useRef } from 'preact/hooks';
+import type { TrackIndex } from '#content/compiled.ts';
+import { type Cram, doneCount } from '#scheduling/cram.ts';
+import { type StudyCard, wordsOf } from '#services/cards/study-card.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { useServices } from '#services/services.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { IconButton } from '#ui/controls/icon-button.tsx';
+import { useShortcuts } from '#ui/controls/shortcuts.ts';
+import { EmptyState } from '#ui/layout/empty-state.tsx';
+import { Foot } from '#ui/layout/foot.tsx';
+import { CardFace } from '#features/cards/card-face.tsx';
+import { CardOrigin } from '#features/cards/card-origin.tsx';
+import { useCardDialog } from '#features/cards/use-card-dialog.tsx';
+import { PageHeader } from '#features/page/page-header.tsx';
+import { useWatched } from '#features/page/screen-model.ts';
+import type { Screen } from '#features/page/screen.ts';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { counted } from '#features/words/counted.ts';
+import { cardsScreen } from './cards-screen.tsx';
+import { type CramModel, createCramModel } from './cram-model.ts';
+
+export const cramScreen: Screen<TrackIndex> = {
+  isFocused: true,
+  load: cardsScreen.load,
+  title: () => 'Cram',
+  View: CramView,
+};
+
+function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
+  const { navigation } = useServices();
+  const model = useWatched(createCramModel);
+  const { round, past, isShown, fault } = model.state.value;
+  const card = model.card.value;
+  useEffect(() => (card ? navigation.holdUpdates() : undefined), [card !== undefined]);
+  useShortcuts({
+    ...(card && { ' ': () => (isShown ? model.answer(true) : model.show()) }),
+    1: () => model.answer(false),
+    2: () => model.answer(true),
+    u: model.undo,
+  });
+  return (
+    <div class="page" data-hue={modules.find(({ id }) => id === card?.module)?.hue}>
+      <h1 class="hidden-text">Cram</h1>
+      <PageHeader
+        title={round && card ? `${doneCount(round.cram)} of ${round.cram.size} known` : 'Cram'}
+        isHeading={false}
+        back={{ path: '/cards/', name: 'Cards' }}
+        end={round && <IconButton icon="undo" label="Undo" isOff={past.length === 0} onClick={model.undo} />}
+      />
+      <StorageNotice fault={fault} onRetry={() => void model.load()} />
+      {round && card && <OpenCard key={`${card.id} ${round.cram.answered}`} card={card} model={model} />}
+      {round && !card && <CramOver cram={round.cram} onRepeat={model.repeatMissed} />}
+    </div>
+  );
+}
+
+function OpenCard({ card, model }: { readonly card: StudyCard; readonly model: CramModel }) {
+  const { queue, isShown, round } = model.state.value;
+  const { open, dialog } = useCardDialog();
+  const row = queue?.rows.get(card.id);
+  const isRetry = round?.cram.retries.some(({ place }) => round.ids[place] === card.id);
+  // The name of the concept is often the answer.
+  const concept = isShown ? queue?.deck.concepts.find(({ id }) => id === card.concept)?.name : undefined;
+  return (
+    <>
+      <div class="stack roomy" role="group" aria-label="Card">
+        <p class="kicker">{concept ?? (isRetry ? 'Once more' : 'Question')}</p>
+        <CardFace card={wordsOf(card, row)} isShown={isShown} takesFocus />
+      </div>
+      <CardOrigin card={card} row={row} isShown={isShown} sources={queue?.deck.sources ?? []} />
+      {isShown && (
+        <div class="row">
+          <Button variant="quiet" onClick={() => open({ kind: 'edit', card, row })}>
+            Edit
+          </Button>
+          {!('text' in card) && (
+            <Button variant="quiet" onClick={() => open({ kind: 'report', what: 'card', reported: card })}>
+              Report
+            </Button>
+          )}
+        </div>
+      )}
+      {dialog}
+      <Foot
+        hint="A missed card returns until you know it twice in a row. Your review dates stay as they are."
+        keys={isShown ? '1 is Missed · 2 or Space is Knew it · U undoes' : 'Space shows the answer · U undoes'}
+      >
+        {isShown ? (
+          <div class="buttons even">
+            <Button onClick={() => model.answer(false)}>Missed</Button>
+            <Button variant="go" onClick={() => model.answer(true)}>
+              Knew it
+            </Button>
+          </div>
+        ) : (
+          <Button variant="go" onClick={model.show}>
+            Show answer
+          </Button>
+        )}
+      </Foot>
+    </>
+  );
+}
+
+function CramOver({ cram: { size, missed }, onRepeat }: { readonly cram: Cram; readonly onRepeat: () => void }) {
+  const message = useRef<HTMLParagraphElement>(null);
+  useEffect(() => message.current?.focus(), []);
+  return (
+    <>
+      {size === 0 ? (
+        <EmptyState title="There are no cards to cram">Choose other cards in the list.</EmptyState>
+      ) : (
+        <div class="stack">
+          <h2>That was every card</h2>
+          <p class="read" ref={message} tabIndex={-1}>
+            You knew {size - missed.length} of {counted(size, 'card')} on the first try
+            {missed.length > 0 &&
+              `, and ${missed.length === size ? 'each of them' : 'the rest'} twice in a row afterwards`}
+            . Your review dates have not changed.
+          </p>
+        </div>
+      )}
+      <Foot>
+        {missed.length > 0 && (
+          <Button variant="go" onClick={onRepeat}>
+            Cram the {counted(missed.length, 'missed card')} again
+          </Button>
+        )}
+        <Button variant={missed.length > 0 ? 'plain' : 'go'} href={href('/cards/')}>
+          Go to Cards
+        </Button>
+      </Foot>
+    </>
+  );
+}

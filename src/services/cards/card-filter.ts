@@ -1,0 +1,83 @@
+/** Which cards a list or a round of cramming holds. A filter is also the query of an address, so it can be linked to. */
+import { isOwnCardId } from '#content/own-card-id.ts';
+import { type CardList, type ListedCard, searchable } from './card-list.ts';
+import { isStarted, OFTEN_MISSED_DAYS } from './card-status.ts';
+
+/** An empty value lets every card through. */
+export interface CardFilter {
+  /** Words that must all occur in the card. */
+  readonly q: string;
+  readonly module: string;
+  readonly concept: string;
+  readonly tag: string;
+  /** `mine`, `course`, or the label of an import. */
+  readonly from: string;
+  /** A key of `states`. */
+  readonly show: string;
+}
+
+export const noFilter: CardFilter = { q: '', module: '', concept: '', tag: '', from: '', show: '' };
+
+type Test = (listed: ListedCard) => boolean;
+
+const hasId = (ids: readonly string[]): Test => {
+  const wanted = new Set(ids);
+  return ({ card }) => wanted.has(card.id);
+};
+
+/** `due` and `new` come from the day's queue, so their counts are those that Today and the settings show. */
+const states = {
+  due: ({ entries }) => hasId(entries.map(({ card }) => card)),
+  new: ({ toStart, ownToStart }) => hasId([...toStart, ...ownToStart]),
+  started:
+    ({ rows }) =>
+    ({ card }) =>
+      isStarted(card, rows.get(card.id)),
+  missed:
+    ({ rows }) =>
+    ({ card }) =>
+      (rows.get(card.id)?.missedDays ?? 0) >= OFTEN_MISSED_DAYS,
+  edited:
+    ({ rows }) =>
+    ({ card }) =>
+      Boolean(rows.get(card.id)?.reworded),
+  away:
+    ({ rows }) =>
+    ({ card }) =>
+      rows.get(card.id)?.isSuspended === true,
+  deleted: () => () => true,
+} satisfies Record<string, (queue: CardList['queue']) => Test>;
+
+export type CardState = keyof typeof states;
+
+const isState = (show: string): show is CardState => Object.hasOwn(states, show);
+
+export function filterCards({ cards, queue }: CardList, filter: CardFilter): readonly ListedCard[] {
+  const { module, concept, tag, from, show } = filter;
+  const words = searchable(filter.q).match(/\S+/g) ?? [];
+  const isInState = isState(show) ? states[show](queue) : () => true;
+  return cards.filter((listed) => {
+    const { card } = listed;
+    return (
+      listed.isDeleted === (show === 'deleted') &&
+      (module === '' || card.module === module) &&
+      (concept === '' || card.concept === concept) &&
+      (tag === '' || ('text' in card && card.text.tags.includes(tag))) &&
+      (from === '' || from === listed.fromImport || from === (isOwnCardId(card.id) ? 'mine' : 'course')) &&
+      isInState(listed) &&
+      words.every((word) => listed.words.includes(word))
+    );
+  });
+}
+
+/** `query` is the part of an address from the question mark on. */
+export function filterOfQuery(query: string): CardFilter {
+  const given = new URLSearchParams(query);
+  const filter = Object.fromEntries(Object.keys(noFilter).map((name) => [name, given.get(name) ?? '']));
+  return { ...noFilter, ...filter, show: isState(filter.show ?? '') ? (filter.show ?? '') : '' };
+}
+
+export function queryOfFilter(filter: Partial<CardFilter>): string {
+  const query = new URLSearchParams(Object.entries(filter).filter(([, value]) => value !== '')).toString();
+  return query === '' ? '' : `?${query}`;
+}

@@ -1,0 +1,86 @@
+/** Every card of the course and of the learner, with where it stands. This reads all texts, so the daily path avoids it. */
+import { ok, type Result } from '#base/result.ts';
+import { filledIn, parseClozes } from '#content/clozes.ts';
+import { plainText } from '#content/markup.ts';
+import { compareText } from '#progress/order.ts';
+import { isPresent, textOf, type WritingRow } from '#progress/writing.ts';
+import type { Services } from '#services/services.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
+import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
+import { ownCardsOf, type StudyCard, wordsOf } from './study-card.ts';
+
+export interface ListedCard {
+  readonly card: StudyCard;
+  /** Everything that a search looks through, in the form of `searchable`. */
+  readonly words: string;
+  /** Names the import that brought the card. Empty for all other cards. */
+  readonly fromImport: string;
+  /** A deleted card is only listed so that it can be restored. */
+  readonly isDeleted: boolean;
+}
+
+export interface CardList {
+  /** The learner's own cards, the newest first, and then those of the course in the order in which they are taught. */
+  readonly cards: readonly ListedCard[];
+  readonly own: readonly ListedCard[];
+  readonly queue: TodaysQueue;
+}
+
+/** If the own cards have not changed since an earlier list, pass its `own`, so that their texts are not read again. */
+export async function readCardList(
+  services: Pick<Services, 'content' | 'progress' | 'clock'>,
+  knownOwn?: CardList['own'],
+): Promise<Result<CardList, StorageFault>> {
+  const [queued, writings] = await Promise.all([
+    todaysQueue(services),
+    knownOwn ? ok([]) : services.progress.rows('ownCard'),
+  ]);
+  if (!queued.ok) return queued;
+  if (!writings.ok) return writings;
+  const queue = queued.value;
+  const names = new Map(queue.deck.concepts.map(({ id, name }) => [id, name]));
+  const own = knownOwn ?? listOwnCards(writings.value, queue, names);
+  const ofCourse = queue.deck.cards.map((card) => {
+    const shown = wordsOf(card, queue.rows.get(card.id));
+    const texts = 'text' in shown ? [] : [shown.prompt, shown.answer ?? '', shown.note ?? ''].map(plainText);
+    const words = searchable([...texts, names.get(card.concept) ?? ''].join('\n'));
+    return { card, words, fromImport: '', isDeleted: false };
+  });
+  return ok({ cards: [...own, ...ofCourse], own, queue });
+}
+
+/** Cards that were made together keep the order of their file, which is the order in which they are introduced. */
+function listOwnCards(
+  writings: readonly WritingRow[],
+  { deck, ownCards }: TodaysQueue,
+  conceptNames: ReadonlyMap<string, string>,
+): readonly ListedCard[] {
+  const places = new Map(ownCards.map((id, place) => [id, place]));
+  const listed = writings.flatMap((writing) => {
+    const cards = ownCardsOf(writing, deck);
+    const first = cards[0];
+    if (!first || first.text.prompt === '') return [];
+    const { prompt, answer, tags } = first.text;
+    const asked = prompt.includes('{{c') ? filledIn(parseClozes(prompt)) : prompt;
+    const words = searchable([asked, answer, ...tags, conceptNames.get(first.concept) ?? ''].join('\n'));
+    const common = { words, fromImport: textOf(writing, 'import'), isDeleted: !isPresent(writing) };
+    return cards.map((card) => ({
+      entry: { card, ...common },
+      at: writing.createdAt,
+      place: places.get(card.id) ?? 0,
+    }));
+  });
+  return listed
+    .sort(
+      (one, other) =>
+        other.at - one.at || one.place - other.place || compareText(one.entry.card.id, other.entry.card.id),
+    )
+    .map(({ entry }) => entry);
+}
+
+/** In lower case and without accents, so that "cafe" finds "Café". */
+export const searchable = (text: string): string =>
+  text
+    .toLowerCase()
+    .normalize('NFD')
+    .replaceAll(/[\u0300-\u036f]/g, '');

@@ -1,0 +1,29 @@
+/** Where a card stands: whether it is in the reviews, when it is due, and how likely the learner is to recall it now. */
+import { majorOf } from '#content/revision.ts';
+import type { CardRow } from '#progress/rows.ts';
+import { recallProbability } from '#scheduling/forgetting-curve.ts';
+import { askedOn } from '#scheduling/next-day.ts';
+import type { StudyDay } from '#scheduling/study-day.ts';
+import type { StudyCard } from './study-card.ts';
+
+export type CardStatus =
+  | { readonly kind: 'new' }
+  | { readonly kind: 'suspended' }
+  /** `recall` is the probability, from 0 to 1, that the learner would recall the card today. */
+  | { readonly kind: 'learning'; readonly dueDay: StudyDay; readonly recall: number };
+
+/** A card counts as often missed once the learner has missed it on this many days. */
+export const OFTEN_MISSED_DAYS = 2;
+
+/** A card becomes new again when its content gets a new major revision. */
+export function statusOf(card: Pick<StudyCard, 'rev'>, row: CardRow | undefined, today: StudyDay): CardStatus {
+  if (row?.isSuspended) return { kind: 'suspended' };
+  const dueDay = row === undefined ? null : askedOn(row, today);
+  if (row === undefined || row.memory === null || dueDay === null || row.lastDay === null) return { kind: 'new' };
+  if (row.major < majorOf(card)) return { kind: 'new' };
+  return { kind: 'learning', dueDay, recall: recallProbability(row.memory, Math.max(0, today - row.lastDay)) };
+}
+
+/** Whether the card is in the reviews. */
+export const isStarted = (card: Pick<StudyCard, 'rev'>, row: CardRow | undefined): boolean =>
+  row !== undefined && row.memory !== null && !row.isSuspended && row.major >= majorOf(card);

@@ -1,0 +1,21 @@
+import { ok, type Result } from '#base/result.ts';
+import type { Deck } from '#content/compiled.ts';
+import { isOwnCardId, keyOfOwnCard } from '#content/own-card-id.ts';
+import { isPresent } from '#progress/writing.ts';
+import type { ProgressStore, StorageFault } from '#services/study/progress-service.ts';
+import { ownCardsOf, type StudyCard } from './study-card.ts';
+
+/** Reads the texts of the own cards among `ids`, and no others. A card that was deleted is left out. */
+export async function readOwnCards(
+  progress: ProgressStore,
+  deck: Deck,
+  ids: readonly string[],
+): Promise<Result<ReadonlyMap<string, StudyCard>, StorageFault>> {
+  const keys = new Set(ids.filter(isOwnCardId).map(keyOfOwnCard));
+  const cards = new Map<string, StudyCard>();
+  for (const row of await Promise.all(Array.from(keys, (key) => progress.row('ownCard', key)))) {
+    if (!row.ok) return row;
+    if (row.value && isPresent(row.value)) for (const card of ownCardsOf(row.value, deck)) cards.set(card.id, card);
+  }
+  return ok(cards);
+}

@@ -1,0 +1,35 @@
+import type { Deck, DeckCard } from '#content/compiled.ts';
+import { ownCardId } from '#content/own-card-id.ts';
+import { type OwnCard, partsOfText } from '#content/own-card.ts';
+import { cardTextOf } from '#progress/own-card-fields.ts';
+import type { CardRow } from '#progress/rows.ts';
+import type { WritingRow } from '#progress/writing.ts';
+
+interface StoredOwnCard extends OwnCard {
+  readonly writing: WritingRow;
+  /** An own card has no revisions, so an edit keeps its schedule. */
+  readonly rev?: undefined;
+}
+
+/** A card of the course, or one of the learner's own. */
+export type StudyCard = DeckCard | StoredOwnCard;
+
+export type CardWords = Pick<DeckCard, 'prompt' | 'answer' | 'note'> | OwnCard;
+
+/** The text to show, which for a card of the course is the learner's own wording if there is one. */
+export function wordsOf(card: StudyCard, row: CardRow | undefined): CardWords {
+  return row?.reworded ? { prompt: row.reworded.prompt, answer: row.reworded.answer } : card;
+}
+
+/** The cards that one stored text gives, even if it is deleted. */
+export function ownCardsOf(writing: WritingRow, { concepts }: Pick<Deck, 'concepts'>): readonly StoredOwnCard[] {
+  const text = cardTextOf(writing.deletions.length > 0 ? { ...writing, deletions: [] } : writing);
+  const concept = text.concept === '' ? undefined : concepts.find(({ id }) => id === text.concept);
+  return partsOfText(text).map((part) => ({
+    id: ownCardId(writing.key, part),
+    text,
+    writing,
+    concept: concept?.id ?? '',
+    module: concept?.module ?? '',
+  }));
+}

@@ -1,0 +1,18 @@
+import { isOwnCardId, keyOfOwnCard } from '#content/own-card-id.ts';
+import type { CardRow, OwnDeckRow } from '#progress/rows.ts';
+
+/** The ids of the learner's own cards that are not deleted, in the order in which they are introduced. */
+export function ownCardsIn(deck: OwnDeckRow | undefined): readonly string[] {
+  const ids = ([] as string[]).concat(...(deck?.groups.map(({ cards }) => cards) ?? []));
+  const deleted = new Set(deck?.deleted);
+  return deleted.size === 0 ? ids : ids.filter((id) => !deleted.has(keyOfOwnCard(id)));
+}
+
+/** The rows by card. A deleted card keeps its row, so that it can be restored with its memory, but is left out here. */
+export function rowsByCard(rows: readonly CardRow[], ownCards: readonly string[]): ReadonlyMap<string, CardRow> {
+  const byCard = new Map(rows.map((row) => [row.card, row]));
+  const deleted = new Set(rows.map(({ card }) => card).filter(isOwnCardId));
+  if (deleted.size > 0) for (const id of ownCards) deleted.delete(id);
+  for (const id of deleted) byCard.delete(id);
+  return byCard;
+}

@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { draftFault, draftOfItem, draftOfSelection, withGap } from '#features/cards/card-draft.ts';
+import { mistakeReport, placeOf, reportAddress } from '#features/cards/mistake-text.ts';
+import { fixtureContent } from '#tests/support/fixture-content.ts';
+
+test('hidden words get the next number, and colons, braces and spaces stay outside the gap', () => {
+  expect(withGap('{{c1::a}} b c', 9, 12)).toBe('{{c1::a}} {{c2::b}} c');
+  expect(withGap('std::move', 0, 9)).toBe('{{c1::std}}::{{c1::move}}');
+  expect(withGap('{$&}', 0, 4)).toBe('{{c1::{$&}}}');
+});
+
+test('a few selected words become a gap in their sentence, and a whole sentence becomes an answer', () => {
+  expect(draftOfSelection('It is late. Version 3.5 needs ', 'two boats', ' to cross. Then it rests.').prompt).toBe(
+    'Version 3.5 needs {{c1::two boats}} to cross.',
+  );
+  expect(draftOfSelection('It is late. ', 'Boats sink.', ' Then it rests.')).toMatchObject({
+    prompt: '',
+    answer: 'Boats sink.',
+  });
+});
+
+test('every question of a check gives a card that can be saved as it is', async () => {
+  const content = fixtureContent();
+  const [deck, bank] = await Promise.all([content.deck(), content.check('9.1')]);
+  expect(bank?.items.length).toBeGreaterThan(0);
+  for (const item of bank?.items ?? []) {
+    const draft = draftOfItem(item, deck);
+    expect(draftFault(draft, draft.prompt.includes('{{c1::')), item.id).toBeNull();
+    expect(draft.concept).toBe(item.concept);
+  }
+});
+
+test('a report names the card and its revision, and is filled into a mail or a new issue', () => {
+  const place = placeOf('card', { id: 'two-boats', rev: '2.1', prompt: 'How **many**?' });
+  const report = mistakeReport({ place, words: 'A & B?', build: 'b1', origin: 'https://example.org' });
+  expect(report).toContain('Where: card two-boats, revision 2.1: “How many?”');
+  for (const address of ['mailto:team@example.org', 'https://example.org/team/course/issues/new?labels=card']) {
+    const { url, isFilled } = reportAddress(address, report);
+    expect(isFilled && url.startsWith(address)).toBe(true);
+    expect(new URL(url).searchParams.get('body')).toBe(report.replaceAll('\n', '\r\n'));
+  }
+  expect(reportAddress('https://example.org/form', report)).toEqual({
+    url: 'https://example.org/form',
+    isFilled: false,
+  });
+});

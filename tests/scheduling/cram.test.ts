@@ -1,0 +1,36 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { answerCram, doneCount, openPlace, startCram } from '#scheduling/cram.ts';
+
+/** Gives these answers, and knows every card after them. Returns what was asked. */
+function play(size: number, answers: readonly boolean[]) {
+  const asked: { readonly place: number; readonly isKnown: boolean }[] = [];
+  let cram = startCram(size);
+  for (let place = openPlace(cram); place !== undefined; place = openPlace(cram)) {
+    const isKnown = answers[asked.length] ?? true;
+    asked.push({ place, isKnown });
+    cram = answerCram(cram, isKnown);
+  }
+  return { asked, cram };
+}
+
+test('a missed card returns after three others, and once more after eight', () => {
+  expect(play(14, [false]).asked.map(({ place }) => place)).toEqual([
+    0, 1, 2, 3, 0, 4, 5, 6, 7, 8, 9, 10, 11, 0, 12, 13,
+  ]);
+});
+
+test('a round ends when every card was known at once, or twice in a row after its last miss', () => {
+  fc.assert(
+    fc.property(fc.nat(12), fc.array(fc.boolean(), { maxLength: 60 }), (size, answers) => {
+      const { asked, cram } = play(size, answers);
+      expect(doneCount(cram)).toBe(size);
+      for (let place = 0; place < size; place++) {
+        const own = asked.flatMap((each) => (each.place === place ? [each.isKnown ? 'k' : 'm'] : [])).join('');
+        expect(own).toMatch(/^(k|(mk?)*mkk)$/);
+        expect(cram.missed.includes(place)).toBe(own !== 'k');
+      }
+    }),
+    { seed: 1 },
+  );
+});

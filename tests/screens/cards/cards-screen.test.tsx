@@ -1,0 +1,170 @@
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
+import type { EventBody } from '#progress/event.ts';
+import type { Grade } from '#scheduling/memory.ts';
+import { cardsScreen } from '#screens/cards/cards-screen.tsx';
+import { cramScreen } from '#screens/cards/cram-screen.tsx';
+import { reviewScreen } from '#screens/review/review-screen.tsx';
+import { cardGraded, previewGrades } from '#services/study/grading.ts';
+import { todaysQueue } from '#services/study/todays-queue.ts';
+import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
+import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { withManyCards } from '#tests/support/many-cards.ts';
+import { importCards, incoming, numberedCards } from '#tests/support/own-cards.ts';
+import { valueOf } from '#tests/support/stores.ts';
+
+const content = fixtureContent(withManyCards(3));
+let services: FakeServices;
+beforeEach(() => {
+  services = fakeServices(content);
+  sessionStorage.clear();
+});
+afterEach(cleanup);
+
+const record = (...bodies: EventBody[]) => valueOf(services.progress.record(bodies, services.clock.now()));
+const grade = async (card: string, given: Grade) =>
+  record(cardGraded(await valueOf(previewGrades(services, card, 1)), given, 'review', 3000));
+const open = (path: string) => {
+  cleanup();
+  history.replaceState(null, '', path);
+  return renderScreen(path.includes('cram') ? cramScreen : cardsScreen, {}, services);
+};
+const press = async (name: string | RegExp) => fireEvent.click(await screen.findByRole('button', { name }));
+const type = async (name: string | RegExp, value: string) =>
+  fireEvent.input(await screen.findByLabelText(name), { target: { value } });
+const count = (name: string) => screen.findByRole('heading', { name });
+const lines = () =>
+  within(screen.getByRole('list', { name: 'Cards' }))
+    .getAllByRole('listitem')
+    .map((line) => line.textContent);
+
+test('the list draws only its first cards, and finds the others by their words, answers and tags', async () => {
+  await importCards(services, [
+    ...numberedCards(200),
+    incoming({ prompt: 'Where?', answer: 'In the Café', tags: ['ops'] }),
+  ]);
+  await open('/cards/');
+  await count('204 cards');
+  expect(lines()).toHaveLength(20);
+  await type('Search all cards', 'OPS cafe');
+  await count('1 card');
+  expect(lines()).toEqual(['Where? Mine · new']);
+  await waitFor(() => expect(location.search).toBe('?q=OPS+cafe'));
+});
+
+test('the filters find often missed cards and exactly the cards of today’s review', async () => {
+  await record({ kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  await grade('watch-1', 'easy');
+  for (const _day of [1, 2]) {
+    await grade('watch-2', 'again');
+    await grade('watch-2', 'again');
+    services.pass({ days: 1 });
+  }
+  await open('/cards/?show=missed');
+  await count('1 card');
+  expect(lines()).toEqual(['Question of watch-2? Crossing · missed on 2 days · due today']);
+  await press('Due today');
+  expect(lines()).toHaveLength((await valueOf(todaysQueue(services))).entries.length);
+  await press(/^Question of watch-2/);
+  expect(
+    (await screen.findAllByRole('cell', { hidden: true })).filter((cell) => cell.textContent === 'again'),
+  ).not.toEqual([]);
+});
+
+test('a new card says what is missing, survives a closed dialog, and is asked in the review as plain text', async () => {
+  await open('/cards/');
+  await press('New card');
+  await type('Question', '<b>2 * 3 * 4</b>?');
+  await press('Save');
+  await screen.findByText('Write an answer, or hide some words of the question.');
+  await press('Close');
+  await press('New card');
+  await type('Answer', '`24`');
+  await press('Save');
+  await count('4 cards');
+  cleanup();
+  await renderScreen(reviewScreen, {}, services);
+  await press('Show answer');
+  expect(screen.getByText('<b>2 * 3 * 4</b>?')).toBeTruthy();
+  expect(document.activeElement?.querySelector('code')?.textContent).toBe('24');
+});
+
+test('an edit in the review that removes the open gap takes that card out and goes on', async () => {
+  await importCards(services, [incoming({ prompt: '{{c1::a}} and {{c2::b}}' })]);
+  await renderScreen(reviewScreen, {}, services);
+  await screen.findByText('1 of 2');
+  await press('Edit');
+  await type('Question', 'x and {{c2::b}}');
+  await press('Save');
+  await screen.findByText('1 of 1');
+  expect(screen.getByRole('group', { name: 'Card' }).textContent).toContain('x and blank');
+});
+
+test('an edited card is marked, and the original can be brought back', async () => {
+  await open('/cards/?card=watch-1');
+  await press('Edit');
+  await type('Question', 'Who waits?');
+  await press('Save');
+  await screen.findByText('The original card');
+  expect(lines()[0]).toBe('Who waits? Crossing · edited · new');
+  await press('Edit');
+  await press('Restore the original');
+  await waitFor(() => expect(lines()[0]).toBe('Question of watch-1? Crossing · new'));
+});
+
+test('many cards are put away, reset or deleted at once, and deleting can be undone at once or later', async () => {
+  await importCards(services, numberedCards(2));
+  await grade('watch-1', 'good');
+  const act = async (name: string) => {
+    for (const step of ['Select', 'All', 'Actions', name]) await press(step);
+  };
+  await open('/cards/');
+  await act('Put away (5 cards)');
+  await waitFor(() => expect(lines().filter((line) => line?.endsWith('put away'))).toHaveLength(5));
+  await waitFor(() => expect(document.activeElement?.textContent).toBe('Put away 5 cards.'));
+  await press('Undo');
+  await screen.findByText('That is undone.');
+  await act('Reset (1 card)');
+  await press('Yes, start again');
+  await waitFor(() => expect(lines().filter((line) => line?.endsWith('new'))).toHaveLength(5));
+  await act('Delete (2 cards)');
+  await count('3 cards');
+  await press('Undo');
+  await count('5 cards');
+  await act('Delete (2 cards)');
+  await count('3 cards');
+  await open('/cards/?show=deleted');
+  await act('Restore (2 cards)');
+  await screen.findByText('Restored 2 cards.');
+  expect((await valueOf(todaysQueue(services))).ownToStart).toHaveLength(2);
+});
+
+test('a report from a card has its id and revision filled in', async () => {
+  await open('/cards/?card=watch-2');
+  await press('Report');
+  await type('What is wrong?', 'It is three.');
+  await press('Save as a file');
+  expect(services.savedFiles[0]?.text).toMatch(/Where: card watch-2, revision 1\.0: [^]*It is three\./);
+});
+
+test('cramming asks unseen cards too, repeats a miss until it sticks, and writes nothing to the log', async () => {
+  await grade('watch-1', 'easy');
+  await record({ kind: 'cardSuspended', card: 'watch-3' });
+  const before = await valueOf(services.progress.events());
+  await open('/cards/cram/?module=9.1');
+  const asked: string[] = [];
+  for (const answer of ['Missed', 'Knew it', 'Knew it', 'Knew it']) {
+    await screen.findByRole('button', { name: 'Show answer' });
+    asked.push(document.activeElement?.textContent ?? '');
+    await press('Show answer');
+    // The second half of a double tap answers nothing.
+    await press(answer);
+    services.pass({ ms: SHORTEST_READING_MS });
+    await press(answer);
+  }
+  expect(asked.map((question) => question.at(-2))).toEqual(['2', '1', '2', '2']);
+  await screen.findByText(/You knew 1 of 2 cards on the first try/);
+  expect(await valueOf(services.progress.events())).toEqual(before);
+});

@@ -1,0 +1,189 @@
+/** Own cards from the import to the queue: identity, undoing, merging, and their share of the day's new cards. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { isOwnCardId } from '#content/own-card-id.ts';
+import type { EventBody } from '#progress/event.ts';
+import { deletionOf, editOf, textsWritten } from '#progress/writing-edits.ts';
+import { needsChoice, rivalsOf } from '#progress/writing.ts';
+import { studyDayOf } from '#scheduling/study-day.ts';
+import { ankiText } from '#services/backup/exports.ts';
+import { filterCards, noFilter } from '#services/cards/card-filter.ts';
+import { undoImport } from '#services/cards/card-import.ts';
+import { readCardList } from '#services/cards/card-list.ts';
+import { cardGraded, previewGrades } from '#services/study/grading.ts';
+import { newVersion } from '#services/study/new-version.ts';
+import { todaysQueue } from '#services/study/todays-queue.ts';
+import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
+import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { withManyCards } from '#tests/support/many-cards.ts';
+import { createMemoryStore } from '#tests/support/memory-store.ts';
+import { importCards, incoming, numberedCards } from '#tests/support/own-cards.ts';
+import { valueOf } from '#tests/support/stores.ts';
+
+const content = fixtureContent(withManyCards(30));
+const read: EventBody = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' };
+const record = (services: FakeServices, bodies: readonly EventBody[]) =>
+  valueOf(services.progress.record(bodies, services.clock.now()));
+const queued = async (services: FakeServices) => (await valueOf(todaysQueue(services))).entries.map(({ card }) => card);
+const grade = async (services: FakeServices, card: string) =>
+  record(services, [cardGraded(await valueOf(previewGrades(services, card, 1)), 'good', 'review', 3000)]);
+const mine = async (services: FakeServices) =>
+  filterCards(await valueOf(readCardList(services)), { ...noFilter, from: 'mine' }).flatMap(({ card }) =>
+    'text' in card ? [card] : [],
+  );
+const share = (ids: readonly string[]) => ({
+  own: ids.filter(isOwnCardId).length,
+  course: ids.filter((id) => !isOwnCardId(id)).length,
+});
+
+test('a text gives a card for each number of its gaps, and two if it is reversed', async () => {
+  const services = fakeServices(content);
+  const plan = await importCards(services, [
+    incoming({ prompt: '{{c1::a}} {{c3::b}} {{c1::c}}' }),
+    incoming({ prompt: 'Hund', answer: 'dog', isReversed: true }),
+  ]);
+  expect(plan.added).toBe(4);
+  expect((await mine(services)).map(({ id }) => id.split('.').at(-1))).toEqual(['1', '3', 'front', 'back']);
+  expect(await queued(services)).toHaveLength(4);
+});
+
+test('importing again keeps schedules, adds no event for unchanged rows, and can be undone', async () => {
+  const services = fakeServices(content);
+  await importCards(services, numberedCards(2));
+  const id = (await mine(services))[0]?.id ?? '';
+  await grade(services, id);
+  const before = await valueOf(services.progress.row('card', id));
+  expect(await importCards(services, numberedCards(2))).toMatchObject({ added: 0, updated: 0, unchanged: 2 });
+  expect(await valueOf(services.progress.events())).toHaveLength(2);
+
+  const plan = await importCards(services, [
+    incoming({ prompt: 'Mine 1?', answer: 'Better.' }),
+    ...numberedCards(3).slice(1),
+  ]);
+  expect(plan).toMatchObject({ added: 1, updated: 1, unchanged: 1 });
+  expect((await mine(services)).find((card) => card.id === id)?.text.answer).toBe('Better.');
+  await valueOf(undoImport(services, plan));
+  expect((await mine(services)).map(({ text }) => text.answer)).toEqual(['Own 1.', 'Own 2.']);
+  expect(await valueOf(services.progress.row('card', id))).toEqual(before);
+});
+
+test('rows that share a question but differ are all kept, and exact repeats and huge rows are named', async () => {
+  const services = fakeServices(content);
+  const rows = ['insert', 'at the start', 'insert', 'x'.repeat(100_000)].map((answer) =>
+    incoming({ prompt: 'i', answer }),
+  );
+  expect(await importCards(services, rows)).toMatchObject({ added: 2, repeated: [2], tooLong: [3] });
+  expect(await importCards(services, rows)).toMatchObject({ added: 0, unchanged: 2 });
+});
+
+test('the list of ids and the texts agree after any imports, undos and deletions', async () => {
+  const text = fc.record({
+    prompt: fc.constantFrom('plain', '{{c1::a}} {{c2::b}}', '{{c2::b}}'),
+    answer: fc.constantFrom('x', 'y'),
+    isReversed: fc.boolean(),
+  });
+  const step = fc.record({
+    cards: fc.array(fc.tuple(text, fc.constantFrom('a', 'b', 'c')), { maxLength: 3 }),
+    after: fc.constantFrom('keep', 'undo', 'delete'),
+  });
+  await fc.assert(
+    fc.asyncProperty(fc.array(step, { maxLength: 6 }), async (steps) => {
+      const services = fakeServices(content);
+      for (const { cards, after } of steps) {
+        const plan = await importCards(
+          services,
+          cards.map(([each, identity]) => incoming(each, identity)),
+        );
+        const [first] = await mine(services);
+        if (after === 'undo') await valueOf(undoImport(services, plan));
+        if (after === 'delete' && first)
+          await record(services, textsWritten('ownCard', [deletionOf(first.writing)], newVersion(services)));
+      }
+      const { ownCards } = await valueOf(todaysQueue(services));
+      expect(ownCards.toSorted()).toEqual((await mine(services)).map(({ id }) => id).toSorted());
+    }),
+    { seed: 1, numRuns: 60 },
+  );
+});
+
+test('if two devices edit a card, both texts are kept and the card stays in the reviews', async () => {
+  const phone = fakeServices(content);
+  let token = 0;
+  const laptop = { ...fakeServices(content), progress: createMemoryStore(() => `laptop${++token}`) };
+  await importCards(phone, numberedCards(1));
+  await valueOf(laptop.progress.merge(await valueOf(phone.progress.events())));
+  for (const [device, answer] of [
+    [phone, 'phone'],
+    [laptop, 'laptop'],
+  ] as const) {
+    const edits = (await mine(device)).map(({ writing }) => editOf(writing.key, writing, { answer }));
+    await record(device, textsWritten('ownCard', edits, answer));
+  }
+  await valueOf(phone.progress.merge(await valueOf(laptop.progress.events())));
+  const [card] = await mine(phone);
+  expect(card && needsChoice(card.writing)).toBe(true);
+  expect(
+    card &&
+      rivalsOf(card.writing, 'answer')
+        .map(({ text }) => text)
+        .toSorted(),
+  ).toEqual(['laptop', 'phone']);
+  expect(await queued(phone)).toEqual([card?.id]);
+});
+
+test('the course and the own cards share the new cards of a day, also across two reviews', async () => {
+  const services = fakeServices(content);
+  await importCards(services, numberedCards(50));
+  expect(share(await queued(services))).toEqual({ own: 10, course: 0 });
+  await record(services, [read]);
+  expect(share(await queued(services))).toEqual({ own: 5, course: 5 });
+  for (const id of (await queued(services)).filter(isOwnCardId).slice(0, 4)) await grade(services, id);
+  expect(share(await queued(services))).toEqual({ own: 1, course: 5 });
+});
+
+test('a card that is written by hand does not wait behind an import, and the queue reads no texts', async () => {
+  const services = fakeServices(content);
+  await importCards(services, numberedCards(50));
+  await record(services, textsWritten('ownCard', [editOf('hand', undefined, { prompt: 'Q', answer: 'A' })], 'one'));
+  const kinds: string[] = [];
+  const { row, rows } = services.progress;
+  const progress: FakeServices['progress'] = {
+    ...services.progress,
+    row: (kind, key) => (kinds.push(kind), row(kind, key)),
+    rows: (kind) => (kinds.push(kind), rows(kind)),
+  };
+  expect(await queued({ ...services, progress })).toContain('own.hand.front');
+  expect(kinds).not.toContain('ownCard');
+});
+
+test.each([
+  ['', { own: 5, course: 15 }],
+  ['9.1', { own: 5, course: 15 }],
+  ['9.2', { own: 5, course: 5 }],
+])('"Ready by" tomorrow for %j hurries only the cards that it applies to', async (module, expected) => {
+  const services = fakeServices(content);
+  await importCards(services, numberedCards(50));
+  await record(services, [
+    read,
+    { kind: 'settingChanged', name: 'readyBy', value: studyDayOf(services.clock.now()) + 1 },
+    { kind: 'settingChanged', name: 'readyByModule', value: module },
+  ]);
+  expect(share(await queued(services))).toEqual(expected);
+});
+
+test('the export for Anki has a line for each own card, whose text stays text', async () => {
+  const services = fakeServices(content);
+  await importCards(services, [
+    incoming({ prompt: '<img src=x> & `List<T>`?', answer: 'a\n"b"', tags: ['java'] }, 'quorum-own.one'),
+    incoming({ prompt: '{{c1::a}} {{c2::b}}' }, 'quorum-own.two'),
+  ]);
+  expect(
+    ankiText([], [], await mine(services))
+      .split('\n')
+      .filter((line) => line.startsWith('quorum')),
+  ).toEqual([
+    'quorum-own.one\tQuorum\t&lt;img src=x&gt; &amp; <code>List&lt;T&gt;</code>?\ta<br>&quot;b&quot;\tjava',
+    'quorum-own.two.1\tQuorum\t[…] b\t<b>a</b> b\t',
+    'quorum-own.two.2\tQuorum\ta […]\ta <b>b</b>\t',
+  ]);
+});
