@@ -5,6 +5,7 @@ import { openPage } from './page.ts';
 import { createServices } from './create-services.ts';
 import { moveJournalToLog } from '#services/journal/journal-to-log.ts';
 import { chooseStorageNames } from '#services/device/storage-names.ts';
+import { href } from '#services/device/navigation-service.ts';
 import { whenIdle } from '#services/device/when-idle.ts';
 import { applySettings } from './apply-settings.ts';
 import { followTranslation } from './translated-text.ts';
@@ -18,7 +19,7 @@ export async function start(): Promise<void> {
   await chooseStorageNames(base);
   const { services, navigation, update } = createServices();
   const [first] = await Promise.all([
-    openPage('/' + location.pathname.slice(base.length), services.content),
+    openPage('/' + location.pathname.slice(href('/').length), services.content),
     stylesLoaded(),
   ]);
   const app = <App services={services} navigation={navigation} first={first} base={base} />;

@@ -45,9 +45,8 @@ export function WayToInstall({ onDismiss }: { readonly onDismiss?: () => void })
     case 'needsHttps':
       return (
         <Notice onDismiss={onDismiss}>
-          This address has no HTTPS. You can read, review and take checks, and your progress is saved here. But you
-          cannot install the app, use it offline or copy with a button, and it makes no automatic copies of your
-          progress. A backup from the settings takes your progress to another address.
+          This address has no HTTPS. You can study here, but you cannot install the app, use it offline or copy with a
+          button. Your progress gets no automatic copies, so keep a backup.
         </Notice>
       );
     case 'unavailable':
