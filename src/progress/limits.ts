@@ -12,6 +12,9 @@ export const LONGEST_NAME_CHARACTERS = 200;
 /** The most events that a log can hold: enough for five hundred answers a day for five years. */
 export const MOST_EVENTS = 1_000_000;
 
+/** The largest backup that is read. It has room for a full log of answers, or for more than ten of the largest imports. */
+export const LARGEST_BACKUP_BYTES = 400_000_000;
+
 /** Devices number their events from 1 and never get near this limit, so a larger number must be forged. */
 export const LARGEST_SEQ = 1_000 * MOST_EVENTS;
 

@@ -6,40 +6,15 @@
 import { checksumOf } from '#base/checksum.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from '#progress/event.ts';
-import { LONGEST_EVENT_CHARACTERS, MOST_EVENTS } from '#progress/limits.ts';
+import { LONGEST_EVENT_CHARACTERS } from '#progress/limits.ts';
+import type { BackupFileFault } from './backup-file.ts';
+import { parseJson, readHeader, writeHeader, type Description } from './backup-header.ts';
 
-const FORMAT = 'quorum-backup';
-const VERSION = 1;
-/** Twice the longest event, which leaves more than enough room for its head. */
-const LONGEST_LINE_CHARACTERS = 2 * LONGEST_EVENT_CHARACTERS;
-
-/** The first line of a backup. */
-interface Header {
-  readonly format: string;
-  readonly version: number;
-  /** UTC, as in 2026-03-01T09:00:00.000Z. */
-  readonly exportedAt: string;
-  /** The device that saved the backup. A restore never gives this id to another device. */
-  readonly device: string;
-  /** How many lines follow. */
-  readonly events: number;
-  /** The checksums of the lines that follow, in the same order and separated by spaces. Older backups have none. */
-  readonly checksums?: string;
-  /**
-   * The checksum of this line itself, as it is without this field. The line contains the checksums of all others, so
-   * this one protects the whole file.
-   */
-  readonly digest?: string;
-}
-const fieldsOfOlderHeader: readonly string[] = ['format', 'version', 'exportedAt', 'device', 'events'];
-
-/** Why a file cannot be read at all. */
-export type BackupFileFault =
-  | { readonly kind: 'not-a-backup'; readonly reason: string }
-  /** Written by a newer version of the app, in a format that this one does not know. */
-  | { readonly kind: 'newer-backup'; readonly found: number; readonly known: number }
-  /** The file is gone, or may not be read. */
-  | { readonly kind: 'unreadable-file' };
+/**
+ * Twice the longest event, which leaves more than enough room for its head, if a tool has written each of its characters
+ * as an escape of six.
+ */
+const LONGEST_LINE_CHARACTERS = 12 * LONGEST_EVENT_CHARACTERS;
 
 /** A line of a backup that does not enter the log, because it is damaged or contradicts another event. */
 export interface LeftOutLine {
@@ -78,133 +53,102 @@ export interface BackupSummary {
 
 /** `at` is UTC ms. */
 export function writeBackup(log: readonly LogEvent[], device: string, at: number): string {
-  const lines = log.map((event) => JSON.stringify(event));
-  const header: Header = {
-    format: FORMAT,
-    version: VERSION,
-    exportedAt: new Date(at).toISOString(),
-    device,
-    events: log.length,
-    checksums: lines.map(checksumOf).join(' '),
-  };
-  return [JSON.stringify({ ...header, digest: digestOf(header) }), ...lines].map((line) => `${line}\n`).join('');
+  const lines = log.map(canonicalLine);
+  return [writeHeader(lines, device, at), ...lines, ''].join('\n');
 }
 
-const digestOf = (header: Partial<Header>): string => checksumOf(JSON.stringify(header));
+const headFields: readonly string[] = ['id', 'device', 'seq', 'at', 'offset', 'tick'];
 
-/** The text of a file that a learner has chosen. */
-export async function textOf(file: Blob | string): Promise<Result<string, BackupFileFault>> {
-  try {
-    return ok(typeof file === 'string' ? file : await file.text());
-  } catch (error) {
-    if (error instanceof DOMException) return failed({ kind: 'unreadable-file' });
-    throw error;
-  }
+/** The head comes first and all other keys are sorted, so the line can be made again whatever a tool has done to it. */
+function canonicalLine(event: LogEvent): string {
+  const { id, device, seq, at, offset, tick, kind, ...body } = event;
+  return JSON.stringify({ id, device, seq, at, offset, tick, kind, ...(sorted(body) as object) });
+}
+
+function sorted(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(sorted);
+  const entries = Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1));
+  return Object.fromEntries(entries.map(([key, inner]) => [key, sorted(inner)]));
 }
 
 /** Parses only the first line and scans the rest for ids, so that a large file does not block the page. */
 export function describeBackup(text: string): Result<BackupSummary, BackupFileFault> {
-  const [first = '', ...others] = linesOf(text);
+  const [first = '', ...others] = linesOf(text).map((line) => line.text);
   const described = readHeader(first, others);
   if (!described.ok) return described;
   const { events, savedAt } = described.value;
   const count = (field: RegExp) => new Set(text.match(field)).size;
-  return ok({ events, savedAt, sections: count(/"section":"[^"]+"/g), cards: count(/"card":"[^"]+"/g) });
+  return ok({ events, savedAt, sections: count(/"section": ?"[^"]+"/g), cards: count(/"card": ?"[^"]+"/g) });
 }
 
-const LINES_PER_SLICE = 2000;
+const CHARACTERS_PER_SLICE = 200_000;
+
+type Validate = (value: unknown) => Result<LogEvent, string>;
 
 /**
  * Reads every undamaged line. `validateEvent` returns the event, or the reason why a value is not an event. `onSlice`
- * is called every few thousand lines with the fraction that has been read, 0 to 1, and reading continues when its
- * promise resolves.
+ * is called now and then with the fraction that has been read, 0 to 1, and reading continues when its promise resolves.
  */
 export async function readBackup(
-  text: string,
-  validateEvent: (value: unknown) => Result<LogEvent, string>,
+  whole: string,
+  validateEvent: Validate,
   onSlice: (fraction: number) => Promise<void>,
 ): Promise<Result<BackupContents, BackupFileFault>> {
-  const [first = '', ...others] = linesOf(text);
-  const described = readHeader(first, others);
+  const [first, ...others] = linesOf(whole);
+  const described = readHeader(
+    first?.text ?? '',
+    others.map(({ text }) => text),
+  );
   if (!described.ok) return described;
-  const { checksums, events } = described.value;
   const lines: BackupLine[] = [];
   const leftOut: LeftOutLine[] = [];
-  for (const [index, text] of others.entries()) {
-    const line = index + 2;
-    const event = readEvent(text, checksums, validateEvent);
+  let sinceSlice = 0;
+  for (const [index, { line, text }] of others.entries()) {
+    const event = readEvent(text, described.value, validateEvent);
     if (event.ok) lines.push({ line, text, event: event.value });
     else leftOut.push({ line, text, reason: event.fault });
-    if (line % LINES_PER_SLICE === 0) await onSlice(index / others.length);
+    sinceSlice += text.length;
+    if (sinceSlice < CHARACTERS_PER_SLICE) continue;
+    sinceSlice = 0;
+    await onSlice(index / others.length);
   }
-  return ok({ lines, leftOut, missing: Math.max(0, events - others.length) });
+  return ok({ lines, leftOut, missing: Math.max(0, described.value.events - others.length) });
 }
 
-/** Accepts both kinds of line ending, with or without one after the last line, and ignores a byte order mark. */
-function linesOf(text: string): readonly string[] {
-  const lines = text.replace(/^\uFEFF/, '').split(/\r?\n/);
-  while (lines.at(-1) === '') lines.pop();
-  return lines;
-}
-
-interface Description extends Pick<BackupSummary, 'events' | 'savedAt'> {
-  /** The checksums of all lines that were in the file when it was saved; `null` for an older backup, which has none. */
-  readonly checksums: ReadonlySet<string> | null;
-}
-
-function readHeader(line: string, others: readonly string[]): Result<Description, BackupFileFault> {
-  const notABackup = (reason: string) => failed({ kind: 'not-a-backup', reason } as const);
-  if (others.length > MOST_EVENTS) return notABackup(`it has more than ${MOST_EVENTS} lines`);
-  const header = parseJson(line) as Partial<Header> | null | undefined;
-  const isHeader = typeof header === 'object' && header !== null && header.format === FORMAT;
-  const isOlder = isHeader && Object.keys(header).every((field) => fieldsOfOlderHeader.includes(field));
-  // The checksums are found by their form, because a damaged line may no longer be JSON.
-  const checksums = new Set(line.match(/\b[0-9a-z]{11}\b/g));
-  const isDamaged = !isOlder && !(isHeader && isIntact(header));
-  // A damaged first line can still be used if it contains the checksum of any other line, because that shows that the
-  // two belong together.
-  if (isDamaged && others.some((other) => checksums.has(checksumOf(other)))) {
-    return ok({ checksums, events: others.length, savedAt: null });
-  }
-  if (!isHeader) return notABackup(`its first line does not say "${FORMAT}"`);
-  if (!isCount(header.version) || header.version < 1) return notABackup('its first line has no version');
-  if (header.version > VERSION) return failed({ kind: 'newer-backup', found: header.version, known: VERSION });
-  if (isDamaged) return notABackup('its first line is damaged');
-  if (!isCount(header.events)) return notABackup('its first line does not say how many events follow');
-  if (header.events > MOST_EVENTS) return notABackup(`it has more than ${MOST_EVENTS} events`);
-  const savedAt = Date.parse(header.exportedAt ?? '');
-  return ok({
-    checksums: isOlder ? null : checksums,
-    events: header.events,
-    savedAt: Number.isNaN(savedAt) ? null : savedAt,
-  });
-}
-
-function isIntact({ digest, ...header }: Partial<Header>): boolean {
-  return digest === digestOf(header);
+/** The lines that are not blank, with their numbers. Accepts every kind of line ending, and a byte order mark. */
+function linesOf(whole: string): readonly { readonly line: number; readonly text: string }[] {
+  return whole
+    .replace(/^\uFEFF/, '')
+    .split(/\r\n|\r|\n/)
+    .flatMap((text, index) => (text.trim() === '' ? [] : [{ line: index + 1, text }]));
 }
 
 function readEvent(
   line: string,
-  checksums: ReadonlySet<string> | null,
-  validateEvent: (value: unknown) => Result<LogEvent, string>,
+  { checksums, isOrderUnknown }: Description,
+  validate: Validate,
 ): Result<LogEvent, string> {
-  if (checksums !== null && !checksums.has(checksumOf(line))) return failed('it was changed after it was saved');
-  if (line.length > LONGEST_LINE_CHARACTERS) return failed(`longer than ${LONGEST_LINE_CHARACTERS} characters`);
-  const value = parseJson(line);
-  return value === undefined ? failed('not JSON') : validateEvent(value);
-}
-
-/** Returns `undefined` if the text is not JSON. */
-function parseJson(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
-    throw error;
+  const read = parseEvent(line, validate);
+  if (checksums === null || checksums.has(checksumOf(line))) return read;
+  if (read.ok) {
+    // Tools change spaces, escapes and the order of keys, and some write an accent as a character of its own.
+    const spellings = [canonicalLine(read.value), JSON.stringify(read.value)];
+    const saved = [...spellings, ...spellings.map((one) => one.normalize())].find((one) =>
+      checksums.has(checksumOf(one)),
+    );
+    if (saved !== undefined) return parseEvent(saved, validate);
+    // No damage moves keys around, so a tool has done it. The line is then checked like one without a checksum.
+    const keys = Object.keys(read.value);
+    if (isOrderUnknown && headFields.some((field, place) => keys[place] !== field)) return read;
   }
+  return failed('it was changed after it was saved');
 }
 
-function isCount(value: unknown): value is number {
-  return Number.isSafeInteger(value) && (value as number) >= 0;
+function parseEvent(line: string, validate: Validate): Result<LogEvent, string> {
+  const value = line.length > LONGEST_LINE_CHARACTERS ? null : parseJson(line);
+  const read = value === undefined ? failed('not JSON') : validate(value);
+  const longest = 2 * LONGEST_EVENT_CHARACTERS;
+  const isTooLong = line.length > longest && (!read.ok || JSON.stringify(read.value).length > longest);
+  return isTooLong ? failed(`longer than ${longest} characters`) : read;
 }

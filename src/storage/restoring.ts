@@ -3,7 +3,8 @@
  * was left out.
  */
 import { failed, ok, type Result } from '#base/result.ts';
-import { type BackupFileFault, readBackup, type LeftOutLine, textOf } from './backup-text.ts';
+import { textOfBackup, type BackupFileFault } from './backup-file.ts';
+import { readBackup, type LeftOutLine } from './backup-text.ts';
 import { validateEvent } from './event-schema.ts';
 import type { MergeReport, ProgressStore, StorageFault } from './progress-store.ts';
 
@@ -24,7 +25,7 @@ export async function restoreBackup(
   file: Blob | string,
   onProgress: (fraction: number) => void,
 ): Promise<Result<RestoreReport, RestoreFault>> {
-  const text = await textOf(file);
+  const text = await textOfBackup(file);
   if (!text.ok) return text;
   const backup = await readBackup(text.value, validateEvent, async (fraction) => {
     onProgress(fraction * READING_ENDS_AT);

@@ -31,7 +31,7 @@ const edited = (line: string, changes: object): string => JSON.stringify({ ...JS
 
 /** The same backup as an older version of the app wrote it, without checksums. */
 const older = ([header = '', ...events]: readonly string[]): string =>
-  [edited(header, { checksums: undefined, digest: undefined }), ...events].join('\n');
+  [edited(header, { checksums: undefined, keys: undefined, digest: undefined }), ...events].join('\n');
 
 /** Tries to restore a text that must be refused. Checks that the log did not change, and returns the fault. */
 async function refusal(text: string) {
@@ -59,6 +59,7 @@ test('a backup has a header and then one event in each line, in order, and is na
     device: 'token1',
     events: 2,
     checksums: expect.stringMatching(/^[0-9a-z]{11} [0-9a-z]{11}$/),
+    keys: 'sorted',
     digest: expect.stringMatching(/^[0-9a-z]{11}$/),
   });
   expect(lines.map((line) => (line === '' ? '' : JSON.parse(line).concept))).toEqual(['earlier', 'later', '']);
@@ -147,7 +148,8 @@ test('before a restore, the app can tell when a backup was saved and how many ev
 
 test('a file that cannot be read is refused', async () => {
   const gone = new Blob(['x']);
-  gone.text = () => Promise.reject(new DOMException('gone', 'NotFoundError'));
+  gone.slice = () => gone;
+  gone.arrayBuffer = () => Promise.reject(new DOMException('gone', 'NotFoundError'));
   expect(await faultOf(device().backup.restore(gone))).toEqual({ kind: 'unreadable-file' });
 });
 
@@ -197,7 +199,6 @@ test('a damaged line is left out and reported, and all other lines are restored'
 
 test.each([
   ['no JSON', () => '{"id":', 'not JSON'],
-  ['an empty line', () => '', 'not JSON'],
   [
     'no event',
     (line: string) => edited(line, { concept: 7 }),
@@ -310,7 +311,7 @@ test('a long restore keeps reporting how far it is, and does not block the page'
 
 test('a single flipped bit loses only the lines that it touches', async () => {
   const { text, lines } = await sample();
-  const log = lines.slice(1);
+  const log = lines.slice(1).map((line): unknown => JSON.parse(line));
   const bytes = Buffer.from(text);
   // Every seventh bit is enough, because that is a different position in each byte.
   for (let bit = 0; bit < bytes.length * 8; bit += 7) {
@@ -318,8 +319,8 @@ test('a single flipped bit loses only the lines that it touches', async () => {
     changed[bit >> 3] = (changed[bit >> 3] ?? 0) ^ (1 << (bit & 7));
     const { progress, backup } = device();
     const report = await valueOf(backup.restore(new TextDecoder().decode(changed)));
-    const taken = (await valueOf(progress.events())).map((event) => JSON.stringify(event));
-    expect(log).toEqual(expect.arrayContaining(taken));
+    const taken = await valueOf(progress.events());
+    expect(log).toEqual(expect.arrayContaining([...taken]));
     // If the bit is in a line break, two lines become one, so both are lost.
     expect(taken.length).toBeGreaterThanOrEqual(log.length - 2);
     expect(taken.length).toBe(report.added);

@@ -1,4 +1,5 @@
 import type { BackupFault, RestoreReport } from '#services/backup/backup-service.ts';
+import { LARGEST_BACKUP_BYTES } from '#progress/limits.ts';
 import type { Instant } from '#scheduling/study-day.ts';
 import type { SnapshotReason } from '#services/snapshots/snapshot.ts';
 import { counted } from '#features/words/counted.ts';
@@ -39,11 +40,15 @@ export function momentWords(at: number, now: Instant): string {
   return `${dateWords(day(at), day(now.at))} at ${new Date(local(at)).toISOString().slice(11, 16)}`;
 }
 
+const megabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6).toLocaleString('en')} MB`;
+
 /** Why a backup could not be written or read. */
 export function backupFaultWords(fault: BackupFault): string {
   switch (fault.kind) {
     case 'not-a-backup':
       return `This file is not a Quorum backup: ${fault.reason}. Nothing was changed.`;
+    case 'too-large':
+      return `This file has ${megabytes(fault.bytes)}, and a Quorum backup has at most ${megabytes(LARGEST_BACKUP_BYTES)}. Nothing was changed.`;
     case 'newer-backup':
       return `This backup has format ${fault.found}, from a newer version of Quorum; this version reads up to ${fault.known}. Update Quorum first. Nothing was changed.`;
     case 'unreadable-file':

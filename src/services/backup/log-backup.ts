@@ -1,6 +1,7 @@
 import type { Result } from '#base/result.ts';
 import { ok } from '#base/result.ts';
-import { describeBackup, textOf, writeBackup } from '#storage/backup-text.ts';
+import { textOfBackup } from '#storage/backup-file.ts';
+import { describeBackup, writeBackup } from '#storage/backup-text.ts';
 import type { ProgressStore } from '#storage/progress-store.ts';
 import type { RestoreFault, RestoreReport } from '#storage/restoring.ts';
 import type { BackupService } from './backup-service.ts';
@@ -29,7 +30,7 @@ export function createBackupService({ progress, clock, restoreInWorker }: Backup
       return ok({ name: `quorum-${localDay}.jsonl`, text, events: log.value.length });
     },
     describe: async (file) => {
-      const text = await textOf(file);
+      const text = await textOfBackup(file);
       return text.ok ? describeBackup(text.value) : text;
     },
     restore: async (file, onProgress = () => {}) => {
