@@ -49,6 +49,7 @@ export function settingsOf(parts: { get(name: string): string | null }): LabSett
   };
   const protocol = parts.get('protocol');
   if (protocol === null || protocol === '') return undefined;
+  const byHand = parts.get('hand');
   const settings = {
     protocol,
     broken: read('without', (value) => value || undefined),
@@ -60,7 +61,8 @@ export function settingsOf(parts: { get(name: string): string | null }): LabSett
     duplication: read('copies', number(limits.share)),
     thinkTime: read('think', span(limits.thinkTime)),
     clients: read('clients', whole(limits.clients)),
-    rounds: read('rounds', whole(limits.rounds)),
+    // When links had `hand`, clients made their requests only once unless the link said otherwise.
+    rounds: read('rounds', whole(limits.rounds)) ?? (byHand ? 1 : undefined),
     clockRates: read('clocks', (value) => allOf(value.split('-'), number(limits.clockRate))),
     faults: read('faults', (value) =>
       value === '' ? [] : allOf(value.split('_').slice(0, MOST_FAULTS), (each) => faultIn(each)),
@@ -69,7 +71,7 @@ export function settingsOf(parts: { get(name: string): string | null }): LabSett
     names: read('names', jsonList(isText)),
     ask: parts.get('ask') ?? undefined,
     time: read('time', number(limits.at)),
-    position: read('at', positionIn),
+    position: byHand ? (handPositionIn(byHand) ?? unreadable) : read('at', (value) => positionIn(value) ?? unreadable),
     script: read('script', jsonList(isText)),
     told: read('told', jsonList(isToldFault)),
   };
@@ -94,6 +96,17 @@ function positionIn(text: string): SharedPosition | undefined {
   const made = allOf((list?.split('_') ?? []).slice(0, MOST_LISTED), interventionIn);
   return made && { steps: Number(steps), end, made };
 }
+
+/** `lab.raft.0-14.f3aca335`: the first release wrote only the moves that were made by hand, all from the start. */
+function handPositionIn(text: string): SharedPosition | undefined {
+  const [, list, end = ''] = /^lab\.[a-z0-9-]+\.(\d{1,4}(?:-\d{1,4}){0,499})\.([0-9a-f]{8})$/.exec(text) ?? [];
+  return list === undefined
+    ? undefined
+    : { steps: 0, end, made: list.split('-').map((index) => ({ after: 0, index: Number(index) })) };
+}
+
+/** No run ends in this position, so the lab says that it cannot follow the link. */
+const unreadable: SharedPosition = { steps: 0, end: '', made: [] };
 
 function interventionIn(text: string): Intervention | undefined {
   const [, after, index, repaired] = /^(\d{1,7})~(?:(\d{1,4})|(loss|duplication))$/.exec(text) ?? [];

@@ -1,5 +1,5 @@
 import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
-import { shortDigest } from '#simulator/digest.ts';
+import { hasDigest } from '#protocols/earlier-states.ts';
 import { moves } from '#simulator/moves.ts';
 import { scriptLine } from '#simulator/script-line.ts';
 import { systemOf } from '#simulator/system.ts';
@@ -32,8 +32,12 @@ export function startLabRun(entries: readonly CatalogEntry[], wanted: LabSetting
   const setUp = made.value;
   let run = createLabRun(setUp, position);
   let fault: string | null = null;
-  if (position && shortDigest(systemOf(setUp.setup), run.world()) !== position.end) {
-    fault = 'The lab has changed since this link was made, so the run starts from its beginning.';
+  if (position && !hasDigest(systemOf(setUp.setup), run.world(), position.end)) {
+    const cause =
+      position.end === ''
+        ? 'The moves in this link are damaged or cut off'
+        : 'The lab has changed since this link was made';
+    fault = `${cause}, so the run starts from its beginning.`;
     run = createLabRun(setUp);
   }
   if (script && !playScript(setUp, run, script))

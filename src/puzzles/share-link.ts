@@ -6,6 +6,7 @@ import { failed, ok, type Result } from '#base/result.ts';
 import { shortDigest } from '#simulator/digest.ts';
 import { replayAll, lastState, type Replay } from '#simulator/replay.ts';
 import type { System } from '#simulator/system.ts';
+import { hasDigest } from '#protocols/earlier-states.ts';
 
 export interface SharedRun {
   readonly puzzle: string;
@@ -53,7 +54,9 @@ export function openShared<State, Step>(
 ): Result<Replay<State, Step>, StaleLink> {
   const played = replayAll(system, moves);
   if (!played.ok) return failed({ kind: 'stale', at: played.at });
-  return endOf(system, played.replay) === end ? ok(played.replay) : failed({ kind: 'stale', at: moves.length });
+  return hasDigest(system, lastState(played.replay), end)
+    ? ok(played.replay)
+    : failed({ kind: 'stale', at: moves.length });
 }
 
 const endOf = <State, Step>(system: System<State, Step>, replay: Replay<State, Step>): string =>

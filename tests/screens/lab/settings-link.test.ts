@@ -90,8 +90,8 @@ test.each([
   ['#protocol=raft&seed=-4&loss=7&latency=9-2&size=2.5', { protocol: 'raft', seed: 1 }],
   ['#protocol=raft&faults=400~explode~0', { protocol: 'raft', seed: 1 }],
   ['#protocol=raft&faults=400~cut~1~1', { protocol: 'raft', seed: 1 }],
-  ['#protocol=raft&at=12.zz', { protocol: 'raft', seed: 1 }],
-  ['#protocol=raft&at=12.9f86d081.4~', { protocol: 'raft', seed: 1 }],
+  ['#protocol=raft&at=12.zz', { protocol: 'raft', seed: 1, position: { steps: 0, end: '', made: [] } }],
+  ['#protocol=raft&at=12.9f86d081.4~', { protocol: 'raft', seed: 1, position: { steps: 0, end: '', made: [] } }],
   ['#protocol=raft&script=[1]&told=[{"at":-1,"move":"x"}]&names={}', { protocol: 'raft', seed: 1 }],
   ['#protocol=raft&options=[1]&clocks=fast', { protocol: 'raft', seed: 1 }],
 ])('invalid settings in %j are ignored', (text, expected) => {

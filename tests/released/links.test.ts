@@ -1,0 +1,49 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { puzzle } from '#content/puzzle.ts';
+import { startRun } from '#lab/start-run.ts';
+import { catalog } from '#protocols/catalog.ts';
+import { loadBoard } from '#puzzles/load-board.ts';
+import { openShared, readShared } from '#puzzles/share-link.ts';
+import { settingsIn } from '#screens/lab/settings-link.ts';
+import { linesOf, sample } from './samples.ts';
+
+const links = linesOf(sample('links.txt') + sample('more-links.txt')).map((link) => link.split('#'));
+const hashesOf = (path: string) => links.filter(([start]) => start?.startsWith(path)).map(([, hash = '']) => hash);
+const entries = await Promise.all(Object.values(catalog).map((load) => load()));
+
+test.each(hashesOf('/puzzles/'))('the puzzle link %s replays', async (hash) => {
+  const shared = readShared(hash);
+  const file = new URL(`../../content/distributed-systems/puzzles/${shared?.puzzle}.json`, import.meta.url);
+  const round = puzzle.parse(JSON.parse(readFileSync(file, 'utf8'))).rounds.find(({ id }) => id === shared?.round);
+  const board = round && (await loadBoard(round.system));
+  expect(shared && board?.ok && openShared(board.value.system, shared)).toMatchObject({ ok: true });
+});
+
+function openLab(hash: string) {
+  const settings = settingsIn(hash);
+  if (settings === undefined) throw new Error(`${hash} names no protocol`);
+  const { fault, started } = startRun(entries, settings);
+  return { fault, movesByHand: started?.run.past().made.length };
+}
+
+/** These two reach other states than in the first release, so the lab must refuse its moves. */
+const hasChanged = (hash: string) => /protocol=kubernetes-lease&|without=votesAreNotSaved&/.test(hash);
+
+test.each(hashesOf('/lab/').filter(hasChanged))('the lab link %s says that the lab has changed', (hash) => {
+  expect(openLab(hash).fault).toContain('The lab has changed');
+});
+
+test.each(hashesOf('/lab/').filter((hash) => !hasChanged(hash)))('the lab link %s replays its moves', (hash) => {
+  const listed = /hand=lab\.[^.]+\.([\d-]+)|at=\d+\.\w+\.(.+)/.exec(hash)?.slice(1).join('');
+  expect(openLab(hash)).toEqual({ fault: null, movesByHand: listed?.split(/[-_]/).length ?? 0 });
+});
+
+test.each([
+  ['hand=lab.raft.0-14.00000000', 'The lab has changed'],
+  ['hand=lab.raft.0-9999.f3aca335', 'The lab has changed'],
+  ['hand=lab.raft.0-14.f3a', 'damaged or cut off'],
+  ['at=0.7ea12b20.0~0_0~', 'damaged or cut off'],
+])('a lab link with %s says why its moves cannot be made', (part, words) => {
+  expect(openLab(`protocol=raft&seed=1&${part}`)).toEqual({ fault: expect.stringContaining(words), movesByHand: 0 });
+});
