@@ -5,7 +5,6 @@ import { systemClock } from '#services/device/clock.ts';
 import { fetchedContent } from '#services/content/fetched-content.ts';
 import { createJournal, type Journal } from '#services/journal/journal.ts';
 import { moveJournalToLog } from '#services/journal/journal-to-log.ts';
-import type { LabSetUps } from '#services/simulation/lab-set-ups.ts';
 import { newToken } from '#storage/new-token.ts';
 import type { Services } from '#services/services.ts';
 import { storageName } from '#services/device/storage-names.ts';
@@ -32,10 +31,7 @@ export function createServices(): RunningServices {
   const log = lazyProgress(() =>
     import('./open-progress.ts').then(({ openProgress }) => openProgress(device.compareLog)),
   );
-  const labSetUps = lazyService<LabSetUps>(() =>
-    import('#storage/lab-set-ups.ts').then(({ openLabSetUps }) => openLabSetUps(storageName('labDatabase'))),
-  );
-  const progress: ProgressStore = { ...log, deleteEverything: () => deleteAll(log, labSetUps, journal) };
+  const progress: ProgressStore = { ...log, deleteEverything: () => deleteAll(log, journal) };
   const content = fetchedContent({
     files: contentFiles,
     base: import.meta.env.BASE_URL,
@@ -70,7 +66,6 @@ export function createServices(): RunningServices {
     searches,
     backup,
     snapshots,
-    labSetUps,
     newSeed,
   };
   return { services, navigation, device, update };
@@ -78,15 +73,12 @@ export function createServices(): RunningServices {
 
 const newSeed = () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
 
-/** Also deletes the set-ups that the learner has saved in the lab, and the answers that are not in the log yet. */
-async function deleteAll(
-  log: ProgressStore,
-  labSetUps: LabSetUps,
-  journal: Journal,
-): ReturnType<ProgressStore['deleteEverything']> {
-  const cleared = await labSetUps.clear();
-  if (!cleared.ok) return cleared;
+/** Also deletes the answers that are not in the log yet, and what older apps have kept outside it. */
+async function deleteAll(log: ProgressStore, journal: Journal): ReturnType<ProgressStore['deleteEverything']> {
+  const { deleteOldTexts } = await import('#services/study/old-texts.ts');
   const deleted = await log.deleteEverything();
-  if (deleted.ok) journal.clear();
+  if (!deleted.ok) return deleted;
+  journal.clear();
+  await deleteOldTexts();
   return deleted;
 }

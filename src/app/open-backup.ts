@@ -5,6 +5,7 @@ import { createSnapshotService } from '#services/snapshots/log-snapshots.ts';
 import { openSnapshotCache } from '#services/snapshots/snapshot-cache.ts';
 import type { SnapshotService } from '#services/snapshots/snapshot-service.ts';
 import { storageName } from '#services/device/storage-names.ts';
+import { moveOldTextsToLog } from '#services/study/old-texts.ts';
 import type { ProgressStore } from '#storage/progress-store.ts';
 
 interface BackupServices {
@@ -28,6 +29,7 @@ export function openBackup(progress: ProgressStore, finishWriting: () => Promise
   });
   const exportBackup: BackupService['exportBackup'] = async () => {
     await finishWriting();
+    await moveOldTextsToLog({ progress, clock: systemClock });
     return plain.exportBackup();
   };
   const snapshots = createSnapshotService({

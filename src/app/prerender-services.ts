@@ -63,7 +63,6 @@ export function prerenderServices(content: ContentService): { services: Services
       prove: () => Promise.resolve({ kind: 'stopped' }),
       findWay: () => Promise.resolve({ kind: 'stopped' }),
     },
-    labSetUps: { list: denied, save: denied, remove: denied, clear: denied },
     newSeed: () => 0,
   };
   return { services, navigation };

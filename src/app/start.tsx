@@ -34,6 +34,7 @@ export async function start(): Promise<void> {
   unfoldForPrint();
   applySettings(services);
   void moveJournalToLog(services);
+  whenIdle(async () => (await import('#services/study/old-texts.ts')).moveOldTextsToLog(services));
   whenIdle(async () => {
     const { copyWeekly } = await import('./copy-weekly.ts');
     copyWeekly(services.snapshots);

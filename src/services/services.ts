@@ -7,7 +7,6 @@ import type { Clock } from './device/clock.ts';
 import type { ContentService } from './content/content-service.ts';
 import type { DeviceService } from './device/device-service.ts';
 import type { Journal } from './journal/journal.ts';
-import type { LabSetUps } from './simulation/lab-set-ups.ts';
 import type { NavigationService } from './device/navigation-service.ts';
 import type { SearchService } from './simulation/search-service.ts';
 import type { SnapshotService } from './snapshots/snapshot-service.ts';
@@ -29,7 +28,6 @@ export interface Services {
   readonly device: DeviceService;
   readonly navigation: NavigationService;
   readonly searches: SearchService;
-  readonly labSetUps: LabSetUps;
   /** Returns a new random seed at each call. */
   readonly newSeed: () => number;
 }

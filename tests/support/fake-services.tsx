@@ -9,7 +9,6 @@ import type { ProgressStore, StorageFault } from '#services/study/progress-servi
 import { ServicesContext, type Services } from '#services/services.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { LiveRegion } from '#ui/layout/live-region.tsx';
-import { fakeLabSetUps } from './fake-lab-set-ups.ts';
 import { fakeSearches } from './fake-searches.ts';
 import { fakeSnapshots } from './fake-snapshots.ts';
 import { fakeStorage } from './fake-storage.ts';
@@ -61,7 +60,6 @@ export function fakeServices(content: ContentService = fixtureContent()): FakeSe
     pageAgeMs: () => now.at - start.at,
     newSeed: () => ++seed,
     searches: fakeSearches(),
-    labSetUps: fakeLabSetUps(),
     backup: {
       exportBackup: async () => failed({ kind: 'denied' }),
       describe: async () => failed({ kind: 'denied' }),

@@ -1,7 +1,9 @@
 import { useEffect, useId, useRef, useState } from 'preact/hooks';
 import type { OwnWords } from '#content/section.ts';
 import { Prose } from '#figures/prose.tsx';
-import { keepOwnWords, ownWordsAt } from '#services/study/own-words.ts';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { TextChoice } from '#features/writing/text-choice.tsx';
+import { useWriting } from '#features/writing/use-writing.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { toggled } from '#ui/answers/checkbox-list.tsx';
@@ -17,7 +19,7 @@ interface OwnWordsProps {
   readonly model: ReaderModel;
 }
 
-/** More than anybody writes, but little enough to keep all answers on the device. */
+/** More than anybody writes. */
 const LONGEST_ANSWER = 2000;
 
 /**
@@ -30,7 +32,8 @@ export function OwnWordsQuestion({ section, block, had, model }: OwnWordsProps) 
   const place = `${section}#${block.id}`;
   const id = useId();
   const next = useRef<HTMLDivElement>(null);
-  const [words, setWords] = useState(() => ownWordsAt(place));
+  const answer = useWriting('answer', place);
+  const words = answer.text('text');
   const [askedAtMs, setAskedAtMs] = useState(pageAgeMs);
   const [step, setStep] = useState<'write' | 'compare' | 'done'>(had === null ? 'write' : 'done');
   const [ticked, setTicked] = useState<readonly string[]>([]);
@@ -40,14 +43,11 @@ export function OwnWordsQuestion({ section, block, had, model }: OwnWordsProps) 
     if (hasMoved.current) next.current?.focus();
   }, [step]);
   const goTo = (to: typeof step) => {
+    void answer.save();
     hasMoved.current = true;
     setStep(to);
   };
 
-  const type = (typed: string) => {
-    setWords(typed);
-    keepOwnWords(place, typed);
-  };
   const finish = () => {
     model.answerInOwnWords(block, ticked.length, Math.round(pageAgeMs() - askedAtMs));
     goTo('done');
@@ -64,14 +64,19 @@ export function OwnWordsQuestion({ section, block, had, model }: OwnWordsProps) 
       <div class="ask" id={id}>
         <Prose text={prompt} />
       </div>
+      <StorageNotice fault={answer.fault} onRetry={() => void answer.retry()} />
+      <TextChoice kind="answer" row={answer.row} labels={{ text: 'Your answer' }} />
       {step === 'write' ? (
         <label class="field">
-          <span class="quiet">Write it down, or just think it through. What you write stays on this device.</span>
+          <span class="quiet">
+            Write it down, or just think it through. What you write is saved with your progress.
+          </span>
           <textarea
             rows={5}
             maxLength={LONGEST_ANSWER}
             value={words}
-            onInput={({ currentTarget }) => type(currentTarget.value)}
+            onInput={({ currentTarget }) => answer.type('text', currentTarget.value)}
+            onBlur={() => void answer.save()}
           />
         </label>
       ) : (

@@ -1,6 +1,5 @@
 import type { StorageState } from '#services/device/device-service.ts';
 import { defaultSettings } from '#progress/settings.ts';
-import { forgetOwnWords } from '#services/study/own-words.ts';
 import type { StoreSummary } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
 import { backupFaultWords } from '#features/backup/backup-words.ts';
@@ -84,7 +83,6 @@ export function createKeepingModel({ progress, content, device, snapshots }: Ser
         // visit.
         if (withCopies) await snapshots.removeAll();
         device.saveFirstPaint({ ...defaultSettings, isReturning: false });
-        forgetOwnWords();
         device.setBadge(0);
         shortcutsEnabled.value = true;
         return { deleted: { isGood: true, words: 'Everything has been deleted from this device.' }, exported: null };

@@ -282,9 +282,8 @@ test('a set-up can be saved under a name, opened again and deleted', async () =>
   fireEvent.input(screen.getByLabelText('Name of this set-up'), { target: { value: 'Duel' } });
   fireEvent.click(button('Save'));
   const link = await screen.findByRole('link', { name: 'Duel' });
-  expect(await services.labSetUps.list()).toEqual({
-    ok: true,
-    value: [{ name: 'Duel', link: 'protocol=paxos&seed=8' }],
+  expect(await services.progress.row('labSetUp', 'Duel')).toMatchObject({
+    value: { versions: [{ text: 'protocol=paxos&seed=8' }] },
   });
   choose('Protocol', 'gossip');
   expect(settingsIn(location.hash)?.protocol).toBe('gossip');

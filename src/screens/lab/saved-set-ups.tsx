@@ -1,0 +1,110 @@
+import { useId, useState } from 'preact/hooks';
+import type { WritingEdit } from '#progress/event.ts';
+import { deletionOf, editOf, textsWritten } from '#progress/writing-edits.ts';
+import { isPresent, textOf, type WritingRow } from '#progress/writing.ts';
+import { newVersion } from '#services/study/new-version.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
+import type { Services } from '#services/services.ts';
+import { keepLoading, stateOf, useWatched } from '#features/page/screen-model.ts';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { createWriteQueue } from '#features/saving/write-queue.ts';
+import { TextChoice } from '#features/writing/text-choice.tsx';
+import { linkText } from '#lab/settings-text.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { IconButton } from '#ui/controls/icon-button.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import type { LabModel } from './lab-model.ts';
+import styles from './lab-screen.module.css';
+import { labHref, settingsIn } from './settings-link.ts';
+
+/** A set-up is a writing whose key is its name, and whose only field is the text of its link. */
+function createSetUpsModel(services: Services) {
+  const { state, set } = stateOf({ rows: [] as readonly WritingRow[], fault: null as StorageFault | null });
+  const queue = createWriteQueue(services, (fault) => set({ fault }));
+  const load = async () => {
+    const rows = await services.progress.rows('labSetUp');
+    if (rows.ok) set({ rows: rows.value.toSorted((one, other) => one.key.localeCompare(other.key)) });
+  };
+  const write = async (edit: WritingEdit | null) =>
+    edit === null || queue.write(textsWritten('labSetUp', [edit], newVersion(services)));
+  return {
+    state,
+    watch: () => keepLoading(services.progress, load, ['labSetUp']),
+    /** Replaces a set-up of the same name. */
+    save: (name: string, link: string) =>
+      write(
+        editOf(
+          name,
+          state.value.rows.find(({ key }) => key === name),
+          { link },
+        ),
+      ),
+    remove: (row: WritingRow) => write(deletionOf(row)),
+    retry: queue.flush,
+  };
+}
+
+export function SavedSetUps({ model }: { readonly model: LabModel }) {
+  const setUps = useWatched(createSetUpsModel);
+  const { rows, fault } = setUps.state.value;
+  const [name, setName] = useState('');
+  const id = useId();
+  const save = async () => {
+    setName('');
+    if (await setUps.save(name.trim(), linkText(model.settings.peek()))) announce(`Saved “${name.trim()}”.`);
+  };
+  const remove = async (row: WritingRow) => {
+    document.getElementById(id)?.focus();
+    if (await setUps.remove(row)) announce(`Deleted “${row.key}”.`);
+  };
+  return (
+    <>
+      <form
+        class={styles.save}
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (name.trim() !== '') void save();
+        }}
+      >
+        <div class={styles.field}>
+          <label class={styles.label} for={id}>
+            Name of this set-up
+          </label>
+          <input
+            id={id}
+            class={styles.number}
+            type="text"
+            maxLength={60}
+            value={name}
+            autoComplete="off"
+            onInput={(event) => setName(event.currentTarget.value)}
+          />
+        </div>
+        <Button type="submit" isOff={name.trim() === ''}>
+          Save
+        </Button>
+      </form>
+      <StorageNotice fault={fault} onRetry={() => void setUps.retry()} />
+      <ul class={styles.faults} aria-label="Saved set-ups">
+        {rows.filter(isPresent).map((row) => (
+          <li key={row.key}>
+            <a
+              href={labHref(textOf(row, 'link'))}
+              onClick={(event) => {
+                event.preventDefault();
+                const settings = settingsIn(textOf(row, 'link'));
+                if (settings) model.change(settings);
+              }}
+            >
+              {row.key}
+            </a>
+            <IconButton icon="cross" label={`Delete “${row.key}”`} onClick={() => void remove(row)} />
+          </li>
+        ))}
+      </ul>
+      {rows.map((row) => (
+        <TextChoice key={row.key} kind="labSetUp" row={row} labels={{ link: `“${row.key}”` }} />
+      ))}
+    </>
+  );
+}

@@ -1,1 +1,0 @@
-export type { LabSetUps, SavedSetUp } from '#storage/lab-set-ups.ts';
