@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { puzzle } from '#content/puzzle.ts';
-import { startRun } from '#lab/start-run.ts';
+import { startLabRun } from '#lab/start-run.ts';
 import { catalog } from '#protocols/catalog.ts';
 import { loadBoard } from '#puzzles/load-board.ts';
 import { openShared, readShared } from '#puzzles/share-link.ts';
@@ -23,7 +23,7 @@ test.each(hashesOf('/puzzles/'))('the puzzle link %s replays', async (hash) => {
 function openLab(hash: string) {
   const settings = settingsIn(hash);
   if (settings === undefined) throw new Error(`${hash} names no protocol`);
-  const { fault, started } = startRun(entries, settings);
+  const { fault, started } = startLabRun(entries, settings);
   return { fault, movesByHand: started?.run.past().made.length };
 }
 
