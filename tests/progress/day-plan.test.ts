@@ -149,3 +149,9 @@ test('after the whole course, there is still something to practise', () => {
     isCourseDone: true,
   });
 });
+
+test('a new try at a failed check comes first for three days, and then the course goes on', () => {
+  const bestAfter = (days: number) => plan({ sections: [read('a', 9)], checks: [check(6, days)] }).best.kind;
+  expect([3, 5].map(bestAfter)).toEqual(['retry', 'course']);
+  expect(bestAfter(4)).not.toBe('retry');
+});

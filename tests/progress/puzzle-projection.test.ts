@@ -74,3 +74,9 @@ test('a wrong prediction that the learner was sure of introduces its card and pu
   });
   expect(rowsAfter(predicted('yes', true, null)).card).toBeUndefined();
 });
+
+test('a round counts as solved once it was solved alone, even if it is later watched', () => {
+  const watched = { ...solved, rung: 'watch' } as const;
+  expect(rowsAfter(watched).puzzle?.rounds['silence']?.isSolved).toBe(false);
+  expect(rowsAfter(solved, watched).puzzle?.rounds['silence']?.isSolved).toBe(true);
+});

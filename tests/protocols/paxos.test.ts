@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { chosenValues, highestBallot, paxosEntry, paxosSetup } from '#protocols/paxos/entry.ts';
 import type { Paxos } from '#protocols/paxos/messages.ts';
-import type { PaxosBrokenRule } from '#protocols/paxos/protocol.ts';
+import { paxos, type PaxosBrokenRule } from '#protocols/paxos/protocol.ts';
 import { search } from '#simulator/search.ts';
 import { systemOf } from '#simulator/system.ts';
 import type { World } from '#simulator/world.ts';
+import { loneNode } from '../drills/lone-node.ts';
 import { expectSummaries } from '../support/node-summaries.ts';
 import {
   SEEDS,
@@ -125,4 +126,12 @@ describe('Paxos', () => {
       ...rules.map((rule) => brokenStory(paxosEntry, rule, ways.get(rule))),
     ]);
   });
+});
+
+it('an acceptor that has accepted a ballot refuses lower ones, even if it never saw the Prepare', () => {
+  const acceptor = loneNode(paxos(), 0, 3);
+  expect(acceptor.receive({ kind: 'Accept', ballot: 5, value: 'new' }, 1)).toEqual([{ kind: 'Accepted', ballot: 5 }]);
+  expect(acceptor.receive({ kind: 'Accept', ballot: 3, value: 'old' }, 2)).toEqual([
+    { kind: 'Reject', ballot: 3, promised: 5 },
+  ]);
 });

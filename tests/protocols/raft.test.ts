@@ -9,6 +9,7 @@ import { canonicalJson } from '#simulator/digest.ts';
 import { search } from '#simulator/search.ts';
 import { systemOf } from '#simulator/system.ts';
 import type { World } from '#simulator/world.ts';
+import { loneNode } from '../drills/lone-node.ts';
 import { expectSummaries } from '../support/node-summaries.ts';
 import {
   brokenStory,
@@ -151,4 +152,14 @@ describe('Raft', () => {
       ),
     ]);
   });
+});
+
+it('a candidate counts a vote once, however often the network delivers it', () => {
+  const candidate = loneNode(raft({ servers: 5 }), 0, 5);
+  candidate.handle({ kind: 'timer', timer: 'election' });
+  const rolesAfter = [1, 1, 1, 2].map((voter) => {
+    candidate.receive({ kind: 'Vote', term: 1, voteGranted: true }, voter);
+    return candidate.volatile.role;
+  });
+  expect(rolesAfter).toEqual(['candidate', 'candidate', 'candidate', 'leader']);
 });

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { SearchEntry } from '#content/compiled.ts';
-import { grouped, ranked as rankedIn } from '#text-search/rank.ts';
+import { grouped, ranked as rankedIn, resultsFor } from '#text-search/rank.ts';
 import { indexWords } from '#text-search/word-index.ts';
 
 const ranked = (all: readonly SearchEntry[], query: string) => rankedIn(indexWords(all), query);
@@ -97,4 +97,14 @@ test('grouping neither loses nor adds results', () => {
       expect(regrouped).toHaveLength(found.length);
     }),
   );
+});
+
+test('a sentence leaves out entries that match it far worse than the best one', () => {
+  const entries = [entry('Lease renewal timeout'), entry('Clocks', { about: 'What a lease rests on.' })];
+  expect(titles(ranked(entries, 'lease'))).toContain('Clocks');
+  expect(titles(ranked(entries, 'what is a lease renewal timeout'))).toEqual(['Lease renewal timeout']);
+});
+
+test('if no entry has all the words, the results are those that have some', () => {
+  expect(titles(resultsFor(indexWords(index), 'renewal submarine'))).toEqual(['Lease renewal']);
 });
