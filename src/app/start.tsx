@@ -18,6 +18,7 @@ export async function start(): Promise<void> {
   const base = import.meta.env.BASE_URL;
   await chooseStorageNames(base);
   const { services, navigation, update } = createServices();
+  // The minifier would turn `base.length` into a number, which is wrong once an export has replaced the base path.
   const [first] = await Promise.all([
     openPage('/' + location.pathname.slice(href('/').length), services.content),
     stylesLoaded(),

@@ -14,8 +14,9 @@ import { test as base, type Page } from '@playwright/test';
 import { filesIn } from '#build/hosting/packaged-site.mjs';
 import { serve, type ServedSite } from '#build/serve.mjs';
 import { openApp } from '#tests/support/browser.ts';
-import { dist, root } from '#tests/support/built-site.ts';
+import { root } from '#tests/support/built-site.ts';
 import { expect, firstMorning, installed, morningAfter } from '../e2e/support/app-test.ts';
+import { thisVersionBelow } from '../e2e/support/builds.ts';
 import { gradeCard, openCard, readSection } from '../e2e/support/learner.ts';
 import { stored } from '../e2e/support/stored.ts';
 
@@ -102,18 +103,16 @@ test('the packed file installs, serves and exports a course that works offline',
     expect(second).toMatch(/port \d+ is taken/);
   });
 
-  await test.step('an export is the same as a build', async () => {
-    await run(folder, quorum, 'export', 'top');
-    const [exported, built] = [comparable(join(folder, 'top')), comparable(dist)];
+  await test.step('an export is the same as a build for its base path, and works offline there', async () => {
+    const site = join(folder, 'host/quorum');
+    await run(folder, quorum, 'export', 'host/quorum', '--base', thisVersionBelow.base);
+    expect(readFileSync(join(site, '_headers'), 'utf8')).toMatch(/^\/quorum\/\*\n/);
+    // A script differs if the minifier has computed something from the stand-in base path, such as its length.
+    const [exported, built] = [comparable(site), comparable(thisVersionBelow.outDir)];
     const differing = exported.filter((file, place) => file !== built[place]).map((file) => file.split('\n', 1)[0]);
     expect([exported.length, differing]).toEqual([built.length, []]);
-  });
-
-  await test.step('an export works in a folder of a host', async () => {
-    await run(folder, quorum, 'export', 'host/my/course', '--base', '/my/course/');
-    expect(readFileSync(join(folder, 'host/my/course/_headers'), 'utf8')).toMatch(/^\/my\/course\/\*\n/);
     const { url, close } = await serve({ root: join(folder, 'host'), noStore: true });
-    await studyOffline(page, { url: `${url}my/course/`, close });
+    await studyOffline(page, { url: `${url}quorum/`, close });
   });
 });
 
@@ -129,6 +128,10 @@ test('a Git URL installs a course that works offline', async ({ folder, page }) 
   const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.com', '-c', 'commit.gpgsign=false'];
   await run(repository, 'git', ...author, 'commit', '--quiet', '--message', 'Add Quorum');
 
-  const quorum = await install(folder, `git+${pathToFileURL(repository).href}`);
+  const url = `git+${pathToFileURL(repository).href}`;
+  const globally = run(folder, 'npm', 'install', '--global', '--prefix', 'global', '--prefer-offline', url);
+  await expect(globally).rejects.toThrow('cannot install Quorum globally from a Git URL');
+
+  const quorum = await install(folder, url);
   await studyOffline(page, await start(folder, quorum, [], { PORT: '0' }));
 });
