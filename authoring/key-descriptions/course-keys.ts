@@ -1,7 +1,5 @@
-import type { KeyDescriptions } from './describe-keys.ts';
-
 /** The keys that mean the same everywhere, and those of the track, its modules and its lists. */
-export const courseKeys: KeyDescriptions = {
+export const courseKeys = {
   '*': {
     $schema: 'The path of this schema, for editors. The app ignores it.',
     id: 'A permanent name of lower-case words joined by dashes. It says what it names, and never a position.',

@@ -11,12 +11,13 @@ import { lessonKeys } from './lesson-keys.ts';
  * Descriptions by the holder of a key, and then by the key. The holder is the key above, such as `cards`, or that with a
  * kind, such as `blocks/record`, or a file, such as `track.json`. Spaces separate several holders, and `*` is any other.
  */
-export type KeyDescriptions = Readonly<Record<string, Readonly<Record<string, string>>>>;
+type KeyDescriptions = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
 type Schema = z.core.JSONSchema.BaseSchema;
 
+const tables: readonly KeyDescriptions[] = [courseKeys, lessonKeys, labKeys];
 const descriptions = new Map<string, string>(
-  [courseKeys, lessonKeys, labKeys]
+  tables
     .flatMap((table) => Object.entries(table))
     .flatMap(([holders, keys]) =>
       holders

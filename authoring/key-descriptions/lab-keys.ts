@@ -1,7 +1,5 @@
-import type { KeyDescriptions } from './describe-keys.ts';
-
 /** The keys of simulations, puzzles, the questions of the lab, reference pages and recorded runs. */
-export const labKeys: KeyDescriptions = {
+export const labKeys = {
   '*': {
     protocol: 'The id of a protocol in the catalog.',
     broken: 'The rule to switch off, by its name in the catalog entry of the protocol.',

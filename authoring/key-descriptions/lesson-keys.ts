@@ -1,7 +1,5 @@
-import type { KeyDescriptions } from './describe-keys.ts';
-
 /** The keys of sections, figures, cards and the questions of checks. */
-export const lessonKeys: KeyDescriptions = {
+export const lessonKeys = {
   'section.json': {
     covers: 'The ids of the topics in module.json that this section covers.',
     objectives: 'The ids of the objectives in module.json that this section helps to reach.',
