@@ -66,6 +66,7 @@ async function start(folder: string, quorum: string, words: string[], variables 
 /** Opens the site once and stops its server. Then reads a section, and grades a card on the next day. */
 async function studyOffline(page: Page, { url, close }: ServedSite): Promise<void> {
   try {
+    await page.context().setOffline(false);
     await page.clock.setFixedTime(firstMorning);
     await openApp(page, url);
     await installed(page);
