@@ -31,8 +31,8 @@ export const chunks: Readonly<Record<string, Chunk>> = {
   parts: { folders: ['src/features/page', 'src/features/saving', 'src/features/memory', 'src/services/study'] },
 };
 
-/** Vite's own helper for dynamic imports, which the worker needs as well. */
-const PRELOAD_HELPER = 'vite/preload-helper';
+/** The bundler's own helpers for dynamic imports and for older browsers, which the worker needs as well. */
+const BUNDLER_HELPERS = /vite\/preload-helper|@oxc-project.runtime/;
 
 /** Throws if a path of a chunk does not exist, because the modules meant by it would go astray. */
 export function chunkGroups(root: string, wanted: typeof chunks): Rolldown.CodeSplittingGroup[] {
@@ -48,9 +48,7 @@ export function chunkGroups(root: string, wanted: typeof chunks): Rolldown.CodeS
     return {
       name,
       test: (id: string) =>
-        id.includes(PRELOAD_HELPER)
-          ? name === 'base'
-          : takes(normalizePath(id).replace(prefix, '').replace(/\?.*$/, '')),
+        BUNDLER_HELPERS.test(id) ? name === 'base' : takes(normalizePath(id).replace(prefix, '').replace(/\?.*$/, '')),
     };
   });
 }

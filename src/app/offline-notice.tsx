@@ -18,7 +18,7 @@ function reasonOf(fault: OfflineFault): string {
 /** Takes back the promise of the front page that the app works offline. */
 export function OfflineNotice({ fault }: { readonly fault: OfflineFault }) {
   const [isClosed, setClosed] = useState(() => isDismissed('offlineDismissed'));
-  const words = `Quorum needs a connection here, because ${reasonOf(fault)}. Your progress is still saved on this device.`;
+  const words = `Quorum needs a connection here, because ${reasonOf(fault)}.`;
   useEffect(() => void (isClosed || announce(words)), []);
   const close = () => {
     dismiss('offlineDismissed');

@@ -68,8 +68,8 @@ test.describe('without a service worker', () => {
     await page.getByRole('button', { name: 'Save a backup' }).click();
     const worker = page.waitForEvent('worker');
     await page.locator('#backup input[type=file]').setInputFiles(await (await download).path());
-    await page.getByRole('dialog').getByRole('button', { name: /^Add/ }).click();
-    await expect(page.getByRole('main')).toContainText(/already/);
+    await page.getByRole('dialog').getByRole('button', { name: 'Restore progress' }).click();
+    await expect(page.getByRole('main')).toContainText(/already/i);
     expect((await worker).url()).toContain('fallbacks.js');
   });
 

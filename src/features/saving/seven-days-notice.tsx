@@ -11,8 +11,8 @@ import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { Notice } from '#ui/layout/notice.tsx';
 
 const steps = {
-  ios: { place: 'home screen', install: 'Tap Share, then Add to Home Screen.' },
-  safari: { place: 'Dock', install: 'In the File menu, choose Add to Dock, which macOS has had since version 14.' },
+  ios: { place: 'home screen', install: 'tap Share and then Add to Home Screen.' },
+  safari: { place: 'Dock', install: 'choose Add to Dock in the File menu, which needs macOS 14 or later.' },
 };
 
 interface SevenDaysNoticeProps {
@@ -34,15 +34,17 @@ export function SevenDaysNotice({ browser, onDismiss }: SevenDaysNoticeProps) {
         </p>
         <Disclosure summary="Install it with your progress">
           <ol class="stack">
-            <li>
-              <p>Save a backup, because the installed app starts empty.</p>
+            <li class="stack">
+              <p>First save a backup, because the installed app starts empty.</p>
               <Button isOff={backup.state.value.isBusy} onClick={() => void backup.save()}>
                 Save a backup
               </Button>
               <BackupOutcome model={backup} />
             </li>
-            <li>{install}</li>
-            <li>Open Quorum from its new icon, choose “Restore a backup”, and pick the file from your downloads.</li>
+            <li>Next, {install}</li>
+            <li>
+              Finally, open Quorum from its new icon, choose “Restore a backup”, and pick the file from your downloads.
+            </li>
           </ol>
         </Disclosure>
       </div>
