@@ -29,9 +29,9 @@ export function BookmarkNote({ place, note }: BookmarkNoteProps) {
     field.current?.focus();
   }, [writing.isLoaded]);
   const toggle = () => {
+    setRemovedText(removedText === null ? writing.text('text') : null);
     if (removedText === null) void writing.remove();
     else keep(removedText);
-    setRemovedText(removedText === null ? writing.text('text') : null);
     announce(removedText === null ? 'Bookmark removed.' : 'The bookmark is back.');
   };
   return (
