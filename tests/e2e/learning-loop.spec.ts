@@ -106,7 +106,9 @@ async function check(page: Page): Promise<string> {
 
 async function thirdDay(context: BrowserContext, page: Page, missedCard: string): Promise<void> {
   await context.clock.setFixedTime(morningAfter(2));
-  await openReview(page);
+  await open(page, 'review/');
+  await expect(page.getByText('A question that you missed')).toBeVisible();
+  await page.getByRole('button', { name: 'Show the card instead' }).click();
   const { events } = await stored(page);
   await gradeCard(page, 'Good');
   const grade = (await stored(page)).events.find(({ id }) => !events.some((event) => event.id === id));

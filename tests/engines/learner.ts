@@ -78,6 +78,8 @@ export async function gradeCard(screen: Screen): Promise<void> {
 /** Restores a backup into an empty app, and waits until all of it is saved. */
 export async function restoreBackup(screen: Screen, url: string, file: string, entries: number): Promise<void> {
   await screen.open(`${url}you/settings/`);
+  await screen.waitForText('Technical details');
+  await screen.evaluate(`document.querySelectorAll('details').forEach((fold) => (fold.open = true))`);
   await screen.waitForText('Saved entries');
   await screen.chooseFile(file);
   await screen.tap('button', 'Restore progress');

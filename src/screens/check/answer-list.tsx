@@ -1,27 +1,41 @@
 import { plainText } from '#content/markup.ts';
 import type { CheckRow } from '#progress/rows.ts';
+import { counted } from '#features/words/counted.ts';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { Icon } from '#ui/styles/icon.tsx';
 import type { CheckModel } from './check-model.ts';
 import styles from './check-screen.module.css';
 
-/** Every question of an attempt, each as a link to its answer and explanation. */
+/** Every question of an attempt, each as a link to its answer and explanation. The right ones are folded away. */
 export function AnswerList({ model, attempt }: { readonly model: CheckModel; readonly attempt: CheckRow }) {
+  const rowsOf = (areRight: boolean) =>
+    attempt.answers.flatMap(({ item, isRight }, index) =>
+      isRight === areRight ? (
+        <li key={item}>
+          <a href={`#${attempt.attempt}/${index + 1}`} data-right={isRight}>
+            <Icon name={isRight ? 'check' : 'cross'} />
+            <span>
+              <span class="hidden-text">{isRight ? 'Right: ' : 'Missed: '}</span>
+              {plainText(model.itemWithId(item)?.prompt ?? 'This question is no longer available.')}
+            </span>
+          </a>
+        </li>
+      ) : (
+        []
+      ),
+    );
+  const [missed, right] = [rowsOf(false), rowsOf(true)];
   return (
     <section class="stack">
       <h3>Your answers</h3>
-      <ol class={`box lines ${styles.answers}`}>
-        {attempt.answers.map(({ item, isRight }, index) => (
-          <li key={item}>
-            <a href={`#${attempt.attempt}/${index + 1}`} data-right={isRight}>
-              <Icon name={isRight ? 'check' : 'cross'} />
-              <span>
-                <span class="hidden-text">{isRight ? 'Right: ' : 'Missed: '}</span>
-                {plainText(model.itemWithId(item)?.prompt ?? 'This question is no longer available.')}
-              </span>
-            </a>
-          </li>
-        ))}
-      </ol>
+      <div class="box lines">
+        {missed.length > 0 && <ul class={`lines ${styles.answers}`}>{missed}</ul>}
+        {right.length > 0 && (
+          <Disclosure summary={counted(right.length, 'right answer')}>
+            <ul class={`lines ${styles.answers}`}>{right}</ul>
+          </Disclosure>
+        )}
+      </div>
     </section>
   );
 }

@@ -119,7 +119,9 @@ function useAddress(model: CheckModel) {
     return () => removeEventListener('hashchange', follow);
   }, []);
   useEffect(() => {
-    if (!isLoaded || location.hash.slice(1) === place) return;
-    history.replaceState(history.state, '', `${location.pathname}${location.search}${place && `#${place}`}`);
+    // The effect may run after the place has changed again, and must not write the old one.
+    const latest = model.place.peek();
+    if (!isLoaded || location.hash.slice(1) === latest) return;
+    history.replaceState(history.state, '', `${location.pathname}${location.search}${latest && `#${latest}`}`);
   }, [place, isLoaded]);
 }

@@ -15,7 +15,7 @@ export function AfterPass({ next, hasTestedOut }: AfterPassProps) {
   return (
     <Foot>
       <Button variant="go" href={href(next ? `/learn/${next.id}/` : '/you/record/')}>
-        {next ? `Next module: ${next.id} ${next.title}` : 'See your course record'}
+        {next ? `Go on to module ${next.id}` : 'See your course record'}
       </Button>
       {next && hasTestedOut && <Button href={href(`/check/${next.id}/`)}>Know that too? Take check {next.id}</Button>}
     </Foot>

@@ -27,6 +27,7 @@ export function testedOutWords(module: string, unread: readonly { readonly cards
 function perfectWords(answers: readonly NamedAnswer[]): string {
   const doubted = answers.filter(({ confidence }) => confidence !== 'sure').length;
   if (doubted === 0) return 'Well done! You were sure of every answer, and you were right every time.';
+  if (doubted === answers.length) return 'Well done! You got every answer right, so you know more than you think.';
   return `Well done! You got every answer right, even the ${doubted === 1 ? 'one' : doubted} that you were not sure of.`;
 }
 

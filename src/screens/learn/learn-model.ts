@@ -13,9 +13,13 @@ export function createLearnModel({ progress, content, clock }: Services, track: 
 
   let durable: ReadonlySet<string> = new Set();
 
+  /** A load that began earlier but ends later has older data, so it shows nothing. */
+  let loads = 0;
+
   const load = async () => {
+    const turn = ++loads;
     const [sections, checks] = await Promise.all([progress.rows('section'), progress.rows('check')]);
-    if (!sections.ok || !checks.ok) return;
+    if (!sections.ok || !checks.ok || turn !== loads) return;
     readSections.value = new Set(sections.value.filter(({ isRead }) => isRead).map(({ section }) => section));
     const show = () => {
       states.value = new Map(
@@ -26,7 +30,7 @@ export function createLearnModel({ progress, content, clock }: Services, track: 
     // it knew before.
     show();
     const memories = await readMemories({ progress, content, clock });
-    if (memories === null) return;
+    if (memories === null || turn !== loads) return;
     const isDurable = ([, { stage }]: readonly [string, ConceptMemory]) => stage === 'durable';
     durable = new Set([...memories.concepts].filter(isDurable).map(([concept]) => concept));
     show();

@@ -50,7 +50,7 @@ function QuestionsView({ data }: { readonly data: QuestionsData }) {
         )}
         <Foot>
           <Button variant="go" href={href('/questions/review/')}>
-            Ask them of your own system
+            Review your own system
           </Button>
         </Foot>
       </div>

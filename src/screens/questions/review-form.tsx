@@ -72,7 +72,6 @@ export function ReviewForm({ opened, model, questions }: ReviewFormProps) {
         hint={`${answered} of ${questions.length} answered · ${review.isSaved ? 'saved on this device' : 'saved when you leave a field'}`}
       >
         <Button
-          variant="go"
           isOff={!hasOthers && answered === 0 && review.text('system').trim() === ''}
           onClick={() => void close()}
         >

@@ -159,7 +159,7 @@ export function createReaderModel(services: Services, content: ReadContent, sect
         const readBefore = visited.filter((each) => each.isRead).map((each) => each.section);
         const kept = row && !row.isRead ? row.screen : -1;
         const marked = visited.filter((each) => each.isSkipped && each.module === section.module);
- const markedKnown = [...state.value.markedKnown, ...marked.map((each) => each.section)];
+        const markedKnown = [...state.value.markedKnown, ...marked.map((each) => each.section)];
         const named = block === ASK_ID && row?.isRead ? steps.length - 1 : stepOfBlock(section, block ?? '');
         if (block !== null) skip(runsBefore(section, block));
         const at = isMoved ? state.value.at : Math.min(named >= 0 ? named : Math.max(0, kept), steps.length - 1);

@@ -3,6 +3,7 @@ import { fsrs } from '#scheduling/fsrs.ts';
 import { outlook, OUTLOOK_DAYS, type StudyPlan } from '#scheduling/outlook.ts';
 import { SECONDS_PER_CARD } from '#scheduling/review-time.ts';
 import { counted } from '#features/words/counted.ts';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { useDraft } from './use-draft.ts';
 import styles from './settings-screen.module.css';
 
@@ -37,10 +38,12 @@ export function RetentionSetting({ plan, value, onChange }: RetentionSettingProp
         onInput={(event) => setPercent(Number(event.currentTarget.value))}
         onChange={(event) => onChange(Number(event.currentTarget.value) / 100)}
       />
-      <div class="stack tight quiet" id={`${id}-cost`}>
-        {plan && <Estimate plan={plan} retention={percent / 100} />}
-        <p>From its next review, each card is due when your chance of recalling it drops to {percent} %.</p>
-      </div>
+      <p class="quiet" id={`${id}-cost`}>
+        From its next review, each card is due when your chance of recalling it drops to {percent} %.
+      </p>
+      <Disclosure summary="How many reviews that takes">
+        <div class="stack tight quiet">{plan && <Estimate plan={plan} retention={percent / 100} />}</div>
+      </Disclosure>
     </div>
   );
 }

@@ -3,6 +3,7 @@ import type { BackupModel } from '#features/backup/backup-model.ts';
 import { useIsAtRisk } from '#features/saving/install-offer.tsx';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
 import { byteWords } from './byte-words.ts';
@@ -23,23 +24,25 @@ export function StoragePart({ model, backup }: { readonly model: KeepingModel; r
       <Sheet>
         <RefusedFileNotice />
         {storage && <Kept model={model} isPersisted={storage.isPersisted} />}
-        <dl class={styles.facts}>
-          {storage && storage.usedBytes !== null && (
-            <Fact name="Space used">
-              {byteWords(storage.usedBytes)}
-              {storage.quotaBytes !== null && ` of ${byteWords(storage.quotaBytes)}`}
+        <Disclosure summary="Technical details">
+          <dl class={styles.facts}>
+            {storage && storage.usedBytes !== null && (
+              <Fact name="Space used">
+                {byteWords(storage.usedBytes)}
+                {storage.quotaBytes !== null && ` of ${byteWords(storage.quotaBytes)}`}
+              </Fact>
+            )}
+            {summary && <Fact name="Saved entries">{summary.events}</Fact>}
+            {summary && (
+              <Fact name="This device">
+                <code>{summary.device.slice(0, SHORT_ID)}</code>
+              </Fact>
+            )}
+            <Fact name="Version">
+              <code>{import.meta.env.BUILD_ID}</code>
             </Fact>
-          )}
-          {summary && <Fact name="Saved entries">{summary.events}</Fact>}
-          {summary && (
-            <Fact name="This device">
-              <code>{summary.device.slice(0, SHORT_ID)}</code>
-            </Fact>
-          )}
-          <Fact name="Version">
-            <code>{import.meta.env.BUILD_ID}</code>
-          </Fact>
-        </dl>
+          </dl>
+        </Disclosure>
         <DeleteEverything model={model} backup={backup} events={summary?.events ?? 0} />
       </Sheet>
     </Part>

@@ -13,6 +13,9 @@ interface MatchBoardProps {
   readonly onMatch: (matches: Readonly<Record<string, string>>) => void;
 }
 
+/** Each pair has a colour and a kind of line of its own, so that crossing lines can be told apart. */
+const PAIR_COLOURS = 5;
+
 const sideNames = { left: 'Things to match', right: 'Possible matches' } as const;
 
 /** Two columns of cards. Tapping one card on each side joins them with a line, and frees their earlier partners. */
@@ -24,6 +27,7 @@ export function MatchBoard({ cards, matches, onMatch }: MatchBoardProps) {
   const textOf = (side: Side, id: string) => document.getElementById(elementId(side, id))?.textContent;
   const middleOf = (side: Side, id: string) =>
     `${(100 * (cards[side].findIndex((card) => card.id === id) + 0.5)) / cards[side].length}%`;
+  const colourOf = (left: string) => cards.left.findIndex(({ id }) => id === left) % PAIR_COLOURS;
 
   const tap = (side: Side, id: string) => {
     if (held[side] === id) return setHeld({});
@@ -37,7 +41,8 @@ export function MatchBoard({ cards, matches, onMatch }: MatchBoardProps) {
   const column = (side: Side, other: Side) => (
     <div class={css.side} role="group" aria-label={sideNames[side]}>
       {cards[side].map(({ id, text }) => {
-        const partner = joined.find((pair) => pair[side] === id)?.[other];
+        const pair = joined.find((each) => each[side] === id);
+        const partner = pair?.[other];
         return (
           <button
             key={id}
@@ -46,6 +51,7 @@ export function MatchBoard({ cards, matches, onMatch }: MatchBoardProps) {
             class={optionCss.option}
             name={side}
             value={id}
+            data-pair={pair && colourOf(pair.left)}
             aria-pressed={held[side] === id}
             aria-describedby={partner && `${board} ${elementId(other, partner)}`}
             onClick={() => tap(side, id)}
@@ -61,7 +67,7 @@ export function MatchBoard({ cards, matches, onMatch }: MatchBoardProps) {
       {column('left', 'right')}
       <svg class={css.lines} aria-hidden="true">
         {joined.map(({ left, right }) => (
-          <g key={left}>
+          <g key={left} data-pair={colourOf(left)}>
             <circle cy={middleOf('left', left)} r="2.5" />
             <line y1={middleOf('left', left)} x2="100%" y2={middleOf('right', right)} />
             <circle cx="100%" cy={middleOf('right', right)} r="2.5" />

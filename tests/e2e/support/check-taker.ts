@@ -13,7 +13,7 @@ import { storedRows } from './stored.ts';
 type Sureness = 'Guess' | 'Think so' | 'Sure';
 
 /** Enters the right answer or a wrong one, in whatever form the item expects it. */
-async function putTogether(page: Page, item: Item, isRight: boolean): Promise<void> {
+export async function putTogether(page: Page, item: Item, isRight: boolean): Promise<void> {
   const { chosen = [], order, matches, filled, value }: Partial<AnswerForms> = responseTo(item, isRight);
   for (const id of [chosen].flat()) await page.locator(`main input[value="${id}"]`).check();
   if (order) await putInOrder(page, order);
@@ -69,7 +69,7 @@ export async function openItem(page: Page, module: string): Promise<Item> {
  * Whether the wrong answer to this item scores nothing. Items with an order are left out, because they may start in the
  * wrong order that we want, and then there is no step to move.
  */
-function canBeMissed(item: Item): boolean {
+export function canBeMissed(item: Item): boolean {
   const wrong = responseTo(item, false);
   return !('order' in wrong) && mark(item, wrong).score === 0;
 }

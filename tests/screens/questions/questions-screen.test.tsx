@@ -67,7 +67,5 @@ test('a common mistake can cite a source', async () => {
 
 test('the main button leads to a review of the learner’s own system', async () => {
   await show();
-  expect(screen.getByRole('link', { name: 'Ask them of your own system' }).getAttribute('href')).toBe(
-    '/questions/review/',
-  );
+  expect(screen.getByRole('link', { name: 'Review your own system' }).getAttribute('href')).toBe('/questions/review/');
 });

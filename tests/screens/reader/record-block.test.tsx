@@ -83,7 +83,7 @@ test('the reader predicts before the run goes on, and the answer is saved', asyn
   cleanup();
   await show(services);
   // On the next visit, the run is complete from the start.
-  expect(await screen.findByText('You predicted this.')).toBeTruthy();
+  expect(await screen.findByText('You were right.')).toBeTruthy();
   expect(screen.queryByText('Run it')).toBeNull();
 });
 

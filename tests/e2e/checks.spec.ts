@@ -1,0 +1,144 @@
+/** Two learners who leave the guided path: one skips what they know, and one fails a check and works through it. */
+import type { Page } from '@playwright/test';
+import type { Item } from '#content/item.ts';
+import { plainText } from '#content/markup.ts';
+import { expect, installed, morningAfter, open, test } from './support/app-test.ts';
+import { answerItem, canBeMissed, itemsLeft, putTogether } from './support/check-taker.ts';
+import { fixDraws } from './support/fixed-draw.ts';
+import { openCard } from './support/learner.ts';
+
+test.use({ viewport: { width: 360, height: 740 } });
+
+test.beforeEach(async ({ context, page }) => {
+  await fixDraws(context);
+  await open(page, '');
+  await installed(page);
+  await context.setOffline(true);
+});
+
+const tap = (page: Page, name: string | RegExp) =>
+  page
+    .getByRole('link', { name, exact: true })
+    .or(page.getByRole('button', { name, exact: true }))
+    .tap();
+const heading = (page: Page, name: string | RegExp) => page.getByRole('heading', { name });
+
+/** Takes a check from its first page to its result, and returns the questions that were missed on purpose. */
+async function takeCheck(page: Page, module: string, mistakes = 0): Promise<readonly Item[]> {
+  // The clock stands still, but the order of two checks matters.
+  await page.context().clock.setFixedTime((await page.evaluate(() => Date.now())) + 60_000);
+  await tap(page, /^(Start|Take it again)$/);
+  await expect.poll(async () => (await itemsLeft(page, module)).length).toBe(10);
+  const items = await itemsLeft(page, module);
+  const missed = items.filter(canBeMissed).slice(0, mistakes);
+  for (const item of items) {
+    await answerItem(page, item, !missed.includes(item), 'Think so');
+    await tap(page, /^(Next|See the result)$/);
+  }
+  await expect(heading(page, `: ${10 - mistakes} of 10`)).toBeFocused();
+  return missed;
+}
+
+const lettersOf = (text: string) => text.replaceAll(/\P{L}/gu, '');
+/** Enough of a question to recognize it on the screen. */
+const beginningOf = ({ prompt }: Item) => lettersOf(plainText(prompt)).slice(0, 20);
+
+async function answerRight(page: Page, item: Item): Promise<void> {
+  await putTogether(page, item, true);
+  await tap(page, 'Answer');
+  await expect(page.getByText('Right.', { exact: true })).toBeVisible();
+  await tap(page, 'Next');
+}
+
+test('a senior tests out of two modules, skips a section, takes a note and prints the record', async ({ page }) => {
+  await tap(page, 'Take the check first');
+  await takeCheck(page, '5.1');
+  await expect(page.getByText(/^Module 5.1 counts as done/)).toBeVisible();
+  await tap(page, 'Know that too? Take check 5.2');
+  await expect(heading(page, 'Check 5.2')).toBeVisible();
+  await takeCheck(page, '5.2');
+
+  await open(page, 'learn/5.2/');
+  await expect(page.getByText(/^You passed this module with 10 of 10/)).toBeVisible();
+  await tap(page, 'See what is next');
+  await expect(page.getByText(/^5.3 · Section 1 of/)).toBeVisible();
+  await expect(page.getByText('You passed 5.2 with 10 of 10 today, so you are ready for this.')).toBeVisible();
+  await tap(page, 'Review');
+  await expect(openCard(page)).toBeVisible();
+
+  await open(page, '');
+  await tap(page, 'Start');
+  await expect(page.locator('main h1')).toBeFocused();
+  await tap(page, 'I know this');
+  await page.getByRole('textbox', { name: /Your answer/ }).fill('Our price cache lives for a minute.');
+  await tap(page, /^Next: /);
+  await expect(page.getByText(/^5.3 · Section 2 of/)).toBeVisible();
+  await tap(page, /^Go to step 2/);
+  await tap(page, 'Bookmark a paragraph');
+  await page.getByRole('button', { name: 'Bookmark this paragraph' }).first().tap();
+  await expect(page.getByRole('textbox', { name: 'Your note' })).toBeFocused();
+  await page.keyboard.type('Ask Ingrid about this');
+  await open(page, 'you/');
+  await tap(page, /^Your notes and bookmarks/);
+  await expect(page.getByText('2 notes')).toBeVisible();
+  await open(page, 'search/?q=ingrid');
+  await expect(page.getByText('Ask Ingrid about this')).toBeVisible();
+
+  await open(page, 'check/5.3/');
+  await takeCheck(page, '5.3');
+  await tap(page, 'See your course record');
+  await page.getByLabel(/^Name on the record/).fill('Ada Example');
+  await expect(page.getByText('Ada Example has passed the check of every module.')).toBeVisible();
+  await expect(page.getByText(/^This record is self-assessed/)).toBeVisible();
+  const printed = (await page.pdf({ format: 'A4' })).toString('latin1');
+  expect(printed.match(/\/Type \/Page\b/g)).toHaveLength(1);
+});
+
+test('somebody fails a check, works through the mistakes, meets them again next day and passes', async ({
+  context,
+  page,
+}) => {
+  await open(page, 'learn/5.1/');
+  await expect(page.getByText(/^Know this already/)).toBeVisible();
+  await tap(page, 'Take the check first');
+  const missed = await takeCheck(page, '5.1', 3);
+  await expect(heading(page, 'Your reading list')).toBeVisible();
+  await tap(page, /^Read \d sections? and skip the rest$/);
+  await expect(page.locator('main h1')).toBeFocused();
+  await open(page, 'learn/5.1/');
+  await expect(page.getByText('known', { exact: true }).first()).toBeVisible();
+
+  await open(page, 'you/');
+  await tap(page, /not passed yet/);
+  await tap(page, 'Go through your answers');
+  for (const next of ['Next mistake', 'Next mistake', 'Retry 3 questions']) {
+    await expect(page.locator('main h1')).toBeFocused();
+    await expect(page.getByText('Not right.', { exact: true })).toBeVisible();
+    await expect(heading(page, /^From “/)).toBeVisible();
+    const number = await page.getByText(/^Question \d+ of 10$/).innerText();
+    await tap(page, next);
+    await expect(page.getByText(number)).toBeHidden();
+  }
+  for (const item of missed) await answerRight(page, item);
+  await expect(heading(page, '3 of 3 right this time')).toBeFocused();
+  await tap(page, 'Go to Today');
+  await expect(heading(page, 'Today').first()).toBeVisible();
+
+  await context.clock.setFixedTime(morningAfter(1));
+  await open(page, '');
+  await expect(page.getByText(/^Today’s review starts with the 3 questions that you missed/)).toBeVisible();
+  await tap(page, /^Review \d+ cards/);
+  const left = new Map(missed.map((item) => [beginningOf(item), item]));
+  while (left.size > 0) {
+    await expect(page.getByText('A question that you missed')).toBeVisible();
+    const shown = lettersOf(await page.locator('main article').innerText());
+    const [beginning, item] = [...left].find(([letters]) => shown.includes(letters)) ?? [];
+    if (beginning === undefined || item === undefined) throw new Error(`This question was not missed: ${shown}`);
+    left.delete(beginning);
+    await answerRight(page, item);
+  }
+  await open(page, 'check/5.1/');
+  await takeCheck(page, '5.1');
+  await open(page, '');
+  await expect(page.getByText(/^5.2 · Section 1 of/)).toBeVisible();
+});
