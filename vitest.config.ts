@@ -63,8 +63,13 @@ export default defineConfig({
           name: 'long',
           testTimeout: 600_000,
           setupFiles: 'tests/support/every-test.ts',
-          include: [...slowTests, 'tests/long/**/*.test.ts', 'tests/drills/families/*.test.ts'],
-          env: { DRILL_SEEDS: '10000' },
+          include: [
+            ...slowTests,
+            'tests/long/**/*.test.ts',
+            'tests/drills/families/*.test.ts',
+            'tests/sync/schedules.test.ts',
+          ],
+          env: { DRILL_SEEDS: '10000', SYNC_SCHEDULES: '500' },
         },
       },
       {

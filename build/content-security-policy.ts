@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 
 /**
- * Allows a page to use only scripts and styles that the build made, and to send requests only to its own host. So no
- * script can send a learner's data elsewhere, and text of the course can never run as code.
+ * Allows a page to use only scripts and styles that the build made, and to send requests only to its own host. So
+ * text of the course can never run as code. A worker that is loaded from a file does not inherit this policy, which is
+ * how the worker for sync reaches the learner's storage.
  */
 export function contentSecurityPolicy(inlineStyle: string): string {
   const hash = createHash('sha256').update(inlineStyle).digest('base64');

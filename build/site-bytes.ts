@@ -69,7 +69,8 @@ export function siteBytes(dist: string): SiteBytes {
     return [...found].map(weigh);
   };
 
-  const isOptional = ({ file }: Weight) => file.startsWith('content/optional/') || file === 'fallbacks.js';
+  const isOptional = ({ file }: Weight) =>
+    /^(content\/optional\/|assets\/(qr-scanner|sync-worker)-)/.test(file) || file === 'fallbacks.js';
   const kept = keptUrls(read('sw.js')).map(weigh);
 
   return {

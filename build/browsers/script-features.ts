@@ -105,7 +105,8 @@ function usesIn({ file, code }: Script, own: Readonly<Record<'variables' | 'prop
 const variableName = (node: ESTree.Node | null | undefined) => (node?.type === 'Identifier' ? node.name : undefined);
 const propertyName = (node: ESTree.Node) =>
   node.type === 'MemberExpression' && !node.computed ? variableName(node.property) : undefined;
-const lastName = (node: ESTree.Node) => variableName(node) ?? propertyName(node);
+const lastName = (node: ESTree.Node) =>
+  variableName(node) ?? propertyName(node.type === 'ChainExpression' ? node.expression : node);
 
 function textOf(node: ESTree.Node | undefined): string | undefined {
   if (node?.type === 'TemplateLiteral') return node.quasis.map(({ value }) => value.cooked).join('');

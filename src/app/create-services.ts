@@ -10,6 +10,7 @@ import type { Services } from '#services/services.ts';
 import { storageName } from '#services/device/storage-names.ts';
 import { createUpdateService, type UpdateService } from '#services/updates/update-service.ts';
 import { lazyProgress } from '#services/study/lazy-progress.ts';
+import { createSyncSwitch } from '#services/sync/sync-switch.ts';
 import { lazyService } from '#services/lazy-service.ts';
 import type { ProgressStore } from '#storage/progress-store.ts';
 import { createNavigation, type AppNavigation } from './app-navigation.ts';
@@ -66,6 +67,7 @@ export function createServices(): RunningServices {
     searches,
     backup,
     snapshots,
+    sync: createSyncSwitch({ progress, clock, device, finishWriting }),
     newSeed,
   };
   return { services, navigation, device, update };

@@ -37,6 +37,7 @@ export function prerenderServices(content: ContentService): { services: Services
     clock: { now: () => ({ at: 0, offset: 0 }) },
     pageAgeMs: () => 0,
     backup: { exportBackup: denied, describe: denied, restore: denied },
+    sync: { isOn: () => false, open: noStorage },
     device: {
       install: signal('unavailable'),
       promptInstall: () => Promise.resolve(),

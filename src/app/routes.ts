@@ -58,6 +58,7 @@ export const routes: readonly Route[] = [
   route('/you/settings/', 'you', () =>
     import('#screens/settings/settings-screen.tsx').then((file) => file.settingsScreen),
   ),
+  route('/you/sync/', 'you', () => import('#screens/sync/sync-screen.tsx').then((file) => file.syncScreen)),
   route('/you/sources/', 'you', () =>
     import('#screens/settings/sources-screen.tsx').then((file) => file.sourcesScreen),
   ),

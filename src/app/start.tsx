@@ -40,6 +40,10 @@ export async function start(): Promise<void> {
     const { copyWeekly } = await import('./copy-weekly.ts');
     copyWeekly(services.snapshots);
   });
+  const startSync = () => void (services.sync.isOn() && services.sync.open());
+  whenIdle(startSync);
+  // Another tab may switch sync on.
+  addEventListener('storage', startSync);
   update.register();
 }
 

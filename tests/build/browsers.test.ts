@@ -28,6 +28,7 @@ test.each([
   'list.toSorted(); new CompressionStream("gzip")',
   'if ("requestIdleCallback" in window) requestIdleCallback(run)',
   'if (typeof OffscreenCanvas !== "undefined") new OffscreenCanvas(1, 1)',
+  'if (typeof self.scheduler?.yield === "function") self.scheduler.yield()',
   'navigator.setAppBadge?.(1)',
   'class Highlight { isWellFormed() {} } new Highlight().isWellFormed()',
 ])('the build accepts the script %s', (code) => {

@@ -85,6 +85,7 @@ export function fakeServices(content: ContentService = fixtureContent()): FakeSe
       },
     },
     snapshots: fakeSnapshots(),
+    sync: { isOn: () => false, open: () => Promise.reject(new Error('Use `fakeSync` for a test of sync.')) },
     navigation: {
       go: (path) => void visited.push(path),
       replace: (path) => void visited.push(path),

@@ -3,9 +3,7 @@ import { type Bench, inChromium } from './bench-run.ts';
 import { builtPage } from './built-page.ts';
 import { counted, type Measured, milliseconds } from './measure.ts';
 import type { PageBenches } from './page/page.ts';
-
-/** How many times slower than this machine we assume a phone to be. Lighthouse's mobile preset assumes the same. */
-const SLOWER = 4;
+import { processorMsOf, SLOWER } from './processor-time.ts';
 
 /** Measures the large queue and the long replay again where learners have them: with IndexedDB, and in a worker. */
 export async function* benchInBrowser({ root, folder, patience: { scale } }: Bench): AsyncIterable<Measured> {
@@ -35,24 +33,14 @@ export async function* benchInBrowser({ root, folder, patience: { scale } }: Ben
   });
 }
 
-/**
- * Measures the processor time of all processes of Chromium together, because DevTools cannot slow down a worker or the
- * process that writes to the disk. Other programs on the machine hardly change this time.
- */
 async function processorMsOfRestore(page: Page, reviews: number): Promise<number> {
   await page.evaluate(
     (count) => (globalThis as unknown as { benches: PageBenches }).benches.prepareBackup(count, count / 20),
     reviews,
   );
-  const devTools = await page.context().browser()?.newBrowserCDPSession();
-  if (devTools === undefined) throw new Error('the page has no browser');
-  const usedMs = async (): Promise<number> => {
-    const { processInfo } = await devTools.send('SystemInfo.getProcessInfo');
-    return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime * 1000, 0);
-  };
-  const before = await usedMs();
-  await page.evaluate(() => (globalThis as unknown as { benches: PageBenches }).benches.restore());
-  return (await usedMs()) - before;
+  return processorMsOf(page, () =>
+    page.evaluate(() => (globalThis as unknown as { benches: PageBenches }).benches.restore()),
+  );
 }
 
 const row = (what: string, ms: number): Measured => ({ what, measured: milliseconds(ms), budget: '' });

@@ -9,6 +9,7 @@ import { benchQueue } from './queue.bench.ts';
 import { benchRelaunch } from './relaunch.bench.ts';
 import { benchReplay } from './replay.bench.ts';
 import { benchSimulator } from './simulator.bench.ts';
+import { benchSync } from './sync.bench.ts';
 import { benchTable } from './table.bench.ts';
 
 /** The parts of the bench by name, in the order in which they run. */
@@ -23,5 +24,6 @@ export const parts: Readonly<Record<string, Part>> = {
   simulator: benchSimulator,
   replay: benchReplay,
   browser: benchInBrowser,
+  sync: benchSync,
   proofs: benchProofs,
 };

@@ -4,6 +4,7 @@ import { Dialog } from '#ui/controls/dialog.tsx';
 import type { BackupModel } from './backup-model.ts';
 import { counted } from '#features/words/counted.ts';
 import { momentWords } from './backup-words.ts';
+import { SyncWarning } from './sync-warning.tsx';
 
 /** Asks the learner to confirm before the entries of a chosen file are added. */
 export function AddQuestion({ model }: { readonly model: BackupModel }) {
@@ -30,6 +31,7 @@ export function AddQuestion({ model }: { readonly model: BackupModel }) {
           on this device is kept, and only what is missing is added.
         </p>
       )}
+      <SyncWarning />
     </Dialog>
   );
 }

@@ -1,4 +1,5 @@
 import type { BackupSummary, RestoreReport } from '#services/backup/backup-service.ts';
+import { keepText } from '#services/device/kept-text.ts';
 import type { Services } from '#services/services.ts';
 import type { Snapshot } from '#services/snapshots/snapshot.ts';
 import { backupFaultWords, entries, mergeWords } from './backup-words.ts';
@@ -26,6 +27,11 @@ interface BackupState {
 
 export type BackupModel = ReturnType<typeof createBackupModel>;
 
+const UPLOADED = 'This restore has already been synced, so it can no longer be undone. Nothing was changed.';
+
+/** From now on, Today offers to send and receive a file. */
+const noteCarrying = (): boolean => keepText('localStorage', 'carriesFiles', 'yes');
+
 const noOutcome = { outcome: null, addedIds: [], leftOut: [] };
 const bad = (words: string) => ({ outcome: { isGood: false, words } });
 const good = (words: string) => ({ outcome: { isGood: true, words } });
@@ -39,7 +45,8 @@ export function createBackupModel({
   snapshots,
   progress,
   device,
-}: Pick<Services, 'backup' | 'snapshots' | 'progress' | 'device'>) {
+  sync,
+}: Pick<Services, 'backup' | 'snapshots' | 'progress' | 'device' | 'sync'>) {
   const { state, set } = stateOf<BackupState>({
     chosen: null,
     copies: [],
@@ -108,7 +115,9 @@ export function createBackupModel({
         // Browsers do not share .jsonl files, but they do share .txt files.
         const name = saved.value.name.replace(/\.\w+$/, '.txt');
         const sent = await device.sendFile(name, saved.value.text);
-        return sent === 'cancelled' ? {} : good(sentWords(sent, name));
+        if (sent === 'cancelled') return {};
+        noteCarrying();
+        return good(sentWords(sent, name));
       }),
     choose,
     /** If another app has shared a file with this one, treats the file as if the learner had chosen it here. */
@@ -120,6 +129,7 @@ export function createBackupModel({
     addChosen: () => {
       const { chosen } = state.value;
       set({ chosen: null });
+      if (chosen) noteCarrying();
       return inTurn(async () => (chosen ? add(chosen.file) : {}));
     },
     bringBack: (copy: Snapshot) =>
@@ -131,9 +141,9 @@ export function createBackupModel({
     undo: () => {
       const { addedIds } = state.value;
       return inTurn(async () => {
-        const undone = await progress.takeBack(addedIds);
-        if (!undone.ok) return { ...bad(backupFaultWords(undone.fault)), addedIds };
-        return good(`Removed ${entries(addedIds.length)}. Nothing else was changed.`);
+        const undone = await (sync.isOn() ? await sync.open() : progress).takeBack(addedIds);
+        if (undone.ok) return good(`Removed ${entries(addedIds.length)}. Nothing else was changed.`);
+        return undone.fault.kind === 'uploaded' ? bad(UPLOADED) : { ...bad(backupFaultWords(undone.fault)), addedIds };
       });
     },
     saveLeftOut: () => {

@@ -2,6 +2,7 @@ import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import type { BackupModel } from './backup-model.ts';
 import { entries, momentWords, reasonWords } from './backup-words.ts';
+import { SyncWarning } from './sync-warning.tsx';
 import styles from './backup.module.css';
 
 /** The copies that the app made by itself, each with a button to restore it. */
@@ -9,22 +10,25 @@ export function EarlierCopies({ model }: { readonly model: BackupModel }) {
   const { clock } = useServices();
   const { copies, isBusy } = model.state.value;
   return (
-    <ul class={`lines ${styles.copies}`}>
-      {copies.map((copy) => (
-        <li key={copy.at}>
-          <div>
-            <span class={styles.moment} id={`copy-${copy.at}`}>
-              {momentWords(copy.at, clock.now())}
-            </span>
-            <span class="quiet">
-              {reasonWords[copy.reason]} · {entries(copy.events)}
-            </span>
-          </div>
-          <Button isOff={isBusy} describedBy={`copy-${copy.at}`} onClick={() => void model.bringBack(copy)}>
-            Restore this copy
-          </Button>
-        </li>
-      ))}
-    </ul>
+    <>
+      <SyncWarning />
+      <ul class={`lines ${styles.copies}`}>
+        {copies.map((copy) => (
+          <li key={copy.at}>
+            <div>
+              <span class={styles.moment} id={`copy-${copy.at}`}>
+                {momentWords(copy.at, clock.now())}
+              </span>
+              <span class="quiet">
+                {reasonWords[copy.reason]} · {entries(copy.events)}
+              </span>
+            </div>
+            <Button isOff={isBusy} describedBy={`copy-${copy.at}`} onClick={() => void model.bringBack(copy)}>
+              Restore this copy
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </>
   );
 }

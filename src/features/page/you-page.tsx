@@ -7,6 +7,7 @@ import styles from './you-page.module.css';
 const pages = [
   { title: 'You', name: 'Progress', path: '/you/' },
   { title: 'Settings', name: 'Settings', path: '/you/settings/' },
+  { title: 'Sync', name: 'Sync', path: '/you/sync/' },
 ] as const;
 
 interface YouPageProps {
@@ -16,7 +17,7 @@ interface YouPageProps {
   readonly children: ComponentChildren;
 }
 
-/** The frame of the two pages under the tab You, with the links between them. */
+/** The frame of the pages under the tab You, with the links between them. */
 export function YouPage({ title, notice, children }: YouPageProps) {
   return (
     <div class={`stack ${styles.page}`} data-wide>

@@ -5,6 +5,7 @@ import { BackupOutcome } from '#features/backup/backup-outcome.tsx';
 import { EarlierCopies } from '#features/backup/earlier-copies.tsx';
 import { FileButton } from '#features/backup/file-button.tsx';
 import { OutcomeNotice } from '#features/backup/outcome-notice.tsx';
+import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
@@ -27,8 +28,8 @@ export function BackupPart({ model, keeping }: BackupPartProps) {
     <Part title="Backup" id="backup">
       <Sheet>
         <p>
-          Your progress is stored on this device only. Keep a backup somewhere safe, or send one to another device and
-          restore it there.
+          Your progress is stored on this device only, unless you use <a href={href('/you/sync/')}>sync</a>. Keep a
+          backup somewhere safe, or send one to another device and restore it there.
         </p>
         <div class="ways">
           <FileButton isOff={isBusy} onChoose={(file) => void model.choose(file)}>

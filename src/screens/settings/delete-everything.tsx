@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import type { BackupModel } from '#features/backup/backup-model.ts';
 import { entries } from '#features/backup/backup-words.ts';
 import { OutcomeNotice } from '#features/backup/outcome-notice.tsx';
+import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import type { KeepingModel } from './keeping-model.ts';
@@ -15,6 +16,7 @@ interface DeleteEverythingProps {
 
 /** Deletes everything in two steps, and offers a backup between them. */
 export function DeleteEverything({ model, backup, events }: DeleteEverythingProps) {
+  const { sync } = useServices();
   const [isOpen, setOpen] = useState(false);
   const [withCopies, setWithCopies] = useState(false);
   const { deleted, isBusy } = model.state.value;
@@ -62,6 +64,12 @@ export function DeleteEverything({ model, backup, events }: DeleteEverythingProp
           <li>settings</li>
         </ul>
         <p class="quiet">This does not affect the course, your backup files or your other devices.</p>
+        {sync.isOn() && (
+          <p>
+            It also switches sync off on this device. The copies in your storage and on your other devices remain, and
+            you need your code to join again.
+          </p>
+        )}
         <label class={styles.switch}>
           <span>
             Delete the copies too

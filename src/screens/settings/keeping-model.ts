@@ -1,6 +1,7 @@
 import type { StorageState } from '#services/device/device-service.ts';
 import { defaultSettings } from '#progress/settings.ts';
 import type { StoreSummary } from '#services/study/progress-service.ts';
+import { keepText } from '#services/device/kept-text.ts';
 import type { Services } from '#services/services.ts';
 import { backupFaultWords } from '#features/backup/backup-words.ts';
 import type { Outcome } from '#features/backup/outcome-notice.tsx';
@@ -23,11 +24,14 @@ export type KeepingModel = ReturnType<typeof createKeepingModel>;
 
 const NOT_HERE = 'This part of the course is not on this device yet. Go online and try again.';
 
+const DELETED = 'Everything has been deleted from this device.';
+const COPIES_REMAIN = ' Sync is off here, and the copies in your storage and on your other devices remain.';
+
 const NO_COPY =
   'Nothing was deleted, because this device could not keep a last copy. Save a backup first, or delete the copies as well.';
 
 /** Where progress is stored, how other programs can get it, and how the learner can delete it. */
-export function createKeepingModel({ progress, content, device, snapshots }: Services) {
+export function createKeepingModel({ progress, content, device, snapshots, sync }: Services) {
   const { state, set } = stateOf<KeepingState>({
     summary: null,
     storage: null,
@@ -76,6 +80,10 @@ export function createKeepingModel({ progress, content, device, snapshots }: Ser
     deleteEverything: (withCopies: boolean) =>
       alone(async () => {
         if (!withCopies && !(await snapshots.take('deletion'))) return { deleted: { isGood: false, words: NO_COPY } };
+        // Otherwise the next sync would bring everything back.
+        const wasSyncing = sync.isOn();
+        if (wasSyncing) await (await sync.open()).disconnect();
+        keepText('localStorage', 'carriesFiles', null);
         device.forgetLog();
         const result = await progress.deleteEverything();
         if (!result.ok) return { deleted: { isGood: false, words: backupFaultWords(result.fault) } };
@@ -85,7 +93,7 @@ export function createKeepingModel({ progress, content, device, snapshots }: Ser
         device.saveFirstPaint({ ...defaultSettings, isReturning: false });
         device.setBadge(0);
         shortcutsEnabled.value = true;
-        return { deleted: { isGood: true, words: 'Everything has been deleted from this device.' }, exported: null };
+        return { deleted: { isGood: true, words: DELETED + (wasSyncing ? COPIES_REMAIN : '') }, exported: null };
       }),
   };
 }

@@ -6,3 +6,11 @@ export const corsRuleFor = (origin: string): Readonly<Record<string, readonly st
   ExposeHeaders: ['ETag'],
   MaxAgeSeconds: 7200,
 });
+
+/** The same for Gitea, as lines of its configuration. */
+export const giteaCorsFor = (origin: string): readonly string[] => [
+  '[cors]',
+  'ENABLED = true',
+  `ALLOW_DOMAIN = ${origin}`,
+  'HEADERS = Authorization,Content-Type',
+];

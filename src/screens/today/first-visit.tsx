@@ -117,6 +117,9 @@ export function FirstVisit({ track: { hook, modules, subject }, answered, onAnsw
           <Button variant="quiet" href={href('/you/settings/#backup')}>
             Restore a backup
           </Button>
+          <Button variant="quiet" href={href('/you/sync/')}>
+            Join your other device
+          </Button>
         </div>
       </section>
     </>

@@ -5,6 +5,7 @@ import type { StorageFault } from '#services/study/progress-service.ts';
 import { RecentDaysRow } from '#features/memory/recent-days-row.tsx';
 import { InstallOffer, ProgressFromSafari, useIsAtRisk } from '#features/saving/install-offer.tsx';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { KeepInStep } from '#features/sync/keep-in-step.tsx';
 import { OfferSheet } from './offer-sheet.tsx';
 import styles from './returning.module.css';
 import { BestStepSheet, CardsDone, OtherSteps } from './step-sheets.tsx';
@@ -52,6 +53,7 @@ export function Returning({ track, placeholder, onVisitor }: ReturningProps) {
             <section class="stack">
               <RecentDaysRow rows={state.day.days} today={state.day.today} />
             </section>
+            <KeepInStep />
           </div>
         </div>
       )}

@@ -6,6 +6,10 @@
 const plainNames = {
   database: 'quorum',
   labDatabase: 'quorum-lab',
+  syncDatabase: 'quorum-sync',
+  syncCode: 'quorum.sync-code',
+  syncStatus: 'quorum.sync-status',
+  carriesFiles: 'quorum.carries-files',
   channel: 'quorum',
   firstPaint: 'quorum.first',
   chunkReload: 'quorum.reloaded',

@@ -28,6 +28,7 @@ export const addresses = [
   'you/notes/',
   'you/record/',
   'you/settings/',
+  'you/sync/',
   'you/sources/',
   'no-such-page/',
 ] as const;

@@ -1,0 +1,22 @@
+import { momentWords } from '#features/backup/backup-words.ts';
+import type { Instant } from '#scheduling/study-day.ts';
+import type { SyncProblem, SyncState } from '#services/sync/sync-service.ts';
+
+export const workedWords = ({ worked }: SyncState, now: Instant): string =>
+  worked ? `Synced ${momentWords(worked.at, now)}` : 'Not synced yet';
+
+const reasons: Partial<Record<SyncProblem['kind'], string>> = {
+  offline: 'offline now',
+  unreachable: 'no connection now',
+  busy: 'will try again',
+  'rate-limit': 'will try again',
+  'bad-token': 'needs a new token',
+};
+
+/** The line on Today. It does not change while a sync runs, so that nothing flickers there. */
+export function lineWords(state: SyncState, now: Instant): string {
+  const { failed, worked } = state;
+  const hasTrouble = failed !== undefined || (worked?.troubles.length ?? 0) > 0;
+  const reason = (failed && reasons[failed.problem.kind]) ?? 'needs your attention';
+  return workedWords(state, now) + (hasTrouble ? ` · ${reason}` : '');
+}

@@ -1,0 +1,92 @@
+import { useMemo, useState } from 'preact/hooks';
+import { encode } from 'uqr';
+import { Part } from '#features/page/you-page.tsx';
+import { useServices } from '#services/services.ts';
+import { codeOf } from '#services/sync/pairing-code.ts';
+import type { Pairing, SyncService } from '#services/sync/sync-service.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { copyText } from '#ui/controls/copy-text.ts';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import styles from './sync-screen.module.css';
+
+const FILE_NAME = 'quorum-sync-code.txt';
+
+/** Shows the code only on request, because it is a password, and asks the learner to keep it until they have. */
+export function CodePart({ sync, pairing }: { readonly sync: SyncService; readonly pairing: Pairing }) {
+  const { device } = useServices();
+  const [isShown, setShown] = useState(false);
+  const { isCodeKept = false } = sync.state.value;
+  const code = codeOf(pairing);
+  const save = () => {
+    const about = 'To get your progress back, open Quorum, go to You, Sync, and paste this code. Keep it secret.';
+    device.saveFile(FILE_NAME, 'text/plain', `${about}\n\n${code}\n`);
+    announce(`Saved as ${FILE_NAME}.`);
+  };
+  const confirm = () => {
+    sync.confirmCodeKept();
+    setShown(false);
+  };
+  return (
+    <Part title="Your code">
+      <Sheet tone={isCodeKept ? 'plain' : 'wash'}>
+        <p>
+          {!isCodeKept && <b>Keep the code in your password manager. </b>}
+          It adds another device, and it is your recovery key: if you lose all your devices, nothing else can decrypt
+          your progress.
+        </p>
+        <Button variant={isCodeKept ? 'plain' : 'go'} onClick={() => setShown(true)}>
+          Show the code
+        </Button>
+      </Sheet>
+      <Dialog
+        title="Your code"
+        isOpen={isShown}
+        onClose={() => setShown(false)}
+        actions={
+          <>
+            <Button onClick={() => void copyText(code)}>Copy</Button>
+            <Button onClick={save}>Save as a file</Button>
+            {!isCodeKept && (
+              <Button variant="go" onClick={confirm}>
+                I have kept it
+              </Button>
+            )}
+          </>
+        }
+      >
+        <p>Scan it in Quorum on your other device, under You, Sync. Anybody who sees it can use your storage.</p>
+        <QrCode text={code} />
+        <div class="field">
+          <textarea
+            class={styles.code}
+            aria-label="Code"
+            readOnly
+            rows={2}
+            value={code}
+            onFocus={(event) => event.currentTarget.select()}
+          />
+        </div>
+      </Dialog>
+    </Part>
+  );
+}
+
+/** Always black on white, because cameras read that best. */
+function QrCode({ text }: { readonly text: string }) {
+  const { data, size } = useMemo(() => encode(text, { ecc: 'L', border: 4 }), [text]);
+  const squares = data.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')));
+  return (
+    <svg
+      class={styles.qr}
+      viewBox={`0 0 ${size} ${size}`}
+      role="img"
+      aria-label="The code as a QR code"
+      shape-rendering="crispEdges"
+    >
+      <rect width={size} height={size} fill="#fff" />
+      <path d={squares.join('')} fill="#000" />
+    </svg>
+  );
+}

@@ -1,0 +1,69 @@
+import { useState } from 'preact/hooks';
+import { Part } from '#features/page/you-page.tsx';
+import { webAddressOf } from '#services/sync/place-fields.ts';
+import type { Pairing, SyncService } from '#services/sync/sync-service.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { JoinForm } from './join-form.tsx';
+import { PlaceForm } from './place-form.tsx';
+import styles from './sync-screen.module.css';
+
+interface ConnectionPartProps {
+  readonly sync: SyncService;
+  readonly pairing: Pairing;
+  readonly onDisconnected: () => void;
+}
+
+/** Where this device syncs to, and the ways to change or end that. */
+export function ConnectionPart({ sync, pairing, onDisconnected }: ConnectionPartProps) {
+  const [open, setOpen] = useState<'change' | 'join' | 'off' | null>(null);
+  const close = () => setOpen(null);
+  const token = pairing.place.kind === 's3' ? 'access key' : 'token';
+  const onConnected = () => {
+    close();
+    announce('The connection works, and Quorum is syncing.');
+  };
+  const switchOff = () => {
+    void sync.disconnect();
+    onDisconnected();
+  };
+  return (
+    <Part title="Storage">
+      <Sheet>
+        <p class={styles.long}>{webAddressOf(pairing.place)}</p>
+        <div class="ways">
+          <Button onClick={() => setOpen('change')}>Change {token} or address</Button>
+          <Button onClick={() => setOpen('join')}>Enter another code</Button>
+          <Button onClick={() => setOpen('off')}>Switch sync off…</Button>
+        </div>
+      </Sheet>
+      <Dialog title={`Change ${token} or address`} isOpen={open === 'change'} onClose={close}>
+        <p>This gives you a new code. Enter it on your other devices, and keep it in place of the old one.</p>
+        <PlaceForm sync={sync} earlier={pairing} onConnected={onConnected} />
+      </Dialog>
+      <Dialog title="Enter another code" isOpen={open === 'join'} onClose={close}>
+        <JoinForm sync={sync} onConnected={onConnected} />
+      </Dialog>
+      <Dialog
+        title="Switch sync off?"
+        isOpen={open === 'off'}
+        onClose={close}
+        actions={
+          <>
+            <Button onClick={close}>Cancel</Button>
+            <Button variant="go" onClick={switchOff}>
+              Switch off
+            </Button>
+          </>
+        }
+      >
+        <p>
+          This device forgets the {token} and the encryption key, so you need the code to join again. Your progress
+          stays here, in the storage and on your other devices.
+        </p>
+      </Dialog>
+    </Part>
+  );
+}

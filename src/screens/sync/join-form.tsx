@@ -1,0 +1,90 @@
+import { useId, useState } from 'preact/hooks';
+import { type Outcome, OutcomeNotice } from '#features/backup/outcome-notice.tsx';
+import { readCode } from '#services/sync/pairing-code.ts';
+import { webAddressOf } from '#services/sync/place-fields.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import { Deferred } from '#ui/layout/deferred.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { CorsSettings } from './instructions.tsx';
+import { PlaceForm } from './place-form.tsx';
+import { codeFaultWords } from './problem-words.ts';
+import styles from './sync-screen.module.css';
+import { type ConnectingProps, useConnecting } from './use-connecting.ts';
+
+const loadScanner = async () => (await import('./qr-scanner.tsx')).QrScanner;
+
+/** A code that was kept for long may name a token that has expired, or an old address, while its key is still good. */
+const outdated: ReadonlySet<string> = new Set(['bad-token', 'forbidden', 'not-found', 'moved', 'unreachable']);
+
+/** Joins with a code that is scanned or pasted. The learner sees where it leads before anything is sent there. */
+export function JoinForm(props: ConnectingProps) {
+  const id = useId();
+  const [text, setText] = useState('');
+  const [isScanning, setScanning] = useState(false);
+  const [refusal, setRefusal] = useState<Outcome | null>(null);
+  const { isBusy, failure, connect } = useConnecting(props);
+  const read = readCode(text);
+  const enter = (code: string) => {
+    setText(code);
+    setRefusal(null);
+  };
+  const onScanned = (code: string) => {
+    const scanned = readCode(code);
+    enter(code);
+    setScanning(false);
+    if (scanned.ok) announce(`The code was read. Choose Join to sync with ${webAddressOf(scanned.value.place)}.`);
+    else setRefusal({ isGood: false, words: codeFaultWords[scanned.fault] });
+  };
+  const join = (event: Event) => {
+    event.preventDefault();
+    if (read.ok) void connect(read.value, true);
+    else setRefusal({ isGood: false, words: codeFaultWords[read.fault] });
+  };
+  return (
+    <>
+      <form class="stack loose" onSubmit={join}>
+        <Button onClick={() => setScanning(true)}>Scan the code</Button>
+        <div class="field">
+          <label for={id}>Or paste the code</label>
+          <textarea
+            id={id}
+            class={styles.code}
+            rows={2}
+            autoComplete="off"
+            autoCapitalize="off"
+            spellcheck={false}
+            value={text}
+            onInput={(event) => enter(event.currentTarget.value)}
+          />
+        </div>
+        {read.ok && (
+          <p class={styles.long} id={`${id}-place`}>
+            Your progress will be synced with <b>{webAddressOf(read.value.place)}</b>. What is on this device is kept.
+          </p>
+        )}
+        <Button
+          type="submit"
+          variant={read.ok ? 'go' : 'plain'}
+          isOff={isBusy}
+          describedBy={read.ok ? `${id}-place` : undefined}
+        >
+          {isBusy ? 'Testing the connection…' : 'Join'}
+        </Button>
+        <OutcomeNotice outcome={refusal ?? failure} />
+      </form>
+      {failure?.kind === 'no-cors' && <CorsSettings kind={failure.pairing.place.kind} />}
+      {failure && outdated.has(failure.kind) && (
+        <>
+          <p>The code also holds the key to your progress, so you can correct the rest here and still join.</p>
+          <PlaceForm {...props} earlier={failure.pairing} />
+        </>
+      )}
+      <Dialog title="Scan the code" isOpen={isScanning} onClose={() => setScanning(false)}>
+        <Deferred load={loadScanner} props={{ onScanned }}>
+          <p class="quiet">Loading the scanner…</p>
+        </Deferred>
+      </Dialog>
+    </>
+  );
+}

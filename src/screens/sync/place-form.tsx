@@ -1,0 +1,113 @@
+import { useId, useState } from 'preact/hooks';
+import { OutcomeNotice } from '#features/backup/outcome-notice.tsx';
+import { newKey } from '#services/sync/pairing-code.ts';
+import { type FieldFault, fieldsOf, type PlaceFields, placeFrom } from '#services/sync/place-fields.ts';
+import type { Pairing, Place } from '#services/sync/sync-service.ts';
+import { OptionList } from '#ui/answers/option-list.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { CorsSettings, Instructions } from './instructions.tsx';
+import { codeFaultWords } from './problem-words.ts';
+import styles from './sync-screen.module.css';
+import { type ConnectingProps, useConnecting } from './use-connecting.ts';
+
+type Kind = Place['kind'];
+
+interface Field {
+  readonly name: keyof PlaceFields;
+  readonly label: string;
+  readonly hint?: string;
+}
+
+const kinds: readonly { readonly id: Kind; readonly text: string }[] = [
+  { id: 'github', text: 'A repository on GitHub' },
+  { id: 'gitea', text: 'A repository on Gitea' },
+  { id: 's3', text: 'An S3-compatible bucket' },
+];
+
+const token: Field = { name: 'secret', label: 'Token' };
+const fieldsByKind: Readonly<Record<Kind, readonly Field[]>> = {
+  github: [{ name: 'address', label: 'Repository', hint: 'For example https://github.com/you/quorum-progress' }, token],
+  gitea: [
+    { name: 'address', label: 'Repository', hint: 'For example https://git.example.org/you/quorum-progress' },
+    token,
+  ],
+  s3: [
+    { name: 'address', label: 'Bucket address', hint: 'For example https://s3.eu-west-1.amazonaws.com/my-bucket' },
+    { name: 'region', label: 'Region', hint: 'Leave it empty if the address names it, or if your service has none.' },
+    { name: 'accessKeyId', label: 'Access key ID' },
+    { name: 'secret', label: 'Secret access key' },
+  ],
+};
+
+const blank: PlaceFields = { address: '', region: '', accessKeyId: '', secret: '' };
+
+function faultWords({ field, kind }: FieldFault): string {
+  if (kind === 'missing') return 'Fill this in.';
+  if (kind === 'insecure') return codeFaultWords.insecure;
+  return field === 'address'
+    ? 'This address is incomplete, or has something that does not belong in it.'
+    : 'This has a space or another character that does not belong in it. Copy it again.';
+}
+
+/** Asks where the storage is. With an `earlier` pairing, it changes that one and keeps its key. */
+export function PlaceForm({ earlier, ...props }: ConnectingProps & { readonly earlier?: Pairing }) {
+  const id = useId();
+  const [kind, setKind] = useState<Kind>(earlier?.place.kind ?? 'github');
+  const [fields, setFields] = useState(earlier ? fieldsOf(earlier.place) : blank);
+  const [faults, setFaults] = useState<readonly FieldFault[]>([]);
+  // A test whose answer was lost may have left a file, so the next one has to use the same key.
+  const [key] = useState(() => earlier?.key ?? newKey());
+  const { isBusy, failure, connect } = useConnecting(props);
+  const submit = (event: Event) => {
+    event.preventDefault();
+    const place = placeFrom(kind, fields);
+    setFaults(place.ok ? [] : place.fault);
+    if (place.ok) void connect({ place: place.value, key }, false);
+    // The field gets the focus once it is described by its fault.
+    else setTimeout(() => document.getElementById(`${id}-${place.fault[0]?.field}`)?.focus());
+  };
+  const choose = (chosen: string) => {
+    setKind(chosen as Kind);
+    setFaults([]);
+  };
+  return (
+    <form class="stack loose" onSubmit={submit} noValidate>
+      {!earlier && (
+        <>
+          <p id={id}>Where do you want to store your progress?</p>
+          <OptionList labelledBy={id} options={kinds} chosen={kind} onChoose={choose} />
+          <Instructions kind={kind} />
+        </>
+      )}
+      {fieldsByKind[kind].map(({ name, label, hint }) => {
+        const fault = faults.find(({ field }) => field === name);
+        const note = [fault && faultWords(fault), hint].filter(Boolean).join(' ');
+        return (
+          <div class="field" key={name}>
+            <label for={`${id}-${name}`}>{label}</label>
+            <input
+              id={`${id}-${name}`}
+              {...(name === 'secret' ? { type: 'password' } : { type: 'text' })}
+              inputMode={name === 'address' ? 'url' : 'text'}
+              autoComplete="off"
+              autoCapitalize="off"
+              spellcheck={false}
+              value={fields[name]}
+              aria-invalid={fault !== undefined}
+              aria-describedby={`${id}-${name}-note`}
+              onInput={({ currentTarget: { value } }) => setFields((before) => ({ ...before, [name]: value }))}
+            />
+            <p class={fault ? styles.fault : `quiet ${styles.long}`} id={`${id}-${name}-note`} hidden={note === ''}>
+              {note}
+            </p>
+          </div>
+        );
+      })}
+      <Button type="submit" variant="go" isOff={isBusy}>
+        {isBusy ? 'Testing the connection…' : earlier ? 'Test and save' : 'Test and switch on'}
+      </Button>
+      <OutcomeNotice outcome={failure} />
+      {earlier && failure?.kind === 'no-cors' && <CorsSettings kind={kind} />}
+    </form>
+  );
+}

@@ -1,0 +1,85 @@
+/** Says what went wrong with a sync, and what the learner can do about it. */
+import { backupFaultWords } from '#features/backup/backup-words.ts';
+import { counted } from '#features/words/counted.ts';
+import type { CodeFault } from '#services/sync/pairing-code.ts';
+import { webAddressOf } from '#services/sync/place-fields.ts';
+import type { Place, SyncProblem, SyncStatus } from '#services/sync/sync-service.ts';
+
+export function problemWords(problem: SyncProblem, place: Place): string {
+  const { host } = new URL(webAddressOf(place));
+  const isBucket = place.kind === 's3';
+  const [storage, token] = isBucket ? ['bucket', 'access key'] : ['repository', 'token'];
+  switch (problem.kind) {
+    case 'offline':
+      return 'This device is offline. Your progress is safe here, and can be synced when the network is back.';
+    case 'unreachable':
+      return `${host} does not answer. Check the address, and whether this network can reach it.`;
+    case 'no-cors':
+      return `${host} answers, but does not let this site read the answer. ${corsRemedies[place.kind]}`;
+    case 'insecure':
+      return codeFaultWords.insecure;
+    case 'moved':
+      return `The ${storage} has moved or was renamed. Enter its new address${isBucket ? ', with its region' : ''}.`;
+    case 'bad-token':
+      return `${host} does not accept the ${token}, which may be mistyped, expired or revoked. Enter a new one.`;
+    case 'forbidden':
+      return `The ${token} may not read and write this ${storage}. ${permissionRemedies[place.kind]}`;
+    case 'not-found':
+      return `${host} has no such ${storage}, or hides it from this ${token}. Check the address, and what the ${token} may access.`;
+    case 'public-repository':
+      return 'This repository is public, so anybody could see when you study. Make it private, and try again.';
+    case 'wrong-region':
+      return 'The bucket is in another region. Look its region up, and enter that.';
+    case 'wrong-clock':
+      return `${host} refuses requests because this device’s clock is wrong. Set the date and time, and try again.`;
+    case 'rate-limit':
+      return `${host} has had too many requests, and asks for a pause of ${counted(Math.ceil(problem.waitMs / 60_000), 'minute')}. Nothing is lost, and sync can go on after that.`;
+    case 'busy':
+      return `${host} could not handle the request (status ${problem.status}). This usually passes, so try again later.`;
+    case 'storage-full':
+      return `The ${storage} is full, or takes no file of this size. Make room there, or raise the server’s limit for uploads.`;
+    case 'too-large':
+      return `The ${storage} holds more than Quorum reads. Use a ${storage} that is only for Quorum.`;
+    case 'unexpected':
+      return `${host} does not answer like a ${storage} (status ${problem.status}). Check the address and the kind of storage.`;
+    case 'wrong-key':
+      return `This ${storage} holds progress that was encrypted with another key. Join with the code from the device that wrote it, or delete the folder “quorum” there to start afresh.`;
+    case 'device':
+      return backupFaultWords(problem.fault);
+    case 'no-worker':
+      return 'Sync could not be started on this device. Reload the page, and accept an update if one is offered.';
+  }
+}
+
+const corsRemedies: Readonly<Record<Place['kind'], string>> = {
+  github: 'GitHub itself allows every site, so a proxy or a browser extension may be in the way.',
+  gitea: 'Its administrator has to switch CORS on, with the settings shown here.',
+  s3: 'Check the bucket’s name, and give it the CORS rule shown here.',
+};
+
+const permissionRemedies: Readonly<Record<Place['kind'], string>> = {
+  github: 'Give it the permission “Contents: Read and write”, and make sure that the default branch is not protected.',
+  gitea: 'Give it the permission “repository: Read and Write”, and make sure that the default branch is not protected.',
+  s3: 'Allow it to list the bucket, and to get and put objects in the folder “quorum”.',
+};
+
+type Trouble = NonNullable<SyncStatus['worked']>['troubles'][number]['trouble'];
+
+export const troubleWords: Readonly<Record<Trouble, string>> = {
+  damaged:
+    'A file in the storage is damaged, and everything else was synced. The device that wrote the file replaces it at its next sync. If you no longer have that device, delete the file.',
+  'too-large': 'A file in the storage is larger than any that Quorum writes, so it was skipped. You can delete it.',
+  'newer-format':
+    'A newer version of Quorum has written a file that this one cannot read. Update Quorum on this device.',
+  partly:
+    'A file has entries that this version cannot use. They stay in the storage, and are read again after an update.',
+  'other-key':
+    'The storage also has files that were encrypted with another key. Enter this device’s code on the device that wrote them, and then delete them.',
+};
+
+export const codeFaultWords: Readonly<Record<CodeFault, string>> = {
+  'not-a-code': 'This is not a sync code, which begins with “QUORUM”. Your other device shows it under You, Sync.',
+  damaged: 'This code is incomplete or has a typo. Copy all of it again, or scan it.',
+  newer: 'This code comes from a newer version of Quorum. Update Quorum on this device first.',
+  insecure: 'Quorum syncs only over HTTPS, or with a server on this device. Use an address that begins with https://.',
+};

@@ -1,0 +1,100 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { entries } from '#features/backup/backup-words.ts';
+import { Part } from '#features/page/you-page.tsx';
+import { workedWords } from '#features/sync/status-words.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { useServices } from '#services/services.ts';
+import type { Place, SyncService, SyncState } from '#services/sync/sync-service.ts';
+import { Rail } from '#ui/charts/rail.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { Notice } from '#ui/layout/notice.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { CorsSettings } from './instructions.tsx';
+import { problemWords, troubleWords } from './problem-words.ts';
+import styles from './sync-screen.module.css';
+
+interface StatusPartProps {
+  readonly sync: SyncService;
+  readonly place: Place;
+  /** Whether the learner has just switched sync on. */
+  readonly isNew: boolean;
+}
+
+const steps = {
+  download: { words: 'Downloading…', from: 0, share: 0.5 },
+  merge: { words: 'Adding to your progress…', from: 0.5, share: 0.3 },
+  upload: { words: 'Uploading…', from: 0.8, share: 0.2 },
+} as const;
+
+/** How many files with one kind of trouble are named. */
+const FILES_NAMED = 3;
+
+export function StatusPart({ sync, place, isNew }: StatusPartProps) {
+  const { clock } = useServices();
+  const state = sync.state.value;
+  const { isRunning, progress, worked, failed } = state;
+  const heading = useRef<HTMLHeadingElement>(null);
+  const [isAwaited, setAwaited] = useState(false);
+  const summary = `${workedWords(state, clock.now())}.${failed ? '' : transferWords(state)}`;
+  const problem = failed && problemWords(failed.problem, place);
+  const troubles = [...new Set(worked?.troubles.map(({ trouble }) => trouble))];
+  useEffect(() => {
+    if (isNew) heading.current?.focus();
+    setAwaited(isNew);
+  }, [isNew]);
+  // Only a sync that the learner has asked for is announced.
+  useEffect(() => {
+    if (!isAwaited || isRunning) return;
+    announce(problem ?? [summary, ...troubles.map((trouble) => troubleWords[trouble])].join(' '));
+    setAwaited(false);
+  }, [isAwaited, isRunning]);
+  const syncNow = () => {
+    void sync.syncNow();
+    setAwaited(true);
+  };
+  const step = progress && steps[progress.step];
+  return (
+    <Part title="Sync is on" headingRef={heading}>
+      <Sheet>
+        <div class={`stack ${styles.status}`}>
+          <p>{isRunning ? (step?.words ?? 'Syncing…') : summary}</p>
+          {isRunning && <Rail value={step ? step.from + step.share * progress.fraction : 0} label="Sync" />}
+        </div>
+        <div class="ways">
+          <Button isOff={isRunning} onClick={syncNow}>
+            Sync now
+          </Button>
+          {isNew && state.isCodeKept && (
+            <Button variant="go" href={href('/')}>
+              Go to Today
+            </Button>
+          )}
+        </div>
+        {problem && <Notice tone={failed.problem.kind === 'offline' ? 'plain' : 'bad'}>{problem}</Notice>}
+        {failed?.problem.kind === 'no-cors' && <CorsSettings kind={place.kind} />}
+        {troubles.map((kind) => {
+          const names =
+            worked?.troubles.filter(({ trouble }) => trouble === kind).map(({ name }) => `quorum/${name}`) ?? [];
+          return (
+            <Notice key={kind} tone="bad">
+              {troubleWords[kind]}
+              <p class={styles.long}>
+                {names.slice(0, FILES_NAMED).join(', ')}
+                {names.length > FILES_NAMED && ` and ${names.length - FILES_NAMED} more`}
+              </p>
+            </Notice>
+          );
+        })}
+        <p class="quiet">Quorum syncs when you open it, after you have studied, and when the network comes back.</p>
+      </Sheet>
+    </Part>
+  );
+}
+
+function transferWords({ worked }: SyncState): string {
+  if (worked === undefined) return '';
+  const { received, sent } = worked;
+  if (received > 0) return ` Received ${entries(received)}${sent > 0 ? ` and sent ${sent}` : ''}.`;
+  return sent > 0 ? ` Sent ${entries(sent)}.` : ' There was nothing new.';
+}

@@ -1,0 +1,74 @@
+import { useState } from 'preact/hooks';
+import type { Screen } from '#features/page/screen.ts';
+import { Part, YouPage } from '#features/page/you-page.tsx';
+import { useSync } from '#features/sync/use-sync.ts';
+import { Notice } from '#ui/layout/notice.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
+import { CodePart } from './code-part.tsx';
+import { ConnectionPart } from './connection-part.tsx';
+import { JoinForm } from './join-form.tsx';
+import { PlaceForm } from './place-form.tsx';
+import { StatusPart } from './status-part.tsx';
+
+export const syncScreen: Screen<null> = {
+  load: async () => null,
+  title: () => 'Sync',
+  View: SyncView,
+};
+
+/** Sets sync up or joins it, and shows how it goes once it is on. */
+function SyncView() {
+  const sync = useSync();
+  // What the learner did last. The part that appears then takes the focus, because the button has gone.
+  const [done, setDone] = useState<'connected' | 'disconnected' | null>(null);
+  const onConnected = () => setDone('connected');
+  if (sync === null) return <YouPage title="Sync" notice={null} children={null} />;
+  if (!isSecureContext) {
+    const words = 'Sync needs this site to be served over HTTPS, because browsers offer encryption only there.';
+    return <YouPage title="Sync" notice={<Notice tone="bad">{words}</Notice>} children={null} />;
+  }
+  const { pairing } = sync.state.value;
+  if (pairing !== null) {
+    return (
+      <YouPage title="Sync" notice={null}>
+        <div class="stack" key="status">
+          <StatusPart sync={sync} place={pairing.place} isNew={done === 'connected'} />
+          <CodePart sync={sync} pairing={pairing} />
+        </div>
+        <div class="stack" key="connection">
+          <ConnectionPart sync={sync} pairing={pairing} onDisconnected={() => setDone('disconnected')} />
+        </div>
+      </YouPage>
+    );
+  }
+  const introduction = (
+    <p tabIndex={-1} key={done} ref={done === 'disconnected' ? focusOnce : null}>
+      {done === 'disconnected'
+        ? 'Sync is off on this device. Your progress is still here, in the storage and on your other devices.'
+        : 'Sync keeps your phone and your laptop in step, through storage that you already have. Your progress is encrypted before it leaves this device, and Quorum still has no account and no server.'}
+    </p>
+  );
+  return (
+    <YouPage title="Sync" notice={introduction}>
+      <div class="stack">
+        <Part title="Join with a code">
+          <Sheet>
+            <p>
+              If sync is on elsewhere, show the code on that device under You, Sync. A code that you saved works too.
+            </p>
+            <JoinForm sync={sync} onConnected={onConnected} />
+          </Sheet>
+        </Part>
+      </div>
+      <div class="stack">
+        <Part title="Set up the first device">
+          <Sheet>
+            <PlaceForm sync={sync} onConnected={onConnected} />
+          </Sheet>
+        </Part>
+      </div>
+    </YouPage>
+  );
+}
+
+const focusOnce = (element: HTMLElement | null): void => element?.focus();

@@ -1,0 +1,38 @@
+import { useState } from 'preact/hooks';
+import type { Outcome } from '#features/backup/outcome-notice.tsx';
+import type { Pairing, SyncProblem, SyncService } from '#services/sync/sync-service.ts';
+import { announce } from '#ui/layout/live-region.tsx';
+import { problemWords } from './problem-words.ts';
+
+export interface ConnectingProps {
+  readonly sync: SyncService;
+  readonly onConnected: () => void;
+}
+
+interface Connecting {
+  readonly isBusy: boolean;
+  /** Why the last attempt has failed. */
+  readonly failure: (Outcome & { readonly kind: SyncProblem['kind']; readonly pairing: Pairing }) | null;
+  readonly connect: (pairing: Pairing, isCodeKept: boolean) => Promise<void>;
+}
+
+/** Tests a connection for a form, and switches sync on if it works. */
+export function useConnecting({ sync, onConnected }: ConnectingProps): Connecting {
+  const [isBusy, setBusy] = useState(false);
+  const [failure, setFailure] = useState<Connecting['failure']>(null);
+  const connect: Connecting['connect'] = async (pairing, isCodeKept) => {
+    if (isBusy) return;
+    setBusy(true);
+    setFailure(null);
+    announce('Testing the connection.');
+    const connected = await sync.connect(pairing, isCodeKept).finally(() => setBusy(false));
+    if (connected.ok) return onConnected();
+    setFailure({
+      isGood: false,
+      words: problemWords(connected.fault, pairing.place),
+      kind: connected.fault.kind,
+      pairing,
+    });
+  };
+  return { isBusy, failure, connect };
+}

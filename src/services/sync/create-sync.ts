@@ -1,0 +1,198 @@
+/** Decides when a sync runs, and keeps its outcome. The sync itself happens in a worker. */
+import { signal } from '@preact/signals';
+import { failed, ok, type Result } from '#base/result.ts';
+import type { Services } from '#services/services.ts';
+import type { StoredKnownFiles } from '#sync/known-files.ts';
+import type { SyncProgress, SyncReport } from '#sync/sync-parts.ts';
+import type { SyncRequest } from '#workers/sync-worker.ts';
+import { codeOf, readCode } from './pairing-code.ts';
+import type { SyncProblem, SyncService, SyncState, SyncStatus } from './sync-service.ts';
+
+export type RunTask = (
+  request: Omit<SyncRequest, 'names'>,
+  onProgress: (progress: SyncProgress) => void,
+  stop: AbortSignal,
+) => Promise<Result<SyncReport | null, SyncProblem>>;
+
+export interface SyncDependencies extends Pick<Services, 'progress' | 'clock' | 'device'> {
+  readonly build: string;
+  /** Texts that all tabs share. `write` returns whether the text is kept. */
+  readonly kept: {
+    readonly read: (name: 'syncCode' | 'syncStatus') => string | null;
+    readonly write: (name: 'syncCode' | 'syncStatus', text: string | null) => boolean;
+  };
+  readonly runTask: RunTask;
+  /** Runs `work` while no other tab syncs. */
+  readonly alone: <Value>(work: () => Promise<Value>) => Promise<Value>;
+  readonly knownFiles: Pick<StoredKnownFiles, 'holdsAny' | 'clear'>;
+  /** Writes what the learner has done so far to the log. */
+  readonly finishWriting: () => Promise<unknown>;
+  readonly setTimer: (run: () => void, ms: number) => () => void;
+}
+
+export interface RunningSync extends SyncService {
+  /** Something suggests that the storage may have changed, or can be reached again. */
+  readonly syncAutomatically: () => Promise<void>;
+  /** Another tab has changed the kept texts. */
+  readonly reread: () => void;
+}
+
+/** Each upload is a commit in a repository, so we wait for a pause in studying instead of sending every answer. */
+const PAUSE_MS = 45_000;
+const FIRST_RETRY_MS = 30_000;
+const LONGEST_RETRY_MS = 30 * 60_000;
+
+/** These pass by themselves. The others need the learner, or the network's return, so no timer repeats them. */
+const passing: ReadonlySet<SyncProblem['kind']> = new Set(['unreachable', 'no-cors', 'busy', 'rate-limit']);
+
+export function createSync(dependencies: SyncDependencies): RunningSync {
+  const { progress, clock, device, build, kept, runTask, alone, knownFiles, finishWriting, setTimer } = dependencies;
+  const state = signal<SyncState>({ ...readKept(kept), isRunning: false, progress: null });
+  const show = (change: Partial<SyncState>): void => void (state.value = { ...state.value, ...change });
+  let stop = new AbortController();
+  let running: Promise<void> | null = null;
+  /** The sync that has been asked for and has not begun. */
+  let wanted: { readonly isThorough: boolean } | null = null;
+  let failures = 0;
+  let [cancelRetry, cancelPause] = [(): void => {}, (): void => {}];
+
+  const reread = (): void => {
+    const { isRunning, progress: done, pairing } = state.value;
+    state.value = { ...readKept(kept), isRunning, progress: done };
+    if (JSON.stringify(pairing) !== JSON.stringify(state.value.pairing)) stop.abort();
+  };
+  const keepStatus = (status: SyncStatus): void => {
+    const isKept = kept.write('syncStatus', JSON.stringify(status));
+    if (isKept) reread();
+    else show(status);
+  };
+
+  async function syncOnce(isAsked: boolean): Promise<void> {
+    reread();
+    const { pairing, worked, failed: last } = state.value;
+    if (pairing === null) return;
+    const waitMs = timeToWait(last, clock.now().at);
+    if (waitMs > 0) return retryIn(waitMs);
+    const { signal: stopped } = (stop = new AbortController());
+    // The page opens the database first, because only it keeps a copy before an upgrade.
+    await Promise.all([progress.summary(), finishWriting()]);
+    const task = { isThorough: isAsked || worked?.build !== build };
+    const result = await runTask({ pairing, task }, (done) => show({ progress: done }), stopped);
+    reread();
+    if (stopped.aborted) return;
+    const [{ at }, isCodeKept] = [clock.now(), state.value.isCodeKept === true];
+    if (!result.ok) {
+      const failure = { problem: result.fault, at };
+      keepStatus({ ...(worked && { worked }), failed: failure, isCodeKept });
+      const backoffMs = Math.min(LONGEST_RETRY_MS, FIRST_RETRY_MS * 2 ** failures++);
+      if (passing.has(result.fault.kind)) retryIn(Math.max(backoffMs, timeToWait(failure, at)));
+    } else if (result.value !== null) {
+      failures = 0;
+      keepStatus({ worked: { ...result.value, at, build }, isCodeKept });
+      if (result.value.received > 0) await acceptReceived();
+    }
+  }
+
+  function retryIn(ms: number): void {
+    cancelRetry();
+    cancelRetry = setTimer(() => void request(false), ms);
+  }
+
+  async function acceptReceived(): Promise<void> {
+    device.saveFirstPaint({ isReturning: true });
+    const log = await progress.summary();
+    device.acceptLog(log.ok ? log.value : undefined);
+  }
+
+  /** Requests that come during a sync are all answered by one more. */
+  function request(isThorough: boolean): Promise<void> {
+    if (state.value.pairing === null) return Promise.resolve();
+    wanted = { isThorough: isThorough || wanted?.isThorough === true };
+    return (running ??= runWanted());
+  }
+
+  const isWanted = (): boolean => wanted !== null;
+
+  async function runWanted(): Promise<void> {
+    show({ isRunning: true });
+    try {
+      do {
+        await alone(() => {
+          const isAsked = wanted?.isThorough === true;
+          wanted = null;
+          cancelRetry();
+          return syncOnce(isAsked);
+        });
+      } while (isWanted());
+    } finally {
+      running = null;
+      show({ isRunning: false, progress: null });
+    }
+  }
+
+  /** GitHub locks an account out after many requests with a bad token, so only the learner repeats those. */
+  const syncAutomatically = async (): Promise<void> => {
+    if (state.value.failed?.problem.kind !== 'bad-token') await request(false);
+  };
+
+  async function syncChanges(): Promise<void> {
+    if (state.value.pairing === null) return;
+    await Promise.all([running, finishWriting()]);
+    const log = await progress.summary();
+    if (log.ok && log.value.events !== state.value.worked?.stored) await syncAutomatically();
+  }
+
+  progress.subscribe(() => {
+    cancelPause();
+    cancelPause = setTimer(() => void syncChanges(), PAUSE_MS);
+  });
+
+  return {
+    state,
+    reread,
+    syncAutomatically,
+    syncChanges,
+    syncNow: () => request(true),
+    connect: async (pairing, isCodeKept) => {
+      const tested = await alone(() => runTask({ pairing, task: 'test' }, () => {}, new AbortController().signal));
+      if (!tested.ok) return tested;
+      if (!kept.write('syncCode', codeOf(pairing))) return failed({ kind: 'device', fault: { kind: 'denied' } });
+      keepStatus({ isCodeKept });
+      void request(false);
+      return ok(undefined);
+    },
+    confirmCodeKept: () => keepStatus({ ...readStatus(kept), isCodeKept: true }),
+    disconnect: async () => {
+      kept.write('syncCode', null);
+      kept.write('syncStatus', null);
+      reread();
+      // If the cache cannot be cleared, it only names events by their ids, and is replaced when sync is set up again.
+      await alone(knownFiles.clear);
+    },
+    takeBack: (addedIds) =>
+      alone(async () => {
+        const isUploaded = await knownFiles.holdsAny(addedIds);
+        if (!isUploaded.ok) return isUploaded;
+        return isUploaded.value ? failed({ kind: 'uploaded' }) : progress.takeBack(addedIds);
+      }),
+  };
+}
+
+/** How long a rate limit still lasts. If the clock has been set back since, we cannot know, and try again. */
+function timeToWait(failure: SyncStatus['failed'], nowMs: number): number {
+  if (failure?.problem.kind !== 'rate-limit' || nowMs < failure.at) return 0;
+  return failure.at + failure.problem.waitMs - nowMs;
+}
+
+function readKept(kept: SyncDependencies['kept']): SyncStatus & Pick<SyncState, 'pairing'> {
+  const pairing = readCode(kept.read('syncCode') ?? '');
+  return pairing.ok ? { ...readStatus(kept), pairing: pairing.value } : { pairing: null };
+}
+
+function readStatus(kept: SyncDependencies['kept']): SyncStatus {
+  try {
+    return { ...JSON.parse(kept.read('syncStatus') ?? '{}') };
+  } catch {
+    return {};
+  }
+}

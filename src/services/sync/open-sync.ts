@@ -1,0 +1,63 @@
+/** Connects sync to the browser: its worker, the lock between tabs, and the moments at which it runs by itself. */
+import { failed } from '#base/result.ts';
+import { keepText, keptText } from '#services/device/kept-text.ts';
+import { storageName } from '#services/device/storage-names.ts';
+import { whenIdle } from '#services/device/when-idle.ts';
+import { browserDependencies } from '#storage/browser-dependencies.ts';
+import { openKnownFiles } from '#sync/known-files.ts';
+import type { SyncReply, SyncRequest, SyncResult } from '#workers/sync-worker.ts';
+import { askWorker, type WorkerFor } from '../ask-worker.ts';
+import { createSync, type RunTask, type SyncDependencies } from './create-sync.ts';
+import type { SyncService } from './sync-service.ts';
+
+/** A window gets the focus whenever the learner comes from another one, which need not cost a request each time. */
+const FOCUS_GAP_MS = 60_000;
+
+export function openSync(
+  services: Pick<SyncDependencies, 'progress' | 'clock' | 'device' | 'finishWriting'>,
+): SyncService {
+  const sync = createSync({
+    ...services,
+    build: import.meta.env.BUILD_ID,
+    kept: {
+      read: (name) => keptText('localStorage', name),
+      write: (name, text) => keepText('localStorage', name, text),
+    },
+    runTask,
+    alone: (work) => navigator.locks.request(storageName('syncDatabase'), work),
+    knownFiles: openKnownFiles(storageName('syncDatabase')),
+    setTimer: browserDependencies.setTimer,
+  });
+  let returnedAt = 0;
+  const onReturn = (): void => {
+    returnedAt = performance.now();
+    void sync.syncAutomatically();
+  };
+  // A code that was entered in the meantime has started its own sync.
+  if (sync.state.value.pairing !== null) whenIdle(onReturn);
+  addEventListener('storage', sync.reread);
+  addEventListener('online', onReturn);
+  addEventListener('focus', () => performance.now() - returnedAt > FOCUS_GAP_MS && onReturn());
+  document.addEventListener('visibilitychange', () => (document.hidden ? void sync.syncChanges() : onReturn()));
+  return sync;
+}
+
+const startWorker = (): WorkerFor<SyncRequest, SyncReply> =>
+  new Worker(new URL('../../workers/sync-worker.ts', import.meta.url), { type: 'module' });
+
+const runTask: RunTask = async (request, onProgress, stop) => {
+  const names = {
+    database: storageName('database'),
+    syncDatabase: storageName('syncDatabase'),
+    channel: storageName('channel'),
+  };
+  const start = navigator.onLine && !stop.aborted ? startWorker : null;
+  const result = await askWorker<SyncRequest, SyncReply, SyncResult | null>(start, (worker, resolve) => {
+    stop.addEventListener('abort', () => resolve(null));
+    worker.addEventListener('message', ({ data }) =>
+      data.kind === 'done' ? resolve(data.result) : onProgress(data.progress),
+    );
+    worker.postMessage({ ...request, names });
+  });
+  return result ?? failed({ kind: navigator.onLine ? 'no-worker' : 'offline' });
+};

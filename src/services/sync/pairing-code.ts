@@ -1,0 +1,42 @@
+/** The code that a second device joins with, and that brings everything back after a loss. It is a password. */
+import { checksumOf } from '#base/checksum.ts';
+import { failed, ok, type Result } from '#base/result.ts';
+import { fromBase64, toBase64 } from '#sync/base64.ts';
+import type { Pairing, Place } from '#sync/pairing.ts';
+import { faultsOf } from './place-fields.ts';
+
+const VERSION = 1;
+
+export type CodeFault = 'not-a-code' | 'damaged' | 'newer' | 'insecure';
+
+export const newKey = (): string => toBase64(crypto.getRandomValues(new Uint8Array(32)));
+
+/** A list without names keeps the QR code coarse enough for a phone's camera. */
+export function codeOf({ key, place }: Pairing): string {
+  const rest =
+    place.kind === 's3'
+      ? [place.address, place.region, place.accessKeyId, place.secret]
+      : [place.api, place.repository, place.token];
+  const body = toBase64(new TextEncoder().encode([key, place.kind, ...rest].join(' '))).replaceAll('=', '');
+  return `QUORUM${VERSION}.${body}.${checksumOf(body)}`;
+}
+
+/** The code may be broken into lines, and may stand among other text, as in the file that the app saves. */
+export function readCode(text: string): Result<Pairing, CodeFault> {
+  const found = /QUORUM(\d+)\.([\w+/]*)(?:\.([0-9a-z]{11}))?/.exec(text.replace(/[\s\u200b\u00ad]/g, ''));
+  if (found === null) return failed('not-a-code');
+  const [, version, body = '', checksum] = found;
+  if (Number(version) > VERSION) return failed('newer');
+  const bytes = checksum === checksumOf(body) ? fromBase64(body) : null;
+  const [key = '', ...rest] = new TextDecoder().decode(bytes ?? new Uint8Array()).split(' ');
+  const place = placeOf(rest);
+  if (place === null || fromBase64(key)?.length !== 32) return failed('damaged');
+  const faults = faultsOf(place);
+  if (faults.length > 0) return failed(faults.some(({ kind }) => kind === 'insecure') ? 'insecure' : 'damaged');
+  return ok({ key, place });
+}
+
+function placeOf([kind, address = '', second = '', third = '', fourth = '']: readonly string[]): Place | null {
+  if (kind === 's3') return { kind, address, region: second, accessKeyId: third, secret: fourth };
+  return kind === 'github' || kind === 'gitea' ? { kind, api: address, repository: second, token: third } : null;
+}

@@ -1,0 +1,50 @@
+import type { ReadonlySignal } from '@preact/signals';
+import type { Result } from '#base/result.ts';
+import type { StorageFault } from '#storage/progress-store.ts';
+import type { Pairing } from '#sync/pairing.ts';
+import type { SyncFault, SyncProgress, SyncReport } from '#sync/sync-parts.ts';
+
+export type { Pairing, Place } from '#sync/pairing.ts';
+
+/** `no-worker` means that the program that syncs could not be loaded, or has crashed. */
+export type SyncProblem = SyncFault | { readonly kind: 'no-worker' };
+
+/** How sync has gone on this device. It holds no secret, and all tabs share it. */
+export interface SyncStatus {
+  /** When the last sync that worked has ended, in UTC ms, with its report and the version of the app that ran it. */
+  readonly worked?: SyncReport & { readonly at: number; readonly build: string };
+  /** Why the last sync has failed, and when. It is missing if that sync has worked. */
+  readonly failed?: { readonly problem: SyncProblem; readonly at: number };
+  /** Whether the learner has said that the code is in a safe place. */
+  readonly isCodeKept?: boolean;
+}
+
+export interface SyncState extends SyncStatus {
+  /** `null` while sync is off. */
+  readonly pairing: Pairing | null;
+  readonly isRunning: boolean;
+  readonly progress: SyncProgress | null;
+}
+
+export interface SyncService {
+  readonly state: ReadonlySignal<SyncState>;
+  /** Tests the connection. If it works, switches sync on and starts the first one, and otherwise changes nothing. */
+  readonly connect: (pairing: Pairing, isCodeKept: boolean) => Promise<Result<void, SyncProblem>>;
+  /** The learner asks for a sync. */
+  readonly syncNow: () => Promise<void>;
+  /** Syncs if the log has events that the storage lacks. */
+  readonly syncChanges: () => Promise<void>;
+  readonly confirmCodeKept: () => void;
+  /** Forgets the token and the key, and resolves when no tab is syncing any more. The log and the storage stay. */
+  readonly disconnect: () => Promise<void>;
+  /** Like `takeBack` of the store, but refuses once any of the events may have reached the storage. */
+  readonly takeBack: (
+    addedIds: readonly string[],
+  ) => Promise<Result<void, StorageFault | { readonly kind: 'uploaded' }>>;
+}
+
+/** All that a page knows of sync until it is used, so that nobody else loads its code. */
+export interface SyncSwitch {
+  readonly isOn: () => boolean;
+  readonly open: () => Promise<SyncService>;
+}

@@ -1,0 +1,67 @@
+/** The real service for sync, with its worker's program on this thread and its storage in memory. */
+import 'fake-indexeddb/auto';
+import { ok } from '#base/result.ts';
+import { createSync, type RunningSync, type SyncDependencies } from '#services/sync/create-sync.ts';
+import type { SyncSwitch } from '#services/sync/sync-service.ts';
+import { openKnownFiles } from '#sync/known-files.ts';
+import { addressOf, type Place } from '#sync/pairing.ts';
+import type { Remote } from '#sync/remote.ts';
+import { importKey } from '#sync/sealing.ts';
+import { sync } from '#sync/sync.ts';
+import { testConnection } from '#sync/test-connection.ts';
+import { newToken } from '#storage/new-token.ts';
+
+export interface FakeSync extends SyncSwitch {
+  readonly service: RunningSync;
+  readonly kept: Map<string, string>;
+  /** The timers that are waiting, with their delays. */
+  readonly timers: Map<() => void, number>;
+}
+
+export function fakeSync(
+  services: Pick<SyncDependencies, 'progress' | 'clock' | 'device'>,
+  remoteAt: (place: Place) => Remote,
+): FakeSync {
+  const { progress } = services;
+  const [kept, timers] = [new Map<string, string>(), new Map<() => void, number>()];
+  const knownFiles = openKnownFiles(newToken());
+  let turn: Promise<unknown> = Promise.resolve();
+  const service = createSync({
+    ...services,
+    build: 'this version',
+    knownFiles,
+    kept: {
+      read: (name) => kept.get(name) ?? null,
+      write: (name, text) => {
+        if (text === null) kept.delete(name);
+        else kept.set(name, text);
+        return true;
+      },
+    },
+    finishWriting: async () => {},
+    alone: (work) => (turn = turn.then(work)) as ReturnType<typeof work>,
+    setTimer: (run, ms) => {
+      timers.set(run, ms);
+      return () => timers.delete(run);
+    },
+    runTask: async ({ pairing: { place, key }, task }, onProgress) => {
+      const parts: Parameters<typeof sync>[0] = {
+        log: {
+          ...progress,
+          find: async (isWanted) => {
+            const events = await progress.events();
+            return events.ok ? ok(events.value.filter(isWanted)) : events;
+          },
+        },
+        knownFiles,
+        remote: remoteAt(place),
+        address: addressOf(place),
+        key: await importKey(key),
+        network: { wait: async () => {}, random: () => 0 },
+        onProgress,
+      };
+      return task === 'test' ? testConnection(parts) : sync(parts, task);
+    },
+  });
+  return { service, kept, timers, isOn: () => kept.has('syncCode'), open: async () => service };
+}

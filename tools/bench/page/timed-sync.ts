@@ -1,0 +1,58 @@
+/** Runs the app's own worker for sync on databases of the bench, and grades cards meanwhile. */
+import { assert } from '#base/assert.ts';
+import type { EventBody } from '#progress/event.ts';
+import { browserDependencies } from '#storage/browser-dependencies.ts';
+import { createIndexedDbStore } from '#storage/indexeddb-store.ts';
+import type { Pairing } from '#sync/pairing.ts';
+import type { SyncReply, SyncRequest } from '#workers/sync-worker.ts';
+
+const storeOf = (name: string) => createIndexedDbStore({ ...browserDependencies, name });
+
+/** Resolves with the events that came in, and with how often the worker said how far it was. */
+export async function runSync(device: string, pairing: Pairing): Promise<{ received: number; reports: number }> {
+  const worker = new Worker(new URL('../../../src/workers/sync-worker.ts', import.meta.url), { type: 'module' });
+  const names = { database: device, syncDatabase: `${device}-sync`, channel: device };
+  let reports = 0;
+  const done = await new Promise<Extract<SyncReply, { kind: 'done' }>>((resolve, reject) => {
+    worker.addEventListener('error', reject);
+    worker.addEventListener('message', ({ data }: MessageEvent<SyncReply>) =>
+      data.kind === 'done' ? resolve(data) : reports++,
+    );
+    worker.postMessage({ pairing, task: { isThorough: false }, names } satisfies SyncRequest);
+  });
+  worker.terminate();
+  assert(done.result.ok, JSON.stringify(done.result));
+  return { received: done.result.value?.received ?? 0, reports };
+}
+
+/** Records each grade by itself, five seconds after the one before. */
+export async function study(device: string, grades: readonly EventBody[], startMs: number): Promise<void> {
+  const store = storeOf(device);
+  for (const [index, grade] of grades.entries()) {
+    assert((await store.record([grade], { at: startMs + index * 5000, offset: 60 })).ok, 'a grade is stored');
+  }
+  store.close();
+}
+
+/** Records a grade every 50 ms for as long as a sync runs, and returns the milliseconds that each has taken. */
+export async function gradeDuringSync(
+  device: string,
+  pairing: Pairing,
+  grade: EventBody,
+  at: number,
+): Promise<readonly number[]> {
+  const store = storeOf(device);
+  await store.record([grade], { at, offset: 60 });
+  const times: number[] = [];
+  const state = { isSyncing: true };
+  const syncing = runSync(device, pairing).finally(() => (state.isSyncing = false));
+  while (state.isSyncing) {
+    const start = performance.now();
+    assert((await store.record([grade], { at, offset: 60 })).ok, 'a grade is stored');
+    times.push(performance.now() - start);
+    await new Promise((resolve) => void setTimeout(resolve, 50));
+  }
+  await syncing;
+  store.close();
+  return times;
+}
