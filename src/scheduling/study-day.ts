@@ -45,11 +45,6 @@ export function monthOf(day: StudyDay): number {
   return year * 12 + month - 1;
 }
 
-/** 0 for Monday to 6 for Sunday. */
-export function weekdayOf(day: StudyDay): number {
-  return (((day + 3) % 7) + 7) % 7;
-}
-
 /** When a card comes back, in the words of a button: "tomorrow", "in 9 days", "in 3 weeks", "in 4 months". */
 export function describeDue(day: StudyDay, today: StudyDay): string {
   const days = day - today;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { dayStartMs, describeDue, localDateOf, monthOf, studyDayOf, weekdayOf } from '#scheduling/study-day.ts';
+import { dayStartMs, describeDue, localDateOf, monthOf, studyDayOf } from '#scheduling/study-day.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -50,6 +50,8 @@ test('a traveller’s study day follows the calendar of the place where they are
 });
 
 test('a study day has the date on which it begins', () => {
+  expect(localDateOf(-1)).toEqual({ year: 1969, month: 12, day: 31 });
+  expect(localDateOf(11_016)).toEqual({ year: 2000, month: 2, day: 29 });
   fc.assert(
     fc.property(day, (studyDay) => {
       const date = new Date(studyDay * 24 * HOUR_MS);
@@ -58,7 +60,6 @@ test('a study day has the date on which it begins', () => {
         month: date.getUTCMonth() + 1,
         day: date.getUTCDate(),
       });
-      expect(weekdayOf(studyDay)).toBe((date.getUTCDay() + 6) % 7);
     }),
     { numRuns: 2000 },
   );
