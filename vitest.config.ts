@@ -13,6 +13,7 @@ const slowTests = [
   'tests/protocols/every/liveness.test.ts',
   'tests/protocols/every/proofs.test.ts',
   'tests/puzzles/truths.test.ts',
+  'tests/released/round-trip.test.ts',
   'tests/services/ninety-days.test.ts',
 ];
 

@@ -5,7 +5,7 @@
 import { checksumOf } from '#base/checksum.ts';
 import type { EventHead } from './event.ts';
 import { applyEdit } from './writing-edits.ts';
-import { fieldsOf, type Texts, type TextVersion, type WritingRow } from './writing.ts';
+import { fieldsOf, type Texts, type TextVersion, type WholeSave, type WritingRow } from './writing.ts';
 
 /** Two devices may well type the same short text, such as "no idea", so only a longer one shows that it was copied. */
 const SHORTEST_COPIED_TEXT = 12;
@@ -49,15 +49,27 @@ export function applyWholeSave(
   }
   const checksums = [...given].filter(([, text]) => text !== '').map(([field, text]) => versionOf(field, text));
   const firstSaved = Object.fromEntries(checksums.map((checksum) => [checksum, { device, seq }]));
-  return { ...next, older: { saves: [...others, { device, checksums }], origins: { ...firstSaved, ...origins } } };
+  return {
+    ...next,
+    older: {
+      saves: [...afterSave(others, checksums), { device, checksums, stillShown: checksums }],
+      origins: { ...firstSaved, ...origins },
+    },
+  };
 }
 
 /** Deletes what the device is known to have shown. Whatever else there is stays, and the learner is asked. */
 export function applyWholeDeletion(row: WritingRow, { id, device, at }: EventHead): WritingRow {
-  const own = row.older?.saves.find((save) => save.device === device)?.checksums ?? [];
-  const seen = row.versions.filter(({ version, text }) => text === '' || own.includes(version));
-  return applyEdit(row, { key: row.key, deletes: seen.map(({ version }) => version) }, id, at);
+  const { saves, origins } = row.older ?? { saves: [], origins: {} };
+  const shown = saves.find((save) => save.device === device)?.stillShown ?? [];
+  const seen = row.versions.filter(({ version, text }) => text === '' || shown.includes(version));
+  const next = applyEdit(row, { key: row.key, deletes: seen.map(({ version }) => version) }, id, at);
+  const after = saves.flatMap((save) => (save.device === device ? [save] : afterSave([save], [])));
+  return { ...next, older: { saves: after, origins } };
 }
+
+const afterSave = (saves: readonly WholeSave[], checksums: readonly string[]): readonly WholeSave[] =>
+  saves.map((save) => ({ ...save, stillShown: save.stillShown.filter((one) => checksums.includes(one)) }));
 
 const deletionsBy = ({ deletions }: WritingRow, device: string): readonly string[] =>
   deletions.map(({ version }) => version).filter((id) => id.startsWith(`${device}-`));
@@ -69,18 +81,15 @@ const isExtended = (old: TextVersion, text: string, origins: object): boolean =>
 /** Returns a test of whether a version was in the form when `device` changed it. `texts` is what it saves now. */
 function shownTo({ older }: WritingRow, device: string, texts: Texts | null): (old: TextVersion) => boolean {
   const { saves, origins } = older ?? { saves: [], origins: {} };
-  const place = saves.findIndex((save) => save.device === device);
   /** The first saves of the texts that were copied. A backup that held one of them held all earlier saves too. */
   const copied = Object.entries(texts ?? {}).flatMap(([field, text]) => {
     const origin = origins[versionOf(field, text)];
     return origin && text.length >= SHORTEST_COPIED_TEXT ? [origin] : [];
   });
   return ({ version }) => {
-    // The form showed either the device's own last save or a later one from a backup.
-    if (place >= 0 && saves.slice(place).every(({ checksums }) => checksums.includes(version))) return true;
     const origin = origins[version];
-    if (origin === undefined || origin.device === device) return false;
-    const isInLastSave = saves.at(-1)?.checksums.includes(version) === true;
-    return isInLastSave && copied.some((one) => one.device === origin.device && one.seq >= origin.seq);
+    const isCopiedAfter = copied.some((one) => one.device === origin?.device && one.seq >= origin.seq);
+    const witnesses = isCopiedAfter ? [device, origin?.device] : [device];
+    return saves.some((save) => witnesses.includes(save.device) && save.stillShown.includes(version));
   };
 }

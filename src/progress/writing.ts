@@ -28,6 +28,8 @@ export interface Deletion {
 export interface WholeSave {
   readonly device: string;
   readonly checksums: readonly string[];
+  /** Those that every later save has too, so the device still shows them, whichever backups it has restored. */
+  readonly stillShown: readonly string[];
 }
 
 export interface WritingRow {

@@ -1,0 +1,52 @@
+/** An example of every kind of event. The type makes sure that a new kind gets one. */
+import type { EventBody, EventKind } from '#progress/event.ts';
+
+const card = { card: 'lease' };
+const section = { section: 'leases', module: '5.2' };
+const attempt = { attempt: 'first', module: '5.2' };
+const outcome = { grade: 'good', dueDay: 20_520, memoryBefore: 'new', retention: 0.9 } as const;
+const answer = { ...card, major: 1, isRight: true, confidence: 'sure', outcome } as const;
+const round = { puzzle: 'shop', round: 'silence' };
+const tried = { ...round, rung: 'alone', hints: 1, wrongClaims: 0 } as const;
+
+export const eventExamples: { readonly [Kind in EventKind]: Omit<Extract<EventBody, { kind: Kind }>, 'kind'> } = {
+  cardGraded: { ...card, ...outcome, major: 1, during: 'review', elapsedMs: 4000 },
+  gradeUndone: { ...card, target: 'phone-1-x', day: 20_513 },
+  cardSuspended: card,
+  cardResumed: card,
+  cardBuried: { ...card, until: 20_514 },
+  cardReset: card,
+  cardReworded: { ...card, prompt: 'Why?', answer: 'So.' },
+  sectionReached: { ...section, screen: 2 },
+  sectionRead: section,
+  sectionMarked: { ...section, isKnown: true },
+  promptAnswered: { prompt: 'hook', choice: 'a', isRight: false },
+  conceptKept: { concept: 'lease' },
+  conceptDropped: { concept: 'lease' },
+  checkStarted: { ...attempt, items: ['one'] },
+  checkAnswered: {
+    ...attempt,
+    ...answer,
+    item: 'one',
+    objective: 'lead',
+    response: { kind: 'single', chosen: 'a' },
+    score: 1,
+  },
+  checkFinished: { ...attempt, right: 1, of: 1, passed: false },
+  questionAnswered: { ...card, item: 'one', module: '5.2', isRight: false },
+  drillAnswered: { family: 'compare-vectors', level: 1, isRight: true },
+  puzzlePredicted: { ...round, ...answer, choice: 'a' },
+  puzzleAttempted: { ...tried, path: [0, 2] },
+  puzzleSolved: { ...tried, moves: 3, by: 'moves', isClean: false, cards: ['lease'] },
+  textsWritten: {
+    of: 'note',
+    version: 'second',
+    edits: [{ key: 'leases#why', texts: { text: 'Café 東京' }, replaces: [{ field: 'text', version: 'first' }] }],
+  },
+  designReviewSaved: { review: 'shop', system: 'Shop', answers: { failure: 'It retries.' } },
+  designReviewDeleted: { review: 'shop' },
+  settingChanged: { name: 'theme', value: 'dark' },
+  clockCorrected: { seen: [{ device: 'phone', seq: 1 }] },
+};
+
+export const exampleBodies = Object.entries(eventExamples).map(([kind, body]) => ({ kind, ...body }) as EventBody);
