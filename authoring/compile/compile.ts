@@ -209,7 +209,7 @@ function deckOf(course: Course, paragraphs: Paragraphs, sectionOf: SectionOf): D
     concepts: course.concepts.map(({ value }) => pick(value, 'id', 'name', 'module', 'below')),
     lookAlikes: lookAlikePairs(course),
     sources: citedBy(cards, course),
-    tombstones: course.tombstones.filter((each) => each.value.kind === 'card').map((each) => each.value.id),
+    tombstones: course.tombstones.filter((each) => each.value.kind === 'card').map((each) => each.value),
     drills: familySummaries(course),
   };
 }

@@ -9,7 +9,7 @@ import type { RecordedRun } from './record.ts';
 import type { ReferencePage } from './reference-page.ts';
 import type { WhatIf } from './what-if.ts';
 import type { Section } from './section.ts';
-import type { Concept, Module, Question, Source, Track } from './track.ts';
+import type { Concept, Module, Question, Source, Track, Tombstone } from './track.ts';
 import type { WorkedExample } from './worked-example.ts';
 
 export interface SectionSummary {
@@ -131,8 +131,8 @@ export interface Deck {
   /** Pairs of concepts that are easily confused. Reviews mix their cards. */
   readonly lookAlikes: readonly (readonly [string, string])[];
   readonly sources: readonly Source[];
-  /** Ids of cards that were removed. Their history is kept. */
-  readonly tombstones: readonly string[];
+  /** The cards that were removed. Their history is kept. */
+  readonly tombstones: readonly Tombstone[];
   readonly drills: readonly FamilySummary[];
 }
 

@@ -151,7 +151,15 @@ export const sourcesFile = z.strictObject({ ...schemaKey, sources: z.array(sourc
 /** Ids that were released once and then removed. They must never be used again. */
 export const tombstonesFile = z.strictObject({
   ...schemaKey,
-  tombstones: z.array(z.strictObject({ id: slug, kind: releasedKind, reason: z.string() })),
+  tombstones: z.array(
+    z.strictObject({
+      id: slug,
+      kind: releasedKind,
+      reason: z.string(),
+      /** What a card asked. It names the card to the learners who have studied it. */
+      prompt: z.string().optional(),
+    }),
+  ),
 });
 
 export type Track = z.infer<typeof track>;

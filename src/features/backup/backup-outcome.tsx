@@ -1,7 +1,10 @@
 import { Button } from '#ui/controls/button.tsx';
 import { Rail } from '#ui/charts/rail.tsx';
+import { Deferred } from '#ui/layout/deferred.tsx';
 import type { BackupModel } from './backup-model.ts';
 import { OutcomeNotice } from './outcome-notice.tsx';
+
+const loadOpenChoices = async () => (await import('#features/writing/open-choices.tsx')).OpenChoices;
 
 /** How many lines are listed here. The file that the learner can save has all of them. */
 const LINES_SHOWN = 3;
@@ -26,13 +29,16 @@ export function BackupOutcome({ model, onDismiss }: BackupOutcomeProps) {
     </div>
   );
   return (
-    <OutcomeNotice outcome={outcome} actions={actions || undefined} onDismiss={onDismiss}>
-      {leftOut.slice(0, LINES_SHOWN).map(({ line, reason }) => (
-        <p key={line}>
-          Line {line} was left out: {reason}.
-        </p>
-      ))}
-      {leftOut.length > LINES_SHOWN && <p>So were {leftOut.length - LINES_SHOWN} more lines.</p>}
-    </OutcomeNotice>
+    <>
+      <OutcomeNotice outcome={outcome} actions={actions || undefined} onDismiss={onDismiss}>
+        {leftOut.slice(0, LINES_SHOWN).map(({ line, reason }) => (
+          <p key={line}>
+            Line {line} was left out: {reason}.
+          </p>
+        ))}
+        {leftOut.length > LINES_SHOWN && <p>So were {leftOut.length - LINES_SHOWN} more lines.</p>}
+      </OutcomeNotice>
+      {addedIds.length > 0 && <Deferred load={loadOpenChoices} props={{}} />}
+    </>
   );
 }

@@ -1,9 +1,12 @@
 import type { Source } from '#content/track.ts';
+import { majorOf } from '#content/revision.ts';
+import { isWordingOutdated } from '#progress/card-wording.ts';
 import type { CardRow } from '#progress/rows.ts';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
 import type { StudyCard } from '#services/cards/study-card.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { SourceLine } from '#ui/text/source-line.tsx';
+import { EarlierWording } from './earlier-wording.tsx';
 
 interface CardOriginProps {
   readonly card: StudyCard;
@@ -23,11 +26,13 @@ export function CardOrigin({ card, row, sources, isShown, onLeave }: CardOriginP
   const path = 'text' in card ? card.text.place : pathOfParagraph(card.paragraph, card.module);
   // A place can come from a file, and must not lead out of the app.
   if (!isShown || !/^\/(learn|concepts)\//.test(path)) return null;
-  const cited = 'text' in card || row?.reworded ? [] : sources.filter(({ id }) => card.sources.includes(id));
+  const isEdited = row?.reworded != null && !isWordingOutdated(row, majorOf(card));
+  const cited = 'text' in card || isEdited ? [] : sources.filter(({ id }) => card.sources.includes(id));
   return (
     <div class="quiet stack">
+      <EarlierWording card={card} row={row} />
       <p>
-        {row?.reworded && 'You have edited this card. '}
+        {isEdited && 'You have edited this card. '}
         <a href={href(path)} onClick={onLeave}>
           Where it is taught
         </a>

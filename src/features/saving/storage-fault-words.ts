@@ -6,7 +6,7 @@ export function storageFaultWords(fault: StorageFault): string {
     case 'blocked':
       return 'An older version of Quorum is open in another tab. Close the other Quorum tabs, then try again.';
     case 'newer':
-      return 'Your progress was written by a newer version of Quorum. Reload to get that version. Any unsaved answers will then be saved.';
+      return 'Your progress was written by a newer version of Quorum. Reload to get that version. Any unsaved answers will then be saved. If this site no longer has that version, you can still save a backup.';
     case 'quota':
       return 'This device has no room left, so the last answer is not saved yet. Free some space, then try again.';
     case 'denied':

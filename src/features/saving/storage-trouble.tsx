@@ -1,6 +1,7 @@
 import { useEffect } from 'preact/hooks';
 import type { StorageFault } from '#services/study/progress-service.ts';
 import { useServices } from '#services/services.ts';
+import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { Notice } from '#ui/layout/notice.tsx';
@@ -23,7 +24,10 @@ export function StorageTrouble({ fault, onRetry }: StorageTroubleProps) {
   useEffect(() => announce(words), [words]);
   const action =
     fault.kind === 'newer' && !wouldLose ? (
-      <Button onClick={() => location.reload()}>Reload</Button>
+      <>
+        <Button onClick={() => location.reload()}>Reload</Button>
+        <Button href={href('/you/settings/#backup')}>Go to backups</Button>
+      </>
     ) : (
       <Button onClick={onRetry}>Try again</Button>
     );

@@ -10,6 +10,7 @@ import { Dialog } from '#ui/controls/dialog.tsx';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { CardFace } from '#features/cards/card-face.tsx';
 import { CardOrigin } from '#features/cards/card-origin.tsx';
+import { EarlierWording } from '#features/cards/earlier-wording.tsx';
 import { useCardDialog } from '#features/cards/use-card-dialog.tsx';
 import { TaughtParagraph } from '#features/reading/taught-paragraph.tsx';
 import { TextChoice } from '#features/writing/text-choice.tsx';
@@ -58,6 +59,7 @@ export function CardDetails({ listed, queue, onApply, onClose }: CardDetailsProp
         </p>
         {isOwn && card.text.tags.length > 0 && <p class="quiet">Tags: {card.text.tags.join(', ')}</p>}
         {fromImport && <p class="quiet">Imported from {fromImport}</p>}
+        <EarlierWording card={card} row={row} />
         <TextChoice kind={isOwn ? 'ownCard' : 'wording'} row={isOwn ? card.writing : row?.wording} labels={labels} />
         {isOwn && <CardOrigin card={card} row={row} sources={[]} isShown />}
         <div class="lines">

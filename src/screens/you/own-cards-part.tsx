@@ -2,6 +2,7 @@ import { href } from '#services/device/navigation-service.ts';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
 import { Part } from '#features/page/you-page.tsx';
+import { RetiredCards } from './retired-cards.tsx';
 import type { YouModel } from './you-model.ts';
 
 /** Leads to the cards that the learner has written, edited or taken out of the reviews. */
@@ -20,6 +21,7 @@ export function OwnCardsPart({ model }: { readonly model: YouModel }) {
           Cards put away
         </LinkRow>
       </Sheet>
+      <RetiredCards cards={model.state.value?.retired ?? []} />
     </Part>
   );
 }

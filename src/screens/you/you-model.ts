@@ -13,6 +13,7 @@ import type { StorageFault } from '#services/study/progress-service.ts';
 import type { Settings } from '#progress/settings.ts';
 import type { Services } from '#services/services.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
+import { retiredCards, type RetiredCard } from './retired-cards.tsx';
 import { rememberedConcepts, type RememberedConcepts } from './remembered.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { keepLoading } from '#features/page/screen-model.ts';
@@ -28,6 +29,7 @@ export interface YouState {
   readonly forecast: readonly ForecastDay[];
   /** Latest first. */
   readonly checks: readonly CheckRow[];
+  readonly retired: readonly RetiredCard[];
   readonly cardCounts: { readonly own: number; readonly edited: number; readonly putAway: number };
   readonly settings: Settings;
 }
@@ -85,6 +87,7 @@ export function createYouModel(services: Services, track: TrackIndex) {
       calibration: calibration(confidences[0]?.counts ?? noAnswers),
       forecast: forecast(dueCounts(rows, today), today, FORECAST_DAYS),
       checks: checks.filter(({ startedAt }) => startedAt > 0).sort((one, other) => other.startedAt - one.startedAt),
+      retired: retiredCards(cards, deck),
       cardCounts: {
         own: ownCards.length,
         edited: rows.filter(({ reworded }) => reworded !== null).length,

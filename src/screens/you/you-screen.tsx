@@ -2,6 +2,7 @@ import { useEffect } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Deferred } from '#ui/layout/deferred.tsx';
 import { OnPaper } from '#features/print/on-paper.tsx';
 import type { Screen } from '#features/page/screen.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
@@ -16,6 +17,7 @@ import { RememberedPart } from './remembered-part.tsx';
 import { createYouModel } from './you-model.ts';
 import { useWatched } from '#features/page/screen-model.ts';
 
+const loadOpenChoices = async () => (await import('#features/writing/open-choices.tsx')).OpenChoices;
 const loadProgressSummary = async () => (await import('./progress-summary.tsx')).ProgressSummary;
 
 export const youScreen: Screen<TrackIndex> = {
@@ -47,6 +49,7 @@ function YouView({ data: track }: { readonly data: TrackIndex }) {
           <ForecastPart model={model} />
           <CalibrationPart model={model} />
           <OwnCardsPart model={model} />
+          {state && <Deferred load={loadOpenChoices} props={{}} />}
           <Part title="On paper">
             <p class="quiet">Your study days, concepts, sections and check results on one page.</p>
             <Button onClick={() => print()}>Print a summary</Button>

@@ -4,6 +4,8 @@ import { parseMarkup, type MarkupNode } from '#content/markup.ts';
 import { guidPrefix, keyOfOwnCard, partOfOwnCard } from '#content/own-card-id.ts';
 import { type Passage, sidesOf } from '#content/own-card-sides.ts';
 import type { OwnCard } from '#content/own-card.ts';
+import { majorOf } from '#content/revision.ts';
+import { isWordingOutdated } from '#progress/card-wording.ts';
 import type { LogEvent, ProgressEvent } from '#progress/event.ts';
 import type { CardRow } from '#progress/rows.ts';
 import { isKnown } from '#progress/subjects.ts';
@@ -31,7 +33,10 @@ export function ankiText(cards: readonly DeckCard[], rows: readonly CardRow[], o
   ];
   const notes = cards.map((card) => {
     const { reworded, isSuspended } = rowOf.get(card.id) ?? { reworded: null, isSuspended: false };
-    const words = reworded ?? { prompt: card.prompt, answer: card.answer ?? '' };
+    const words =
+      reworded && !isWordingOutdated({ reworded }, majorOf(card))
+        ? reworded
+        : { prompt: card.prompt, answer: card.answer ?? '' };
     const front = htmlOf(words.prompt, true);
     const filledIn = htmlOf(words.prompt);
     const back = [filledIn === front ? '' : filledIn, htmlOf(words.answer), htmlOf(card.note ?? '')].filter(

@@ -1,6 +1,8 @@
 import type { Deck, DeckCard } from '#content/compiled.ts';
 import { ownCardId } from '#content/own-card-id.ts';
 import { type OwnCard, partsOfText } from '#content/own-card.ts';
+import { majorOf } from '#content/revision.ts';
+import { isWordingOutdated } from '#progress/card-wording.ts';
 import { cardTextOf } from '#progress/own-card-fields.ts';
 import type { CardRow } from '#progress/rows.ts';
 import type { WritingRow } from '#progress/writing.ts';
@@ -16,9 +18,14 @@ export type StudyCard = DeckCard | StoredOwnCard;
 
 export type CardWords = Pick<DeckCard, 'prompt' | 'answer' | 'note'> | OwnCard;
 
-/** The text to show, which for a card of the course is the learner's own wording if there is one. */
+/**
+ * The text to show. For a card of the course, this is the learner's own wording, unless the course has changed the
+ * question since it was written.
+ */
 export function wordsOf(card: StudyCard, row: CardRow | undefined): CardWords {
-  return row?.reworded ? { prompt: row.reworded.prompt, answer: row.reworded.answer } : card;
+  return row?.reworded && !isWordingOutdated(row, majorOf(card))
+    ? { prompt: row.reworded.prompt, answer: row.reworded.answer }
+    : card;
 }
 
 /** The cards that one stored text gives, even if it is deleted. */

@@ -167,7 +167,7 @@ test('the deck lists only the tombstones of cards', () => {
       { id: 'old-item', kind: 'item', reason: 'Wrong.' },
     ];
   });
-  expect(deck.tombstones).toEqual(['old-card']);
+  expect(deck.tombstones).toMatchObject([{ id: 'old-card' }]);
 });
 
 test('a bank has the major revisions of its cards, and the titles of the sections that teach its items', () => {

@@ -1,0 +1,15 @@
+import { majorOf } from '#content/revision.ts';
+import { isWordingOutdated } from '#progress/card-wording.ts';
+import type { CardRow } from '#progress/rows.ts';
+import type { StudyCard } from '#services/cards/study-card.ts';
+
+/** The learner's wording of a card whose question the course has changed since. The card itself shows the new one. */
+export function EarlierWording({ card, row }: { readonly card: StudyCard; readonly row: CardRow | undefined }) {
+  if (!row?.reworded || !isWordingOutdated(row, majorOf(card))) return null;
+  return (
+    <p class="quiet">
+      The course has changed this card since you edited it. Your words were: <q>{row.reworded.prompt}</q>{' '}
+      {row.reworded.answer && <q>{row.reworded.answer}</q>}
+    </p>
+  );
+}
