@@ -45,8 +45,8 @@ export function Returning({ track, placeholder, onVisitor }: ReturningProps) {
           <div class="stack loose">
             <CardsDone day={state.day} />
             <BestStepSheet day={state.day} />
-            {isAtRisk && <InstallOffer />}
             <OtherSteps day={state.day} />
+            {isAtRisk && <InstallOffer />}
           </div>
           <div class="stack loose">
             <OfferSheet key={state.day.today} day={state.day} />
