@@ -4,6 +4,7 @@ import type { CheckBank } from '#content/compiled.ts';
 import type { Item } from '#content/item.ts';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { kinds } from '#tests/assessment/sample-items.ts';
+import { cardScenes } from './card-scenes.ts';
 import { asUsual, choose, press, type Scene } from './scene.ts';
 
 const check = 'check/5.1/';
@@ -79,6 +80,7 @@ const drills = 'practise/drills/compare-vectors/';
 const standsIn = 'in place of a card you know';
 
 export const practiceScenes: readonly Scene[] = [
+  ...cardScenes,
   { name: 'practise', path: 'practise/', study: asUsual, shows: 'Review' },
   { name: 'practise-first', path: 'practise/', shows: 'Nothing is due' },
   { name: 'drill-start', path: drills, shows: 'Start' },

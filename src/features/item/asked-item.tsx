@@ -5,6 +5,7 @@ import { Prose } from '#figures/prose.tsx';
 import { CellGrid } from '#ui/answers/cell-grid.tsx';
 import { Icon } from '#ui/styles/icon.tsx';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import { QuestionActions } from '#features/cards/question-actions.tsx';
 import type { OpenItem } from './open-item.ts';
 import { adviceWords, answerVerdict } from './answer-words.ts';
 import styles from './item.module.css';
@@ -78,6 +79,7 @@ export function AskedItem({
         </div>
       )}
       {isGridAnswer ? <RowOptions {...props} grid={grid} /> : <Answer {...props} />}
+      {given && <QuestionActions item={item} isMissed={!given.isRight} />}
     </article>
   );
 }

@@ -12,6 +12,7 @@ import { SourceList } from '#ui/text/source-list.tsx';
 import { classNames } from '#ui/styles/class-names.ts';
 import { citedOrder } from '#features/reading/cited-order.ts';
 import { OnPaper } from '#features/print/on-paper.tsx';
+import { ModuleCards } from '#features/cards/module-cards.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
 import { References } from '#features/reading/references.tsx';
 import type { Screen } from '#features/page/screen.ts';
@@ -70,6 +71,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
         )}
         {isReadable && summary.items > 0 && (next || state?.isPassed) && <TestOut module={module.id} state={state} />}
         {isReadable && <Sections summary={summary} marks={marks} state={state} />}
+        <ModuleCards module={module.id} />
         <KeyConcepts data={data} />
         <Texts title="What you will be able to do" texts={module.objectives} />
         {isReadable && <Around content={content} />}

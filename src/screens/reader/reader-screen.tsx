@@ -11,6 +11,7 @@ import { Icon } from '#ui/styles/icon.tsx';
 import { IconButton } from '#ui/controls/icon-button.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { useMedia } from '#ui/layout/use-media.ts';
+import { CardFromSelection } from '#features/cards/card-from-selection.tsx';
 import { OnPaper } from '#features/print/on-paper.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
 import type { Screen } from '#features/page/screen.ts';
@@ -114,6 +115,7 @@ function ReaderView({ data }: { readonly data: ReaderData }) {
             <ReaderFoot model={model} stepsBack={stepsBack} onForward={goOn} onBack={goBack} />
           </StepView>
         </PinnedActions.Provider>
+        {step.kind === 'screen' && <CardFromSelection module={content.module.id} section={section.id} />}
         <StorageNotice fault={fault} onRetry={() => void model.retry()} />
       </div>
       <OnPaper load={loadPrintedSection} props={{ content, section }} />

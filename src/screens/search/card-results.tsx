@@ -1,38 +1,62 @@
-import { type CardList, type ListedCard } from '#services/cards/card-list.ts';
-import { queryOfFilter } from '#services/cards/card-filter.ts';
+import { useEffect, useState } from 'preact/hooks';
+import { filterCards, noFilter, queryOfFilter } from '#services/cards/card-filter.ts';
+import { type CardList, readCardList } from '#services/cards/card-list.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { href } from '#services/device/navigation-service.ts';
-import { Button } from '#ui/controls/button.tsx';
+import { useServices } from '#services/services.ts';
+import { LinkRow } from '#ui/controls/link-row.tsx';
+import { Sheet } from '#ui/layout/sheet.tsx';
 import { CardLine } from '#features/cards/card-line.tsx';
 import { counted } from '#features/words/counted.ts';
 
 const SHOWN_CARDS = 3;
 
-interface CardResultsProps {
-  readonly found: readonly ListedCard[];
-  readonly rows: CardList['queue']['rows'];
-  readonly query: string;
+/** The cards that a search finds. `own` are those that the learner has written or edited. */
+export function useFoundCards(query: string) {
+  const services = useServices();
+  const [list, setList] = useState<CardList | null>(null);
+  useEffect(() => {
+    void readCardList(services)
+      .catch(nullIfUnavailable)
+      .then((read) => read?.ok && setList(read.value));
+  }, []);
+  const all = list && query.trim() !== '' ? filterCards(list, { ...noFilter, q: query }) : [];
+  const rows = list?.queue.rows;
+  const own = all.filter(({ card }) => 'text' in card || rows?.get(card.id)?.reworded);
+  return { all, own, rows, path: `/cards/${queryOfFilter({ q: query.trim() })}` };
 }
 
-/** The first of the learner's own and edited cards that a search has found. The list of cards shows the rest. */
-export function CardResults({ found, rows, query }: CardResultsProps) {
-  const path = `/cards/${queryOfFilter({ q: query.trim() })}`;
+type FoundCards = ReturnType<typeof useFoundCards>;
+
+/** The first of the learner's own cards. They come before the course, which the other results already cover. */
+export function OwnCardResults({ found: { own, rows, path } }: { readonly found: FoundCards }) {
+  if (own.length === 0) return null;
   return (
     <section class="stack tight">
       <h2 class="kicker quiet">Your cards</h2>
       <ul class="box lines">
-        {found.slice(0, SHOWN_CARDS).map(({ card }) => (
+        {own.slice(0, SHOWN_CARDS).map(({ card }) => (
           <li key={card.id} class="entry">
             <a href={href(`${path}&card=${encodeURIComponent(card.id)}`)}>
-              <CardLine card={card} row={rows.get(card.id)} />
+              <CardLine card={card} row={rows?.get(card.id)} />
             </a>
           </li>
         ))}
+        {own.length > SHOWN_CARDS && (
+          <li class="entry">
+            <a href={href(path)}>{own.length - SHOWN_CARDS} more</a>
+          </li>
+        )}
       </ul>
-      {found.length > SHOWN_CARDS && (
-        <Button variant="quiet" href={href(path)}>
-          {counted(found.length - SHOWN_CARDS, 'more card')} of yours
-        </Button>
-      )}
     </section>
+  );
+}
+
+export function AllCardsLink({ found: { all, own, path } }: { readonly found: FoundCards }) {
+  if (all.length === own.length) return null;
+  return (
+    <Sheet tone="list">
+      <LinkRow href={href(path)}>{counted(all.length, 'card')} with these words</LinkRow>
+    </Sheet>
   );
 }

@@ -12,6 +12,7 @@ import { notesMatching } from '#features/notes/note.ts';
 import { useNotes } from '#features/notes/use-notes.ts';
 import { FindField } from '#features/page/find-field.tsx';
 import type { Screen } from '#features/page/screen.ts';
+import { AllCardsLink, OwnCardResults, useFoundCards } from './card-results.tsx';
 import { NoteResults } from './note-results.tsx';
 import { createSearchModel, type SearchModel } from './search-model.ts';
 import { SearchResults } from './search-results.tsx';
@@ -41,7 +42,8 @@ function SearchView() {
   }, []);
 
   const notes = notesMatching(useNotes().notes ?? [], query);
-  const count = found && query.trim() !== '' ? found.length + notes.length : null;
+  const cards = useFoundCards(query);
+  const count = found && query.trim() !== '' ? found.length + notes.length + cards.own.length : null;
   useEffect(() => {
     if (count !== null) announce(counted(count, 'result'));
   }, [count, query]);
@@ -69,9 +71,11 @@ function SearchView() {
       />
       {model.state.value.isUnavailable && <Unavailable model={model} />}
       {count === null && <Beginning />}
-      {count === 0 && <NothingFound query={query.trim()} />}
+      {count === 0 && cards.all.length === 0 && <NothingFound query={query.trim()} />}
       {count !== null && <NoteResults notes={notes} />}
+      {count !== null && <OwnCardResults found={cards} />}
       {count !== null && count > 0 && <SearchResults key={query} model={model} />}
+      {count !== null && <AllCardsLink found={cards} />}
     </div>
   );
 }

@@ -1,0 +1,102 @@
+/** Somebody has an interview tomorrow, and prepares for it on a small phone without a network. */
+import type { Page } from '@playwright/test';
+import { expect, installed, morningAfter, open, test } from './support/app-test.ts';
+import { deck } from './support/course.ts';
+import { gradeCard, openCard, openReview, showAnswer } from './support/learner.ts';
+import { overflow } from './support/overflow.ts';
+import { stored } from './support/stored.ts';
+
+test.use({ viewport: { width: 360, height: 740 } });
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const focused = (page: Page) => openCard(page).locator('p:focus');
+const rows = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
+
+test('somebody with an interview tomorrow crams a module, adds cards and is asked them, all offline', async ({
+  page,
+  context,
+}) => {
+  const ofModule = deck().cards.filter(({ module }) => module === '5.1');
+  await open(page, 'practise/');
+  await installed(page);
+  await context.setOffline(true);
+
+  await test.step('they cram a module that they have not read, and a miss comes back', async () => {
+    await page.getByRole('link', { name: 'Cram the cards of 5.1' }).tap();
+    await expect(page.getByText(`0 of ${ofModule.length} known`)).toBeVisible();
+    const missed = await focused(page).textContent();
+    for (const answer of ['Missed', 'Knew it', 'Knew it', 'Knew it']) await cram(page, answer);
+    await expect(focused(page)).toHaveText(missed ?? '');
+    await page.reload();
+    await expect(page.getByText(`3 of ${ofModule.length} known`)).toBeVisible();
+    await expect(page.getByText('Once more')).toBeVisible();
+    expect((await stored(page)).events).toEqual([]);
+  });
+
+  await test.step('they write a card of their own, and cram it until it sticks', async () => {
+    await page.getByRole('link', { name: 'Cards', exact: true }).tap();
+    await button(page, 'New card').tap();
+    await page.getByLabel('Question', { exact: true }).fill('Why did <our> checkout go down?');
+    await page.getByLabel('Answer', { exact: true }).fill('Retries without `backoff`.');
+    await button(page, 'Save').tap();
+    await expect(page.getByText('Added 1 card to your reviews.')).toBeFocused();
+    await page.getByLabel('Search all cards').fill('our checkout backoff');
+    await expect(rows(page)).toHaveText(['Why did <our> checkout go down? Mine · new']);
+    expect(await overflow(page)).toEqual([]);
+    await page.getByRole('link', { name: 'Cram 1 card' }).tap();
+    for (const answer of ['Missed', 'Knew it', 'Knew it']) await cram(page, answer);
+    await expect(page.getByText(/^You knew 0 of 1 card on the first try/)).toBeFocused();
+    await page.goBack();
+    await expect(page.getByLabel('Search all cards')).toHaveValue('our checkout backoff');
+  });
+
+  await test.step('they make a card from words in a lesson', async () => {
+    const card = ofModule.find(({ section }) => section !== undefined);
+    const [section, block] = card?.paragraph.split('#') ?? [];
+    await open(page, `learn/5.1/${section}/#${block}`);
+    const word = await page.locator(`#${block}`).first().evaluate(selectLongWord);
+    await button(page, 'Make a card').tap();
+    await expect(page.getByLabel('Question', { exact: true })).toHaveValue(new RegExp(`\\{\\{c1::${word}\\}\\}`));
+    await button(page, 'Save').tap();
+    await expect(page.getByRole('main').getByText('Added 1 card to your reviews.')).toBeVisible();
+  });
+
+  await test.step('"Ready by" plans for that module alone, and agrees with the list', async () => {
+    await open(page, 'you/settings/');
+    await page.getByLabel('Ready with').selectOption('5.1');
+    await page.getByLabel('Ready by').fill('2026-03-03');
+    const core = ofModule.filter(({ isDeeper }) => !isDeeper).length;
+    await expect(page.getByText(`To start the remaining ${core} cards of 5.1 by 3 March`)).toBeVisible();
+    await page.getByRole('link', { name: 'See or cram the remaining cards' }).tap();
+    await expect(page.getByRole('heading', { name: `${core} cards` })).toBeVisible();
+  });
+
+  await test.step('next morning, the search finds their card and the review asks both', async () => {
+    await context.clock.setFixedTime(morningAfter(1));
+    await open(page, 'search/?q=checkout+backoff');
+    await page.getByRole('link', { name: 'Why did <our> checkout go down?' }).tap();
+    await expect(page.getByRole('dialog', { name: 'Your card' })).toContainText('Retries without backoff.');
+    await openReview(page);
+    await expect(focused(page)).toHaveText('Why did <our> checkout go down?');
+    await gradeCard(page, 'Good');
+    await gradeCard(page, 'Good');
+    await expect(page.getByText('You knew 2 of 2 cards on the first try.')).toBeVisible();
+  });
+});
+
+async function cram(page: Page, answer: string): Promise<void> {
+  await showAnswer(page);
+  await button(page, answer).tap();
+}
+
+/** Runs in the page. Selects the first long word of a paragraph, as a long press would, and returns it. */
+function selectLongWord(paragraph: Element): string {
+  const texts = document.createTreeWalker(paragraph, NodeFilter.SHOW_TEXT);
+  for (let node = texts.nextNode(); node; node = texts.nextNode()) {
+    const found = /[a-z]{6,}/.exec(node.textContent ?? '');
+    if (!found) continue;
+    getSelection()?.setBaseAndExtent(node, found.index, node, found.index + found[0].length);
+    return found[0];
+  }
+  throw new Error('The paragraph has no long word.');
+}

@@ -1,0 +1,72 @@
+import type { Page } from '@playwright/test';
+import { editOf, textsWritten } from '#progress/writing-edits.ts';
+import type { Learner } from '#tests/support/learner.ts';
+import { asUsual, press, type Scene } from './scene.ts';
+
+const ownTexts = [
+  { prompt: 'How long is the lease of our billing job?', answer: '30 seconds, set by `LEASE_TTL`.', tags: 'billing' },
+  { prompt: 'Find the leader with\n```sh\netcdctl {{c1::endpoint status}} --cluster -w table\n```', tags: 'on-call' },
+];
+
+async function wroteCards(learner: Learner): Promise<void> {
+  const edits = ownTexts.map((texts, index) => editOf(`card${index}`, undefined, { answer: '', ...texts }));
+  await learner.record(...textsWritten('ownCard', edits, 'first'));
+}
+
+async function selectAll(page: Page): Promise<void> {
+  await press(page, 'Select');
+  await press(page, 'All');
+}
+
+export const cardScenes: readonly Scene[] = [
+  { name: 'cards', path: 'cards/', study: wroteCards, shows: 'Show 100 more' },
+  { name: 'cards-selecting', path: 'cards/?module=5.1', study: asUsual, act: selectAll, shows: 'Actions' },
+  {
+    name: 'cards-actions',
+    path: 'cards/',
+    study: wroteCards,
+    act: async (page) => {
+      await selectAll(page);
+      await press(page, 'Actions');
+    },
+    shows: /^Put away \(/,
+  },
+  { name: 'cards-own', path: 'cards/?card=own.card1.1', study: wroteCards, shows: 'Tags: on-call' },
+  {
+    name: 'cards-details',
+    path: 'cards/?show=started',
+    study: asUsual,
+    act: async (page) => {
+      await page.getByRole('list', { name: 'Cards' }).getByRole('button').first().click();
+      await page.getByText('History', { exact: true }).click();
+    },
+    shows: 'Memory lasts',
+  },
+  {
+    name: 'cards-new',
+    path: 'cards/',
+    study: asUsual,
+    act: async (page) => {
+      await press(page, 'New card');
+      await page.getByLabel('Question', { exact: true }).fill('Our gateway waits {{c1::2 seconds}} for `payments`.');
+    },
+    shows: 'Remark below the answer (optional)',
+  },
+  {
+    name: 'cards-report',
+    path: 'cards/cram/?module=5.2',
+    study: asUsual,
+    act: async (page) => {
+      await press(page, 'Show answer');
+      await press(page, 'Report');
+    },
+    shows: 'What is wrong?',
+  },
+  {
+    name: 'cards-cram',
+    path: 'cards/cram/?module=5.1',
+    study: asUsual,
+    act: (page) => press(page, 'Show answer'),
+    shows: 'Knew it',
+  },
+];
