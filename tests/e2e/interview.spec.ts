@@ -35,6 +35,7 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
 
   await test.step('they write a card of their own, and cram it until it sticks', async () => {
     await page.getByRole('link', { name: 'Cards', exact: true }).tap();
+    await expect(button(page, '5.1')).toHaveAttribute('aria-pressed', 'true');
     await button(page, 'New card').tap();
     await page.getByLabel('Question', { exact: true }).fill('Why did <our> checkout go down?');
     await page.getByLabel('Answer', { exact: true }).fill('Retries without `backoff`.');
@@ -66,7 +67,7 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
     await page.getByLabel('Ready with').selectOption('5.1');
     await page.getByLabel('Ready by').fill('2026-03-03');
     const core = ofModule.filter(({ isDeeper }) => !isDeeper).length;
-    await expect(page.getByText(`To start the remaining ${core} cards of 5.1 by 3 March`)).toBeVisible();
+    await expect(page.getByText(`the remaining ${core} cards of 5.1`)).toContainText('by 3 March');
     await page.getByRole('link', { name: 'See or cram the remaining cards' }).tap();
     await expect(page.getByRole('heading', { name: `${core} cards` })).toBeVisible();
   });

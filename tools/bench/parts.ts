@@ -3,6 +3,7 @@ import { benchBytes } from './bytes.bench.ts';
 import { benchGrading } from './grading.bench.ts';
 import { benchInBrowser } from './in-browser.bench.ts';
 import { benchLearners } from './learners.bench.ts';
+import { benchOwnCards } from './own-cards.bench.ts';
 import { benchPages } from './pages.bench.ts';
 import { benchProofs } from './proofs.bench.ts';
 import { benchQueue } from './queue.bench.ts';
@@ -20,6 +21,7 @@ export const parts: Readonly<Record<string, Part>> = {
   grading: benchGrading,
   table: benchTable,
   queue: benchQueue,
+  cards: benchOwnCards,
   learners: benchLearners,
   simulator: benchSimulator,
   replay: benchReplay,

@@ -1,10 +1,9 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
 import { type CardFilter, filterOfQuery, noFilter, queryOfFilter } from '#services/cards/card-filter.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { EmptyState } from '#ui/layout/empty-state.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
-import { Notice } from '#ui/layout/notice.tsx';
 import { FindField } from '#features/page/find-field.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
@@ -40,6 +39,7 @@ function CardsView({ data: { modules } }: { readonly data: TrackIndex }) {
   useAddress(list && queryOfFilter({ ...filter, ...{ card: openId } }));
   const change = (part: Partial<CardFilter>) => {
     model.filter.value = { ...model.filter.value, ...part };
+    model.outcome.value = null;
     announce(counted(model.found.value.length, 'card'));
   };
   const opened = openId === '' ? undefined : list?.cards.find(({ card }) => card.id === openId);
@@ -53,7 +53,6 @@ function CardsView({ data: { modules } }: { readonly data: TrackIndex }) {
         </div>
         <div class={`page ${styles.results}`}>
           <StorageNotice fault={model.fault.value} onRetry={() => void model.retry()} />
-          <Outcome model={model} />
           {list && found.length > 0 && (
             <>
               <SelectionBar model={model} />
@@ -112,22 +111,5 @@ function SelectionBar({ model: { found, ticked, chosen } }: { readonly model: Ca
         {ticked.value ? 'Cancel' : 'Select'}
       </Button>
     </div>
-  );
-}
-
-/** Says what a change has done. It takes the focus, because the button that made the change has disappeared. */
-function Outcome({ model }: { readonly model: CardsModel }) {
-  const outcome = model.outcome.value;
-  const words = useRef<HTMLParagraphElement>(null);
-  useEffect(() => words.current?.focus(), [outcome]);
-  if (model.isWriting.value) return model.fault.value ? null : <Notice>Saving…</Notice>;
-  if (outcome === null) return null;
-  const { undo } = outcome;
-  return (
-    <Notice actions={undo && <Button onClick={() => void undo()}>Undo</Button>}>
-      <p key={outcome} ref={words} tabIndex={-1}>
-        {outcome.words}
-      </p>
-    </Notice>
   );
 }

@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
 import { type Cram, doneCount } from '#scheduling/cram.ts';
+import { filterOfQuery, queryOfFilter } from '#services/cards/card-filter.ts';
 import { type StudyCard, wordsOf } from '#services/cards/study-card.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
@@ -32,6 +33,8 @@ function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
   const model = useWatched(createCramModel);
   const { round, past, isShown, fault } = model.state.value;
   const card = model.card.value;
+  // The prerendered page has no round, and must not depend on the address.
+  const listPath = `/cards/${round ? queryOfFilter(filterOfQuery(location.search)) : ''}`;
   useEffect(() => (card ? navigation.holdUpdates() : undefined), [card !== undefined]);
   useShortcuts({
     ...(card && { ' ': () => (isShown ? model.answer(true) : model.show()) }),
@@ -45,7 +48,7 @@ function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
       <PageHeader
         title={round && card ? `${doneCount(round.cram)} of ${round.cram.size} known` : 'Cram'}
         isHeading={false}
-        back={{ path: '/cards/', name: 'Cards' }}
+        back={{ path: listPath, name: 'Cards' }}
         end={round && <IconButton icon="undo" label="Undo" isOff={past.length === 0} onClick={model.undo} />}
       />
       <StorageNotice fault={fault} onRetry={() => void model.load()} />
