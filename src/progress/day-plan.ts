@@ -98,13 +98,17 @@ function bestStep(request: PlanRequest, { course, failed }: Omit<DayPlan, 'best'
   const isWelcome = reason !== undefined && isBackFromPause(days, today);
   if (course && openDay === today && !isWelcome)
     return { kind: 'course', step: course, reason: { kind: 'leftOpen', day: today } };
-  if (failed?.day === today && failed === latest && !hasReadOn) return { kind: 'justFailed', check: failed };
+  const hasPractised = (done?.questions ?? 0) > 0;
+  if (failed?.day === today && failed === latest && !hasReadOn && !hasPractised)
+    return { kind: 'justFailed', check: failed };
   if (isWelcome) return { kind: 'welcome', hasStarted: (done?.graded ?? 0) > 0 };
   // This learner has spent the usual minutes on cards, so the rest of a long review is no longer urged on them.
   if (done && minutesLeft <= 0 && done.graded >= FEW_CARDS && done.sectionsRead + done.checksFinished === 0 && reason)
     return { kind: 'enough', done };
   if (reviewStep && reason?.kind !== 'new') return reviewStep;
-  if (failed && !hasReadOn && today - failed.day <= PATIENCE_DAYS) return { kind: 'retry', check: failed };
+  // Somebody who took the check before reading the module should read it now, instead of trying again.
+  const isUnread = course?.kind === 'section' && course.number !== null && course.module.id === failed?.module.id;
+  if (failed && !hasReadOn && !isUnread && today - failed.day <= PATIENCE_DAYS) return { kind: 'retry', check: failed };
   if (
     course &&
     latest &&

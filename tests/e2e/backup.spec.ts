@@ -28,7 +28,9 @@ test('if the storage is cleared during a review, the app notices at once and can
   await expect(words).toBeVisible();
 
   await page.getByRole('button', { name: `Restore ${before.length} entries` }).click();
-  await expect(page.locator('main').getByText(`Added ${before.length} entries.`)).toBeVisible();
+  await expect(
+    page.locator('main').getByText(`Progress restored (${before.length} answers and changes).`),
+  ).toBeVisible();
   expect((await stored(page)).events).toHaveLength(before.length + 2);
   await page.reload();
   await appStarted(page);
@@ -66,7 +68,9 @@ test('progress can be sent to another device as a file, and the import there can
     const question = there.getByRole('dialog', { name: 'Restore this backup?' });
     await expect(question).toContainText('Everything on this device is kept');
     await question.getByRole('button', { name: 'Restore progress' }).click();
-    await expect(there.locator('main').getByText(`Added ${sent.length} entries.`)).toBeVisible();
+    await expect(
+      there.locator('main').getByText(`Progress restored (${sent.length} answers and changes).`),
+    ).toBeVisible();
     // The browser's own file field does not fit our design, so it must stay hidden and never get the focus.
     await expect(there.locator('input[type=file]')).toBeHidden();
     await there.locator('input[type=file]').focus();

@@ -152,7 +152,9 @@ test('a backup restores everything after the learner has deleted it', async ({ p
 
   await choose(page, backup);
   await add(page);
-  await expect(page.getByText(`Added ${before.events.length} entries.`).first()).toBeVisible();
+  await expect(
+    page.getByText(`Progress restored (${before.events.length} answers and changes).`).first(),
+  ).toBeVisible();
   const after = await stored(page);
   expect(after.events).toEqual(before.events);
   expect(after.rows).toEqual(before.rows);

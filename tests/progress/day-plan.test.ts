@@ -81,6 +81,15 @@ test('a failed check leads to its answers, then to its cards, then to a new try,
   for (const { course } of plans) expect(course).toMatchObject({ section: { id: 'b' } });
 });
 
+test('somebody who fails the check of an unread module is led to read it', () => {
+  const { best } = plan({ sections: [], checks: [check(2, 1)] });
+  expect(best).toMatchObject({ kind: 'course', step: { section: { id: 'a' } } });
+});
+
+test('a learner who has retried the missed questions is not sent back to the answers', () => {
+  expect(plan({ checks: [check(6, 0)], days: [{ ...studied(0, 0), questions: 4 }] }).best.kind).toBe('retry');
+});
+
 test('a learner who reads on after a failed check is not sent back to it', () => {
   expect(plan({ checks: [check(6, 2)], sections: [read('a', 2), read('b', 1)] })).toMatchObject({
     best: { step: { section: { id: 'c' } } },

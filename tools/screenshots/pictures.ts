@@ -12,6 +12,7 @@ import { dist, ensureDist } from '#tests/support/built-site.ts';
 import { album } from './album.ts';
 import { forms, showAs } from './forms.ts';
 import { backupScenes } from './backup-scenes.ts';
+import { learnerScenes } from './learner-scenes.ts';
 import { otherScenes } from './other-scenes.ts';
 import { practiceScenes } from './practice-scenes.ts';
 import { publish } from './publish.ts';
@@ -21,7 +22,14 @@ import { inScene, type Studio } from './studio.ts';
 import { readCourse } from './studied-weeks.ts';
 import { tableScenes } from './table-scenes.ts';
 
-const scenes: readonly Scene[] = [...readingScenes, ...practiceScenes, ...tableScenes, ...otherScenes, ...backupScenes];
+const scenes: readonly Scene[] = [
+  ...readingScenes,
+  ...practiceScenes,
+  ...tableScenes,
+  ...learnerScenes,
+  ...otherScenes,
+  ...backupScenes,
+];
 
 export async function main(root: string): Promise<number> {
   const words = process.argv.slice(3);

@@ -20,9 +20,9 @@ function addedWords({ added, alreadyInLog, ofUnknownKind }: RestoreReport): stri
     const all = alreadyInLog === 1 ? 'the 1 entry in it was' : `all ${alreadyInLog} entries in it were`;
     return `Nothing was added, because ${all} here already.`;
   }
-  const rest = alreadyInLog > 0 ? ` ${entries(alreadyInLog)} ${alreadyInLog === 1 ? 'was' : 'were'} here already.` : '';
+  const rest = alreadyInLog > 0 ? ' The rest was here already.' : '';
   const newer = ` Quorum will use ${ofUnknownKind} of the new ones once it is updated, because a newer version wrote them.`;
-  return `Added ${entries(added)}.${rest}${ofUnknownKind > 0 ? newer : ''}`;
+  return `Progress restored (${counted(added, 'answer or change', 'answers and changes')}).${rest}${ofUnknownKind > 0 ? newer : ''}`;
 }
 
 /** Why the app made a copy by itself. */

@@ -32,7 +32,6 @@ interface RunOutcomeProps {
 export function RunOutcome({ question, prediction, seenJustNow, onTold }: RunOutcomeProps) {
   const told = useRef<HTMLDivElement>(null);
   const isRight = prediction !== null && question.right.includes(prediction);
-  const mistaken = isRight ? undefined : question.options.find(({ id }) => id === prediction);
   const verdict = verdictWords(isRight);
   useEffect(() => {
     if (seenJustNow === undefined) return;
@@ -52,17 +51,16 @@ export function RunOutcome({ question, prediction, seenJustNow, onTold }: RunOut
         )}
         <Prose as="p" class="read" text={question.outcome} />
       </div>
-      {/* The outcome has named the right option, so only its reason is added. */}
-      {question.options
-        .filter(({ id }) => question.right.includes(id))
-        .map(({ id, why }) => (
-          <Prose as="p" class="quiet" key={id} text={why} />
-        ))}
-      {mistaken && (
+      {/* A learner who was right does not need to read their own answer again, only its reason. */}
+      {isRight ? (
+        <Prose as="p" class="quiet" text={question.options.find(({ id }) => id === prediction)?.why ?? ''} />
+      ) : (
         <AnsweredOptions
-          options={[{ id: mistaken.id, text: <Prose text={mistaken.text} />, why: <Prose text={mistaken.why} /> }]}
-          chosen={[mistaken.id]}
-          right={[]}
+          options={question.options
+            .filter(({ id }) => id === prediction || question.right.includes(id))
+            .map(({ id, text, why }) => ({ id, text: <Prose text={text} />, why: <Prose text={why} /> }))}
+          chosen={prediction === null ? [] : [prediction]}
+          right={question.right}
           chosenNote="You predicted this."
         />
       )}

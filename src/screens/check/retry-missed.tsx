@@ -24,7 +24,7 @@ export function RetryMissed({ model, attempt }: { readonly model: CheckModel; re
   if (!item) {
     const left = items.filter((_, index) => !done[index]);
     const again = () => setRound({ number: number + 1, items: left, at: 0, done: [] });
-    return <RoundOver done={done} left={left.length} attempt={attempt} onAgain={again} />;
+    return <RoundOver done={done} left={left.length} attempt={attempt} onAgain={again} onCheck={model.begin} />;
   }
   const answer = (isRight: boolean) => {
     model.answerAgain(item, isRight);
@@ -47,9 +47,10 @@ interface RoundOverProps {
   readonly left: number;
   readonly attempt: CheckRow;
   readonly onAgain: () => void;
+  readonly onCheck: () => void;
 }
 
-function RoundOver({ done, left, attempt, onAgain }: RoundOverProps) {
+function RoundOver({ done, left, attempt, onAgain, onCheck }: RoundOverProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
@@ -78,7 +79,11 @@ function RoundOver({ done, left, attempt, onAgain }: RoundOverProps) {
             Go to Today
           </Button>
         )}
-        <Button href={`#${attempt.attempt}`}>Back to the result</Button>
+        {left === 0 && !attempt.result?.passed ? (
+          <Button onClick={onCheck}>Take a new check</Button>
+        ) : (
+          <Button href={`#${attempt.attempt}`}>Back to the result</Button>
+        )}
       </Foot>
     </>
   );

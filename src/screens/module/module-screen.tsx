@@ -120,6 +120,13 @@ function TestOut({ module, state }: { readonly module: string; readonly state: M
         You passed this module with {state.best?.right} of {state.best?.of}, and your reviews include its cards.
       </Notice>
     );
+  if (state?.best)
+    return (
+      <p data-print="no">
+        Your best check so far is {state.best.right} of {state.best.of}.{' '}
+        <a href={href(`/check/${module}/`)}>Try it again</a> whenever you are ready.
+      </p>
+    );
   return (
     <p data-print="no">
       Know this already? <a href={href(`/check/${module}/`)}>Take the check first</a>, and skip the module if you pass.

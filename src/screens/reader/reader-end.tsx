@@ -67,7 +67,7 @@ export function ReaderEnd({ content, section, model, place }: ReaderEndProps) {
     <>
       <article class="stack loose">
         <Moment drawing={drawing} heading="h1" title={isRead || fault === null ? title : section.title}>
-          {isSkipped && 'You have marked this section as known. '}
+          {isSkipped && 'You marked it as known. '}
           {words}
         </Moment>
         {isSkipped && (

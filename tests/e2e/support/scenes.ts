@@ -7,6 +7,7 @@ import type { RunOptions } from 'axe-core';
 import type { ServedSite } from '#build/serve.mjs';
 import { backupScenes } from '#tools/screenshots/backup-scenes.ts';
 import { forms, type Form } from '#tools/screenshots/forms.ts';
+import { learnerScenes } from '#tools/screenshots/learner-scenes.ts';
 import { otherScenes } from '#tools/screenshots/other-scenes.ts';
 import { practiceScenes } from '#tools/screenshots/practice-scenes.ts';
 import { readingScenes } from '#tools/screenshots/reading-scenes.ts';
@@ -27,9 +28,14 @@ const rulesIn = (colorScheme: 'light' | 'dark'): RunOptions =>
     : { resultTypes: ['violations'], runOnly: ['color-contrast', 'link-in-text-block'] };
 
 // This scene would replace the version that the server offers to all tests, and `update.spec.ts` covers it.
-const scenes = [...readingScenes, ...practiceScenes, ...tableScenes, ...otherScenes, ...backupScenes].filter(
-  ({ name }) => name !== 'new-version',
-);
+const scenes = [
+  ...readingScenes,
+  ...practiceScenes,
+  ...tableScenes,
+  ...learnerScenes,
+  ...otherScenes,
+  ...backupScenes,
+].filter(({ name }) => name !== 'new-version');
 /** Each screen as learners mostly see it. */
 export const typicalScenes = [
   'today',

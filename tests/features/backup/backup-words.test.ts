@@ -4,8 +4,12 @@ import type { BackupFault } from '#services/backup/backup-service.ts';
 
 test('the report of a restore distinguishes new entries, known ones and missing ones', () => {
   const report = { added: 0, alreadyInLog: 0, ofUnknownKind: 0, addedIds: [], leftOut: [], missing: 0 };
-  expect(mergeWords({ ...report, added: 3, alreadyInLog: 12 })).toBe('Added 3 entries. 12 entries were here already.');
-  expect(mergeWords({ ...report, added: 1, alreadyInLog: 1 })).toBe('Added 1 entry. 1 entry was here already.');
+  expect(mergeWords({ ...report, added: 3, alreadyInLog: 12 })).toBe(
+    'Progress restored (3 answers and changes). The rest was here already.',
+  );
+  expect(mergeWords({ ...report, added: 1, alreadyInLog: 1 })).toBe(
+    'Progress restored (1 answer or change). The rest was here already.',
+  );
   expect(mergeWords({ ...report, alreadyInLog: 12 })).toBe(
     'Nothing was added, because all 12 entries in it were here already.',
   );

@@ -34,7 +34,7 @@ test('one tap restores the copy with the most entries, and keeps the answers giv
   await valueOf(services.progress.record([keep('clock')], services.clock.now()));
   const { acceptLog, onClose } = show(services);
   fireEvent.click(await screen.findByRole('button', { name: 'Restore 2 entries' }));
-  await screen.findByText('Added 2 entries.');
+  await screen.findByText('Progress restored (2 answers and changes).');
   expect(await valueOf(services.progress.rows('concept'))).toHaveLength(3);
   expect(acceptLog).toHaveBeenCalled();
   fireEvent.click(screen.getByRole('button', { name: 'Dismiss' }));

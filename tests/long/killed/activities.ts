@@ -107,7 +107,7 @@ function answersPromised(words: string): number {
 const merging: Activity = {
   name: 'merging a backup',
   path: () => 'you/settings/',
-  promise: { selector: 'main', words: /Added \d+ entries/ },
+  promise: { selector: 'main', words: /Progress restored \(\d+ answers/ },
   longestMs: 1500,
   go: async ({ page, random }) => {
     const file = { name: 'quorum.jsonl', mimeType: 'text/plain', buffer: Buffer.from(await otherPhone(random)) };
@@ -115,7 +115,10 @@ const merging: Activity = {
     await page.getByRole('dialog').getByRole('button', { name: 'Restore progress' }).click();
   },
   lost: ({ shown, before, after }) => {
-    const promised = Math.max(0, ...shown.map((words) => Number(/Added (\d+) entries/.exec(words)?.[1] ?? 0)));
+    const promised = Math.max(
+      0,
+      ...shown.map((words) => Number(/Progress restored \((\d+) answers/.exec(words)?.[1] ?? 0)),
+    );
     const kept = added(before, after).length;
     return kept < promised ? `${promised - kept} of ${promised} entries` : '';
   },

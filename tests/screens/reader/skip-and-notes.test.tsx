@@ -46,7 +46,7 @@ async function bookmark(text: string) {
 test('"I know this" finishes a section at once, and can be undone', async () => {
   await read();
   await press('I know this');
-  expect(screen.getByText(/^You have marked this section as known/)).toBeTruthy();
+  expect(screen.getByText(/^You marked it as known/)).toBeTruthy();
   await waitFor(async () => expect(await section()).toMatchObject({ isRead: true, isSkipped: true }));
   await press('Undo, and read it');
   expect(screen.getByRole('img', { name: 'Step 1 of 5' })).toBeTruthy();

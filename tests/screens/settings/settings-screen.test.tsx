@@ -108,7 +108,7 @@ test('one tap saves a backup, which another device can add after a confirmation'
   question.getByText(/This file was saved today at 12:00\. It has your progress on 0 sections and 1 card/);
   expect(await log()).toEqual([]);
   await add();
-  await part('Backup').findByText('Added 1 entry.');
+  await part('Backup').findByText('Progress restored (1 answer or change).');
   expect(await log()).toMatchObject([{ kind: 'cardGraded' }]);
   await choose(text);
   await add();
@@ -126,7 +126,7 @@ test('a restore can be undone, and keeps what the learner has done since then', 
   await open({ backup: createBackupService(services) });
   await choose(await backupOfOtherDevice(services.clock, [grade('ferry-needs-two'), grade('reply-is-lost')]));
   await add();
-  await part('Backup').findByText('Added 2 entries.');
+  await part('Backup').findByText('Progress restored (2 answers and changes).');
   await record({ kind: 'conceptKept', concept: 'crossing' });
   press('Undo this restore');
   await part('Backup').findByText('Removed 2 entries. Nothing else was changed.');
@@ -215,7 +215,7 @@ test('copies that the app has made are listed with a date and a reason, and can 
   await copies.findByText('yesterday at 12:00');
   copies.getByText('Before a restore · 1 entry');
   press('Restore this copy');
-  await copies.findByText('Added 1 entry.');
+  await copies.findByText('Progress restored (1 answer or change).');
   expect(await log()).toHaveLength(1);
 });
 

@@ -1,0 +1,48 @@
+/** The screens of a learner who skips ahead, goes through a check or takes notes. */
+import type { Page } from '@playwright/test';
+import { drawCheck } from '#assessment/check-draw.ts';
+import { asUsual, press, type Scene } from './scene.ts';
+
+const lesson = 'learn/5.2/agreeing-on-one-value/';
+
+const failed =
+  (page: string): NonNullable<Scene['study']> =>
+  async (learner, { bank }) => {
+    const items = drawCheck(bank.items, bank.objectives, 3);
+    return `#${await learner.takeCheck(bank, { items, answered: items.length, missed: [0, 2, 5] })}/${page}`;
+  };
+
+const passedAll: NonNullable<Scene['study']> = async (learner, { content }) => {
+  for (const { id } of (await content.track()).modules) {
+    const bank = await content.check(id);
+    if (bank) await learner.takeCheck(bank, { items: drawCheck(bank.items, bank.objectives, 3), answered: 10 });
+  }
+};
+
+async function takeNote(page: Page): Promise<void> {
+  await page.getByRole('button', { name: /^Go to step 2/ }).click();
+  await press(page, 'Bookmark a paragraph');
+  await page.getByRole('button', { name: 'Bookmark this paragraph' }).first().click();
+  await page.getByRole('textbox', { name: 'Your note' }).fill('Our billing job needs this.');
+  await page.getByRole('textbox', { name: 'Your note' }).blur();
+  await page.getByText('Saved', { exact: true }).waitFor();
+}
+
+export const learnerScenes: readonly Scene[] = [
+  { name: 'attempt-answer', path: 'check/5.1/', study: failed('answers'), shows: 'Show me where' },
+  { name: 'attempt-retry', path: 'check/5.1/', study: failed('retry'), shows: 'Retry 1 of 3' },
+  { name: 'module-passed', path: 'learn/5.2/', study: passedAll, shows: 'You passed this module' },
+  { name: 'course-record', path: 'you/record/', study: passedAll, shows: 'Self-assessed course record' },
+  { name: 'reader-known', path: lesson, act: (page) => press(page, 'I know this'), shows: 'Your answer' },
+  { name: 'reader-note', path: lesson, act: takeNote, shows: 'Your note' },
+  { name: 'notes-empty', path: 'you/notes/', study: asUsual, shows: 'No notes yet' },
+  {
+    name: 'notes',
+    path: lesson,
+    act: async (page) => {
+      await takeNote(page);
+      await page.goto(new URL('../../../you/notes/', page.url()).href);
+    },
+    shows: 'Export as Markdown',
+  },
+];
