@@ -15,7 +15,7 @@ const optionalFiles = (page: Page) =>
 test('the recorded runs are downloaded after the core course, and open offline', async ({ page, context }) => {
   const expected = siteBytes(thisVersion.outDir)
     .optional.map(({ file }) => file)
-    .filter((file) => file.startsWith('content/'));
+    .filter((file) => file !== 'fallbacks.js');
   const asked: string[] = [];
   context.on('request', (request) => asked.push(new URL(request.url()).pathname.slice(1)));
   await open(page, '');
