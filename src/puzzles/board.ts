@@ -6,7 +6,7 @@ import type { Result } from '#base/result.ts';
 import type { DrawnEvent } from './boards/board-entry.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';
 import type { System } from '#simulator/system.ts';
-import type { Handle, TableState } from '#simulator/table.ts';
+import type { ForbiddenMove, Handle, TableState } from '#simulator/table.ts';
 import type { Setup } from '#simulator/world.ts';
 import type { ConditionScope } from './condition.ts';
 
@@ -31,6 +31,8 @@ export interface Board<State = unknown, Step = unknown> extends ConditionScope<S
   readonly table: (state: State) => TableState;
   /** Where on the table a step is made. */
   readonly handles: (state: State, step: Step) => readonly Handle[];
+  /** The moves that a rule forbids at the moment. The table shows them with that rule. */
+  readonly forbidden?: (state: State) => readonly ForbiddenMove[];
   /** The names by which a puzzle can allow a move, starting with its kind: `fire`, `fire: retry timer`. */
   readonly namesOf: (step: Step) => readonly string[];
   /** How to draw a run: either from its worlds, or from what each step draws. */

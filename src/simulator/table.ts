@@ -1,6 +1,6 @@
 /**
- * What people see and touch on the table: each node with what it holds now, the messages that wait for their
- * receivers, and for each move the thing on which it is made. Boards written by hand use the same terms.
+ * What people see and touch on the table: each node with what it holds now, the messages on their
+ * way, and for each move the thing on which it is made. Boards written by hand use the same terms.
  */
 import type { Move } from './move.ts';
 import { nodeName } from './node-name.ts';
@@ -22,6 +22,10 @@ export interface TableNode {
   /** What is wrong with the node. Empty if it works and reaches every other node. */
   readonly troubles: readonly Trouble[];
   readonly summary: NodeSummary;
+  /** Clients stand on the other side of the network than their servers. */
+  readonly isClient?: boolean;
+  /** The name of the frame that it shares with other nodes, such as "Zone 1". */
+  readonly zone?: string;
 }
 
 export interface Trouble {
@@ -31,7 +35,7 @@ export interface Trouble {
   readonly brief?: string;
 }
 
-/** A message on its way. It is shown at the node that it is going to. */
+/** A message on its way. It sits on a wire from its sender to its receiver. */
 export interface TableMessage {
   readonly key: string;
   readonly from: NodeId;
@@ -40,11 +44,19 @@ export interface TableMessage {
   readonly brief: string;
   /** What it is, as in "A’s request for a vote in term 1". */
   readonly noun: string;
+  /** It will never arrive. Its wire ends in a cross. */
+  readonly isLost?: boolean;
 }
 
 export interface TableState {
   readonly nodes: readonly TableNode[];
   readonly messages: readonly TableMessage[];
+  /** The links that are cut. */
+  readonly cuts?: readonly (readonly [NodeId, NodeId])[];
+  /** Who has told whom so far, on a board where a message arrives in the move that sends it. */
+  readonly trails?: readonly (readonly [from: NodeId, to: NodeId])[];
+  /** Whether the nodes stand below each other without a network, because they are there to be compared. */
+  readonly isInRows?: boolean;
   /** Absent if it makes no difference how far the nodes are from each other. */
   readonly distances?: Distances;
 }
@@ -64,12 +76,19 @@ export interface Distances {
 export type Handle =
   | { readonly on: 'message'; readonly key: string; readonly verb: string }
   | { readonly on: 'node'; readonly node: NodeId; readonly verb: string }
-  /** The gap below a node, where the network between the nodes above it and those below it can be cut or repaired. */
+  /** The network can be cut or repaired between the nodes up to this one and those that follow it. */
   | { readonly on: 'gap'; readonly below: NodeId; readonly isCut: boolean }
   /** The link between two nodes: whoever has tapped one of them can then tap the other. */
   | { readonly on: 'link'; readonly between: readonly [NodeId, NodeId]; readonly isCut: boolean }
   /** The move belongs to no single thing, such as waiting. */
   | { readonly on: 'table'; readonly verb: string };
+
+/** A move that a rule forbids at the moment. The table shows it with that rule, because the refusal is often the lesson. */
+export interface ForbiddenMove {
+  readonly handle: Handle;
+  /** A whole sentence with its full stop. */
+  readonly rule: string;
+}
 
 /** `showsClocks` says whether the clocks of the nodes matter. */
 export function tableOf<P extends AnyProtocol>(setup: Setup<P>, world: World<P>, showsClocks: boolean): TableState {
@@ -77,7 +96,10 @@ export function tableOf<P extends AnyProtocol>(setup: Setup<P>, world: World<P>,
     nodes: world.nodes.map(({ clock }, node) => ({
       ...tableNode(setup, world, node),
       ...(showsClocks && { clock }),
+      // Peers that take requests themselves, such as proposers, are named by a letter.
+      isClient: (setup.requests[node]?.length ?? 0) > 0 && nodeName(setup, node).length > 1,
     })),
+    cuts: world.cuts,
     messages: world.network.map((packet) => ({
       key: packet.key,
       from: packet.from,

@@ -1,7 +1,7 @@
 /** The lab on a phone, by touch: a cluster that runs, faults on the table, and a link to a moment. */
 import type { Page } from '@playwright/test';
-import { cardOf } from '#tools/screenshots/table-scenes.ts';
 import { expect, installed, open, test } from './support/app-test.ts';
+import { machine, messages, tapMachine, tapMessage } from './support/board.ts';
 
 const phone = { width: 360, height: 740 };
 test.use({ viewport: phone });
@@ -23,19 +23,16 @@ test('a learner can harm a running cluster, take over, go back, and share the mo
   await expect(page.getByText(/· move \d{2,}$/)).toBeVisible();
   // The run goes on while the learner cuts off two of the five servers.
   for (const name of ['D', 'E']) {
-    await cardOf(page, name).locator('button').first().tap();
-    await cardOf(page, name).getByText('Cut off', { exact: true }).tap();
-    await expect(cardOf(page, name).getByText('cut off', { exact: true })).toBeVisible();
+    await tapMachine(page, name, 'Cut off');
+    await expect(machine(page, name).getByText('cut off', { exact: true })).toBeVisible();
   }
   await button(page, 'Pause and take over').tap();
 
-  const waiting = page.locator('button[data-stuck=false]').first();
-  while ((await waiting.count()) === 0) await button(page, 'Step').tap();
-  await waiting.tap();
-  await page.getByText('Lose', { exact: true }).tap();
+  while ((await messages(page).count()) === 0) await button(page, 'Step').tap();
+  await tapMessage(page, 'Lose');
   await expect(page.getByRole('button', { name: /is lost on its way to .*· move/ })).toBeVisible();
-  await cardOf(page, 'A').locator('[data-cut=false]').tap();
-  await expect(cardOf(page, 'A').locator('[data-cut=true]')).toBeVisible();
+  await tapMachine(page, 'A', 'Split Client, A from the rest');
+  await expect(machine(page, 'A')).toContainText('cut off from all but Client');
   const here = await position(page);
   await button(page, 'Back').tap();
   expect(await position(page)).not.toEqual(here);

@@ -1,7 +1,7 @@
 /** A puzzle on a phone by touch, and with the keyboard alone. The long tests play all of them. */
 import type { Page } from '@playwright/test';
-import { cardOf } from '#tools/screenshots/table-scenes.ts';
 import { expect, open, test } from './support/app-test.ts';
+import { tapMachine, tapMessage } from './support/board.ts';
 import { press, tabTo } from './support/keyboard.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
@@ -9,40 +9,24 @@ test.use({ viewport: { width: 360, height: 740 } });
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const dialog = (page: Page) => page.getByRole('dialog');
 
-/** Taps a node, and then what it should do. */
-async function tapNode(page: Page, name: string, does: RegExp): Promise<void> {
-  const action = cardOf(page, name).locator('button').filter({ hasText: does });
-  if (!(await action.isVisible())) await cardOf(page, name).locator('button').first().tap();
-  await action.tap();
-}
-
-/** Taps the only message that waits, and then what should happen to it. */
-async function tapMessage(page: Page, verb: 'Deliver' | 'Lose'): Promise<void> {
-  await page.locator('button[data-stuck=false]').tap();
-  await page
-    .locator('li[data-status] button')
-    .filter({ hasText: new RegExp(`^${verb}$`) })
-    .tap();
-}
-
 test('a learner practises on the table, solves a round by touch, and proves that another one is impossible', async ({
   page,
 }) => {
   await open(page, 'puzzles/charged-or-not/');
-  await tapNode(page, 'Customer', / pays /);
+  await tapMachine(page, 'Customer', 'Pays 20');
   await tapMessage(page, 'Deliver');
   await button(page, 'To the puzzle').tap();
 
   await page.getByRole('radio').first().check();
   await button(page, /^Sure/).tap();
-  await tapNode(page, 'Customer', / pays /);
+  await tapMachine(page, 'Customer', 'Pays 20');
   await tapMessage(page, 'Lose');
   await button(page, 'Hint').tap();
   await button(page, 'Can I still get there?').tap();
   await dialog(page).getByRole('button', { name: 'Go back to move 1' }).tap();
   await tapMessage(page, 'Deliver');
   await expect(page.getByText('customer charged, reached')).toBeVisible();
-  await tapNode(page, 'Customer', /times out/);
+  await tapMachine(page, 'Customer', /times out/);
   await expect(page.getByRole('heading', { name: 'Solved in 3 moves, with help. No way is shorter.' })).toBeFocused();
 
   await open(page, 'puzzles/charged-or-not/');
@@ -51,9 +35,9 @@ test('a learner practises on the table, solves a round by touch, and proves that
   await dialog(page).getByRole('button', { name: 'Round 3' }).tap();
   await button(page, 'Play without a guess').tap();
   await expect(page.getByText('Impossible? First try 5 moves.')).toBeVisible();
-  await tapNode(page, 'Customer', / pays /);
+  await tapMachine(page, 'Customer', 'Pays 20');
   await tapMessage(page, 'Lose');
-  await tapNode(page, 'Customer', /times out/);
+  await tapMachine(page, 'Customer', /times out/);
   await tapMessage(page, 'Deliver');
   await tapMessage(page, 'Lose');
   await button(page, 'Impossible').tap();
@@ -92,8 +76,8 @@ test('with five nodes, the goal folds to what is still missing, opens with a tap
   await button(page, 'Play without a guess').tap();
   const goal = page.getByRole('region', { name: 'The goal' });
   const whole = goal.getByText('Let the write be acknowledged, then start a read that returns the old value.');
-  await tapNode(page, 'Client 1', / writes /);
-  await tapNode(page, 'Client 2', / reads /);
+  await tapMachine(page, 'Client 1', / writes /);
+  await tapMachine(page, 'Client 2', / reads /);
   const opener = goal.getByRole('button', { name: /^Still missing: write acknowledged .*, old value read later/ });
   await expect(whole).toBeHidden();
   await opener.tap();

@@ -1,17 +1,10 @@
 import type { Page } from '@playwright/test';
+import { openMenu, tapMachine } from '#tests/e2e/support/board.ts';
 import { press, type Scene } from './scene.ts';
 
 /** A busy cluster, paused in the middle of its work. */
 const lab = 'lab/#protocol=raft&size=5&seed=1&rounds=50&time=905';
 const puzzle = 'puzzles/charged-or-not/';
-
-/** The card of a node. Its buttons are hidden from screen readers, which use the list of moves instead. */
-export const cardOf = (page: Page, name: string) =>
-  page.locator('li[data-status]').filter({ has: page.locator('b', { hasText: new RegExp(`^${name}$`) }) });
-
-/** Opens what can be done with a node. */
-export const openCard = (page: Page, name: string): Promise<void> =>
-  cardOf(page, name).locator('button').first().click();
 
 const openHistory = (page: Page): Promise<void> => page.getByRole('button', { name: / · move \d/ }).click();
 
@@ -24,9 +17,8 @@ async function begin(page: Page): Promise<void> {
 /** Lets the customer ask, so that a message waits for the shop. */
 async function ask(page: Page): Promise<void> {
   await begin(page);
-  await openCard(page, 'Customer');
-  await cardOf(page, 'Customer').getByText('Customer pays 20', { exact: true }).click();
-  await page.locator('button[data-stuck]').first().click();
+  await tapMachine(page, 'Customer', 'Pays 20');
+  await page.locator('[data-more]').click();
 }
 
 const movesOn = (page: Page) => page.getByRole('group', { name: 'Possible moves' });
@@ -54,7 +46,7 @@ const after =
 /** The lab and a puzzle, with everything that can be opened on them. */
 export const tableScenes: readonly Scene[] = [
   { name: 'lab', path: lab, shows: /· move \d/ },
-  { name: 'lab-server', path: lab, act: (page) => openCard(page, 'D'), shows: 'Cut off' },
+  { name: 'lab-server', path: lab, act: (page) => openMenu(page, 'D'), shows: 'Cut off' },
   { name: 'lab-question', path: lab, act: (page) => press(page, 'Cut off two of five'), shows: 'Yes' },
   { name: 'lab-history', path: lab, act: openHistory, shows: 'Copy a link to this moment' },
   { name: 'lab-set-up', path: lab, act: (page) => press(page, 'Set-up'), shows: 'Another seed' },

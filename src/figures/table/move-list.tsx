@@ -3,6 +3,7 @@
  * it gets the focus.
  */
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { ForbiddenMove } from '#simulator/table.ts';
 import { classNames } from '#ui/styles/class-names.ts';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
@@ -11,13 +12,14 @@ import type { TableMove } from './table-move.ts';
 
 interface MoveListProps {
   readonly moves: readonly TableMove[];
+  readonly forbidden: readonly ForbiddenMove[];
   readonly onMove: (index: number) => void;
 }
 
 /** The digit keys make the first nine moves. */
 const KEYS = 9;
 
-export function MoveList({ moves, onMove }: MoveListProps) {
+export function MoveList({ moves, forbidden, onMove }: MoveListProps) {
   const list = useRef<HTMLDivElement>(null);
   useFocusInPlace(list, moves);
   const keys = moves.slice(0, KEYS).map(({ index }, place) => [String(place + 1), () => onMove(index)] as const);
@@ -44,6 +46,13 @@ export function MoveList({ moves, onMove }: MoveListProps) {
                   {place + 1}
                 </kbd>
               )}
+            </button>
+          </li>
+        ))}
+        {forbidden.map(({ handle, rule }) => (
+          <li key={JSON.stringify(handle)}>
+            <button type="button" class={css.move} aria-disabled="true">
+              Not allowed{'verb' in handle && `: ${handle.verb}`}. {rule}
             </button>
           </li>
         ))}

@@ -2,142 +2,167 @@ import type { ComponentChildren } from 'preact';
 import type { TableNode } from '#simulator/table.ts';
 import cellStyles from '#ui/answers/cell.module.css';
 import { Icon } from '#ui/styles/icon.tsx';
+import type { MachineButtons } from './choices.ts';
 import styles from './node-card.module.css';
 import { nodeSentences, nodeView, type Changeable, type Holdings, type RowView } from './node-view.ts';
 
 interface NodeCardProps {
+  readonly self: number;
   readonly node: TableNode;
   /** The node one move earlier. If it is given, the card marks what the last move has changed. */
   readonly before: TableNode | undefined;
   /** What waits for the node, for screen readers. */
   readonly waiting: string;
-  /** Whether the card has room for more than one line. */
-  readonly isWhole: boolean;
-  /** Whether it shows only the most telling part of what the node holds. */
-  readonly isBrief: boolean;
+  /** How many machines share its row. */
+  readonly columns: number;
+  readonly buttons: MachineButtons;
+  /** Whether its menu holds a move that a rule forbids. */
+  readonly hasForbidden: boolean;
+  readonly shown: number | undefined;
   readonly isChosen: boolean;
-  /** Whether something can be done to the node itself. */
-  readonly hasMoves: boolean;
   /** If a tap on the card cuts or repairs a link to it, whether that link works now. */
   readonly link?: 'whole' | 'cut' | undefined;
+  readonly onMove: (index: number) => void;
   readonly onChoose: () => void;
-  /** The messages that wait for the node. */
-  readonly messages: ComponentChildren;
-  /** The buttons of what was chosen. */
   readonly children?: ComponentChildren;
 }
 
 /**
- * Shows one node of any protocol: its role, whether it works, and what it holds. Screen readers get the same in
- * sentences, because the short phrases and cells would make little sense when read aloud.
+ * Shows one machine of any protocol: its name and role, then its memory, then its disk, then what can be done with it.
+ * Screen readers get the same in sentences, because the short phrases and cells would make little sense when read aloud.
  */
 export function NodeCard(props: NodeCardProps) {
-  const { node, before, waiting, isWhole, isBrief, isChosen, hasMoves, link, onChoose, messages, children } = props;
+  const { self, node, before, waiting, columns, isChosen, link, children } = props;
   const view = nodeView(node, before);
-  const { name, clock, isInCharge, role, troubles, onDisk, inMemory } = view;
-  const row = onDisk.row ?? inMemory.row;
-  const holds = (hasAny(onDisk) || hasAny(inMemory)) && (
-    <span class={styles.holds}>
-      {isBrief && row ? (
-        <Row row={row} isShort />
-      ) : (
-        <>
-          <Held {...onDisk} />
-          {isWhole && hasAny(inMemory) && <i>memory only:</i>}
-          <Held {...inMemory} />
-        </>
-      )}
-    </span>
-  );
+  const { name, clock, isInCharge, shortRole, troubles, onDisk, inMemory } = view;
+  const isDown = node.status === 'down';
+  const most = mostCells(columns);
   return (
-    <li class={styles.card} data-status={node.status} data-whole={isWhole} data-chosen={isChosen} data-link={link}>
+    <li
+      class={styles.card}
+      data-machine={self}
+      data-status={node.status}
+      data-leads={isInCharge}
+      data-columns={columns}
+      data-chosen={isChosen}
+      data-link={link}
+    >
       <p class="hidden-text">
         {nodeSentences(view)} {waiting}
       </p>
       <div class={styles.seen} aria-hidden="true">
-        <button type="button" class={styles.top} tabIndex={-1} onClick={onChoose}>
+        <div class={styles.top}>
           <b>{name}</b>
+          {isInCharge && <Crown />}
           {clock && (
             <span class={styles.clock}>
               <Icon name="clock" />
               <News of={clock}>{clock.text}</News>
             </span>
           )}
-          {isInCharge && <Crown />}
-          {troubles
-            .filter(({ brief }) => isWhole || brief !== undefined)
-            .map((trouble) => (
-              <span key={trouble.text} class={styles.trouble}>
-                <News of={trouble}>{isWhole ? trouble.text : trouble.brief}</News>
-              </span>
-            ))}
-          {role && (
-            <span class={styles.role}>
-              <News of={role}>{role.text}</News>
+          {troubles.map((trouble) => (
+            <span key={trouble.text} class={styles.trouble}>
+              <News of={trouble}>
+                {trouble.text === 'down' ? 'crashed' : columns > 2 ? trouble.brief : trouble.text}
+              </News>
             </span>
-          )}
-          {!isWhole && holds}
-          {link ? <Icon name="cut" /> : hasMoves && <Icon name="chevron" />}
-        </button>
-        {isWhole && (
-          <div class={styles.inside}>
-            {holds}
-            {messages}
+          ))}
+          {shortRole && <News of={shortRole}>{shortRole.text}</News>}
+        </div>
+        {(isDown || hasAny(inMemory)) && (
+          <div class={styles.memory} data-place="memory">
+            {isDown ? <span class={styles.lost}>memory lost</span> : <i>memory</i>}
+            {!isDown && <Held {...inMemory} most={most} />}
           </div>
         )}
-        {children}
+        {hasAny(onDisk) && (
+          <div class={styles.disk} data-place="disk">
+            <i>disk</i>
+            <Held {...onDisk} most={most} />
+          </div>
+        )}
+        <Buttons {...props} />
       </div>
+      {children}
     </li>
   );
 }
 
-/** A dot marks what is new, so that the mark does not depend on colour. */
+/** A machine's only button answers on the whole card, so that a thumb cannot miss it. */
+function Buttons({ buttons, hasForbidden, shown, link, onMove, onChoose }: NodeCardProps) {
+  const direct = link ? [] : buttons.direct;
+  if (direct.length === 0 && !buttons.hasMenu) return null;
+  return (
+    <div class={styles.buttons}>
+      {direct.map(({ index, verb }) => (
+        <button
+          key={verb}
+          type="button"
+          tabIndex={-1}
+          data-makes={index}
+          data-shown={index === shown}
+          onClick={() => onMove(index)}
+        >
+          {verb}
+        </button>
+      ))}
+      {buttons.hasMenu && (
+        <button type="button" tabIndex={-1} data-opens onClick={onChoose}>
+          {link ? (link === 'cut' ? 'Repair' : 'Cut') : direct.length > 0 ? 'More' : 'Moves'}
+          {hasForbidden && <span class={styles.refused}>⊘</span>}
+          <Icon name={link ? 'cut' : 'chevron'} />
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** A marker and an underline show what is new, so that the mark does not depend on colour. */
 function News({ of: { isNew }, children }: { readonly of: Changeable; readonly children: ComponentChildren }) {
-  return isNew ? <span class={styles.new}>{children}</span> : <>{children}</>;
+  return <span class={isNew ? styles.new : undefined}>{children}</span>;
 }
 
 const hasAny = ({ facts, row }: Holdings): boolean => facts.length > 0 || row !== null;
 
-function Held({ facts, row }: Holdings) {
+function Held({ facts, row, most }: Holdings & { readonly most: number }) {
   return (
     <>
       {facts.map((fact) => (
-        <span key={fact.name}>
+        <span key={fact.name} class={styles.fact}>
           {fact.name}{' '}
           <b>
             <News of={fact}>{fact.value}</News>
           </b>
         </span>
       ))}
-      {row && <Row row={row} />}
+      {row && <Row row={row} most={most} />}
     </>
   );
 }
 
-/** Of a long row, only the end is shown, because that is where something happens. */
-const MOST_CELLS = 8;
-const MOST_CELLS_IN_A_LINE = 4;
+/** Of a long row, a card shows the end, because that is where something happens. The menu shows the rest. */
+const mostCells = (columns: number): number => [8, 6, 3][columns - 1] ?? 1;
+const MOST_CELLS_IN_A_MENU = 16;
 
-function Row({
-  row: { name, cells, goneCount },
-  isShort = false,
-}: {
-  readonly row: RowView;
-  readonly isShort?: boolean;
-}) {
-  const shown = cells.slice(isShort ? -MOST_CELLS_IN_A_LINE : -MOST_CELLS);
+/** The machine's row of cells, if its card may have too little room for all of them. */
+export function WholeRow({ node, columns }: Pick<NodeCardProps, 'node' | 'columns'>) {
+  const { onDisk, inMemory } = nodeView(node);
+  const row = onDisk.row ?? inMemory.row;
+  return row && row.cells.length > mostCells(columns) ? <Row row={row} most={MOST_CELLS_IN_A_MENU} /> : null;
+}
+
+function Row({ row: { name, cells, goneCount }, most }: { readonly row: RowView; readonly most: number }) {
+  const shown = cells.slice(-most);
   return (
     <span class={styles.row}>
-      {!isShort && <span>{name}</span>}
-      {cells.length === 0 &&
-        (isShort ? <span>{name.endsWith('s') ? `no ${name}` : `${name} empty`}</span> : <b>empty</b>)}
-      {shown.length < cells.length && <span>…</span>}
+      <span>
+        {name} {cells.length === 0 && <b>empty</b>}
+        {shown.length < cells.length && '…'}
+      </span>
       {shown.map((cell, place) => (
-        <span key={place} class={cellStyles.cell} data-mark={cell.mark}>
-          <News of={cell}>
-            {cell.tag !== undefined && <small>{cell.tag}·</small>}
-            {cell.text}
-          </News>
+        <span key={place} class={cellStyles.cell} data-mark={cell.mark} data-new={cell.isNew}>
+          {cell.tag !== undefined && <small>{cell.tag}·</small>}
+          {cell.text}
         </span>
       ))}
       {goneCount > 0 && (

@@ -8,6 +8,8 @@ export interface NodeView {
   readonly isInCharge: boolean;
   /** `null` if the node has no role at present, for example because it is down. */
   readonly role: Phrase | null;
+  /** The role without the parts that memory or disk show, such as the term in "leader, term 2". */
+  readonly shortRole: Phrase | null;
   /** What is wrong with the node: "down", "paused", "cut off". Empty if it works and reaches every other node. */
   readonly troubles: readonly (Trouble & Changeable)[];
   readonly onDisk: Holdings;
@@ -38,16 +40,15 @@ export interface RowView extends CellRow {
 export function nodeView(now: TableNode, before: TableNode = now): NodeView {
   const { isInCharge = false, facts = [], row } = now.summary;
   const earlierValues = new Map(before.summary.facts?.map(({ name, value }) => [name, value]));
-  // A role may say the same as a fact, and then the fact adds nothing.
-  const told = facts.filter(({ name, value }) => !now.role?.includes(`${name} ${value}`));
-  const shownFacts = told.map((fact) => ({ ...fact, isNew: earlierValues.get(fact.name) !== fact.value }));
+  const shortRole = shortRoleOf(now);
+  const shownFacts = facts.map((fact) => ({ ...fact, isNew: earlierValues.get(fact.name) !== fact.value }));
   const shownRow = row ? rowView(row, before.summary.row?.cells ?? []) : null;
   return {
     name: now.name,
     clock: now.clock === undefined ? null : { text: `${now.clock}`, isNew: now.clock !== before.clock },
     isInCharge,
-    // Braces without anything between them are the notation for an empty set, which not everybody knows.
-    role: now.role === null ? null : { text: now.role === '{}' ? 'empty' : now.role, isNew: now.role !== before.role },
+    role: now.role === null ? null : { text: plain(now.role), isNew: now.role !== before.role },
+    shortRole: shortRole ? { text: shortRole, isNew: shortRole !== shortRoleOf(before) } : null,
     troubles: now.troubles.map((trouble) => ({
       ...trouble,
       isNew: !before.troubles.some(({ text }) => text === trouble.text),
@@ -56,6 +57,15 @@ export function nodeView(now: TableNode, before: TableNode = now): NodeView {
     inMemory: { facts: shownFacts.filter(({ isOnDisk }) => !isOnDisk), row: row?.isOnDisk ? null : shownRow },
   };
 }
+
+/** Braces without anything between them are the notation for an empty set, which not everybody knows. */
+const plain = (role: string): string => (role === '{}' ? 'empty' : role);
+
+const shortRoleOf = ({ role, summary: { facts = [] } }: TableNode): string =>
+  plain(role ?? '')
+    .split(', ')
+    .filter((part) => facts.every(({ name, value }) => part !== `${name} ${value}`))
+    .join(', ');
 
 /** Finds out which cells are new. Cells have no ids, so we pair each one with an equal cell of the earlier row. */
 function rowView(row: CellRow, earlier: readonly Cell[]): RowView {
@@ -74,14 +84,16 @@ export function nodeSentences({ name, clock, isInCharge, role, troubles, onDisk,
   return [
     `${name} is ${states.join(' and ')}${role ? `: ${phraseText(role)}` : ''}.`,
     ...(clock ? [`Its clock shows ${phraseText(clock)}.`] : []),
-    ...holdingsSentence('On disk', onDisk),
-    ...holdingsSentence('In memory only', inMemory),
+    ...holdingsSentence('On disk', onDisk, role),
+    ...holdingsSentence('In memory only', inMemory, role),
   ].join(' ');
 }
 
-function holdingsSentence(place: string, { facts, row }: Holdings): readonly string[] {
+function holdingsSentence(place: string, { facts, row }: Holdings, role: Phrase | null): readonly string[] {
+  // A role may say the same as a fact, and then the fact adds nothing.
+  const told = facts.filter(({ name, value }) => !role?.text.includes(`${name} ${value}`));
   const parts = [
-    ...facts.map((fact) => withNews(`${fact.name} ${fact.value}`, fact)),
+    ...told.map((fact) => withNews(`${fact.name} ${fact.value}`, fact)),
     ...(row ? [`${row.name}: ${cellsText(row)}`] : []),
   ];
   return parts.length === 0 ? [] : [`${place}: ${parts.join('; ')}.`];

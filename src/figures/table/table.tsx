@@ -1,227 +1,203 @@
-import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { Icon } from '#ui/styles/icon.tsx';
-import type { TableMessage, TableNode, TableState } from '#simulator/table.ts';
+import type { ForbiddenMove, Handle, TableMessage, TableNode, TableState } from '#simulator/table.ts';
+import { choicesOn, forbiddenOn, isOn, linksAt, machineButtons, splitsAt, type Thing } from './choices.ts';
 import { DistanceTable } from './distance-table.tsx';
+import { machineRows, machinesIn, type MachineRow } from './machine-rows.ts';
+import { MessageToken } from './message-token.tsx';
 import { MoveList } from './move-list.tsx';
-import { NodeCard } from './node-card.tsx';
+import { Forbidden, MoveMenu, type MenuPart } from './move-menu.tsx';
+import { isStuck, Network } from './network.tsx';
+import { NodeCard, WholeRow } from './node-card.tsx';
 import type { TableMove } from './table-move.ts';
 import css from './table.module.css';
+import { tokensOf } from './tokens.ts';
+import { useFrame } from './use-frame.ts';
+import { useTokens } from './use-tokens.ts';
 
 interface TableProps {
   readonly state: TableState;
-  /** The state one move earlier. If it is given, the cards mark what the last move has changed. */
+  /** The state one move earlier. If it is given, the machines mark what has changed, and a message is seen to arrive. */
   readonly before?: TableState | undefined;
+  /** Where the last move was made. Without it, a message that is gone counts as delivered. */
+  readonly lastMove?: Handle | undefined;
   readonly moves: readonly TableMove[];
+  readonly forbidden?: readonly ForbiddenMove[] | undefined;
   /** Absent while the table can only be looked at. */
   readonly onMove?: (index: number) => void;
-  /** The index of a move to point at. The thing on which it is made opens, and its button stands out. */
+  /** The index of a move to point at. Its button stands out, and if that is in a menu, the menu opens. */
   readonly shown?: number | undefined;
-  /** The nodes from top to bottom. If absent, they keep their own order. */
+  /** The order of the machines. If absent, they keep their own. */
   readonly order?: readonly number[];
 }
 
-/** With more nodes than this, a phone has no room for everything that each of them holds. */
-const FEW_NODES = 5;
-
-/** What was tapped: a message by its key, or a node by its number. */
-type Chosen = string | number | null;
+/** The least width of a machine, in pixels at the usual size of text. With less, each machine gets a row of its own. */
+const NARROWEST_MACHINE = 70;
 
 /**
- * The picture that is also the control. Each node is a card with what it holds now, each message waits at its receiver,
- * and a tap on either shows what can be done with it. The keyboard and screen readers use a list of sentences instead.
+ * The picture that is also the control. Machines stand in two rows, each message sits on a wire between them, and a tap
+ * delivers it. The keyboard and screen readers use a list of sentences instead.
  */
 export function Table(props: TableProps) {
-  const { state, before, moves, onMove, shown, order = state.nodes.map((_, self) => self) } = props;
-  const [chosen, setChosen] = useState<Chosen>(null);
-  /** Whether the next tap on a node cuts or repairs the link between it and the chosen one. */
+  const { state, before, lastMove, moves, forbidden = [], onMove, shown } = props;
+  const { nodes, messages } = state;
+  const order = props.order ?? nodes.map((_, self) => self);
+  const table = useRef<HTMLDivElement>(null);
+  const [chosen, setChosen] = useState<Thing | null>(null);
+  /** Whether the next tap on a machine cuts or repairs the link between it and the chosen one. */
   const [isLinking, setLinking] = useState(false);
+  const frame = useFrame(table, nodes.length);
+  const { tokens, height } = useTokens(state, moves, frame);
+  const rows = machineRows(nodes, order);
+  const columns = Math.max(...rows.map((row) => machinesIn(row).length));
+  const isInRows =
+    Boolean(state.isInRows ?? state.distances) || frame.width / columns < NARROWEST_MACHINE * frame.scale;
   useLayoutEffect(() => {
+    if (shown === undefined) return;
     const [handle] = moves.find(({ index }) => index === shown)?.handles ?? [];
-    if (handle?.on === 'message') setChosen(handle.key);
-    if (handle?.on === 'node') setChosen(handle.node);
+    const hasButton = table.current?.querySelector(`:not([data-menu] *)[data-makes="${shown}"]`);
+    choose(hasButton ? null : handle?.on === 'message' ? handle.key : handle?.on === 'node' ? handle.node : null);
   }, [shown]);
-  const card = useRef<HTMLUListElement>(null);
-  const buttons = buttonsFor(moves, chosen);
-  // A message that has arrived is gone, and so is a choice of it. A node stays chosen as long as it has something to do.
-  const isStillThere =
-    typeof chosen === 'string' ? state.messages.some(({ key }) => key === chosen) : buttons.length > 0;
-  const open = isStillThere ? chosen : null;
-  useLayoutEffect(() => {
-    card.current?.querySelector(`.${css.doing}`)?.scrollIntoView({ block: 'nearest' });
-  }, [open]);
-  const choose = (next: Chosen) => {
+
+  // A message that has arrived is gone, and so is its menu.
+  const open = typeof chosen === 'string' && !messages.some(({ key }) => key === chosen) ? null : chosen;
+  const links = linksAt(moves, typeof open === 'number' ? open : -1);
+  function choose(next: Thing | null): void {
     setLinking(false);
-    setChosen(next === open ? null : next);
-  };
+    setChosen(next);
+  }
+  const toggle = (next: Thing) => choose(next === open ? null : next);
   const act = (index: number) => {
-    setLinking(false);
-    if (typeof open === 'string') setChosen(null);
+    // In a row, the menu covers nothing, so it can stay open for the machine's next move.
+    const isOwn = open !== null && moves.find((move) => move.index === index)?.handles.some((at) => isOn(at, open));
+    choose(isInRows && isOwn && typeof open === 'number' ? open : null);
     onMove?.(index);
   };
-  const links = typeof open === 'number' ? linksAt(moves, open) : noLinks;
-  const distances = state.distances && <DistanceTable distances={state.distances} nodes={state.nodes} />;
+  const controls = {
+    isPlayed: onMove !== undefined,
+    moves,
+    shown,
+    chosen: typeof open === 'string' ? open : undefined,
+    onMove: act,
+    onChoose: toggle,
+  };
+
+  const choicesAt = (self: number) => [...choicesOn(moves, self), ...splitsAt(moves, self, order, nodes)];
+  const machinePart = (self: number): MenuPart => ({
+    title: nodes[self]?.name ?? '',
+    choices: choicesAt(self),
+    forbidden: forbiddenOn(forbidden, self),
+    facts: !isInRows && <WholeRow node={nodes[self] as TableNode} columns={columns} />,
+    extra: links.size > 0 && (
+      <button type="button" class={css.do} tabIndex={-1} onClick={() => setLinking(true)}>
+        Cut one link
+      </button>
+    ),
+  });
+  const messagePart = (message: TableMessage): MenuPart => ({
+    title: messageWords(message, state),
+    choices: choicesOn(moves, message.key),
+    forbidden: forbiddenOn(forbidden, message.key),
+  });
+  const shownTokens = isInRows ? tokensOf(state, 'none') : tokens;
+  const stack = shownTokens.find((token) => token.messages.some(({ key }) => key === open));
+  const isAbove = typeof open === 'number' ? frame.edges[open]?.isAbove : isLow(tokens, open, frame.height);
+  const menu = open !== null && !isLinking && (
+    <MoveMenu
+      parts={typeof open === 'number' ? [machinePart(open)] : (stack?.messages.map(messagePart) ?? [])}
+      side={isAbove ? 'above' : 'below'}
+      shown={shown}
+      onMove={act}
+      onClose={() => choose(null)}
+    />
+  );
+
+  const card = (self: number, inRow: number) => {
+    const node = nodes[self] as TableNode;
+    const refused = forbiddenOn(forbidden, self).length;
+    const room = isInRows ? 0 : inRow === 1 && columns < 3 ? 3 : inRow <= 2 && nodes.length < 5 ? 2 : 1;
+    const link = isLinking ? links.get(self) : undefined;
+    const waiting = shownTokens.filter(({ to }) => to === self);
+    return (
+      <NodeCard
+        key={self}
+        self={self}
+        node={node}
+        before={before?.nodes[self]}
+        waiting={waitingWords(messages.filter(({ to }) => to === self))}
+        columns={isInRows ? 1 : inRow}
+        buttons={machineButtons(node.name, choicesAt(self), room, refused > 0 || linksAt(moves, self).size > 0)}
+        hasForbidden={refused > 0}
+        shown={shown}
+        isChosen={open === self}
+        link={link && (link.isCut ? 'cut' : 'whole')}
+        onMove={act}
+        onChoose={() => (link ? act(link.index) : toggle(self))}
+      >
+        {isInRows && waiting.length > 0 && (
+          <div class={css.waiting} aria-hidden="true">
+            {waiting.map((token) => (
+              <MessageToken key={token.key} {...controls} token={token} isStuck={isStuck(token, state, controls)} />
+            ))}
+          </div>
+        )}
+        {isInRows && (open === self || stack?.to === self) && menu}
+      </NodeCard>
+    );
+  };
+  const machines = (row: MachineRow) => (
+    <div class={css.machines} data-count={machinesIn(row).length} data-columns={columns}>
+      {row.map(({ zone, nodes: members }) => (
+        <div key={zone} class={css.group} data-zone={zone} style={{ flexGrow: members.length }}>
+          {zone !== undefined && <p>{zone}</p>}
+          <ul>{members.map((self) => card(self, machinesIn(row).length))}</ul>
+        </div>
+      ))}
+    </div>
+  );
+
+  const distances = state.distances && <DistanceTable distances={state.distances} nodes={nodes} />;
   // Before play, a map has nothing on its sites, and without their cards there is room for the question beside it.
   if (distances && !onMove) return distances;
   return (
-    <div class={css.table}>
+    <div class={css.table} ref={table} data-board data-rows={isInRows} onMouseDown={keepFocus}>
       {distances}
-      <ul class={css.nodes} ref={card} onMouseDown={keepFocus}>
-        {order.map((self) => {
-          const node = state.nodes[self] as TableNode;
-          const waiting = state.messages.filter(({ to }) => to === self);
-          const message = waiting.find(({ key }) => key === open);
-          const hasMoves = buttonsFor(moves, self).length > 0;
-          const link = isLinking ? links.get(self) : undefined;
-          return (
-            <NodeCard
-              key={self}
-              node={node}
-              before={before?.nodes[self]}
-              waiting={waitingWords(waiting)}
-              isWhole={waiting.length > 0 || open === self}
-              isBrief={open !== self && (waiting.length === 0 || order.length > FEW_NODES)}
-              isChosen={open === self || message !== undefined}
-              hasMoves={hasMoves}
-              link={link && (link.isCut ? 'cut' : 'whole')}
-              onChoose={() => (link ? act(link.index) : choose(self))}
-              messages={withDetails(waiting).map(({ key, from, brief, detail }) => (
-                <button
-                  key={key}
-                  type="button"
-                  class={css.message}
-                  tabIndex={-1}
-                  data-chosen={key === open}
-                  data-stuck={buttonsFor(moves, key).length === 0}
-                  onClick={() => choose(key)}
-                >
-                  <span>{state.nodes[from]?.name} →</span> {brief}
-                  {detail !== '' && <span> {detail}</span>}
-                </button>
-              ))}
-            >
-              {message && <p class={css.noun}>{nounWords(message, node.name, buttons.length === 0)}</p>}
-              {(message || open === self) && buttons.length > 0 && (
-                <Doing buttons={buttons} shown={shown} onMove={act}>
-                  {open === self && links.size > 0 && (
-                    <button
-                      type="button"
-                      class={css.do}
-                      tabIndex={-1}
-                      data-on={isLinking}
-                      onClick={() => setLinking(!isLinking)}
-                    >
-                      {isLinking ? 'Now tap its other end' : 'Cut one link'}
-                    </button>
-                  )}
-                </Doing>
-              )}
-              <Gap below={self} moves={moves} onMove={act} />
-            </NodeCard>
-          );
-        })}
-      </ul>
-      {onMove && <MoveList moves={moves} onMove={onMove} />}
+      {machines(isInRows ? [{ zone: undefined, nodes: order }] : rows[0])}
+      <div class={css.network} data-network aria-hidden="true" style={{ minHeight: isInRows ? 0 : `${height}px` }}>
+        {open !== null && !isInRows && <div class={css.outside} onClick={() => choose(null)} />}
+        {!isInRows && <Network {...controls} {...{ state, before, lastMove, frame, tokens }} />}
+        {isLinking && <p class={css.prompt}>Now tap the other end of the link.</p>}
+        {!isInRows && menu}
+      </div>
+      {!isInRows && machines(rows[1])}
+      <div aria-hidden="true">
+        {forbidden.map((move, place) => move.handle.on === 'table' && <Forbidden key={place} move={move} />)}
+      </div>
+      {onMove && <MoveList moves={moves} forbidden={forbidden} onMove={act} />}
     </div>
   );
 }
 
-interface MoveButton {
-  readonly index: number;
-  readonly verb: string;
+/** The menu of a message opens on the far side of the network, so that the message stays in view. */
+const isLow = (tokens: ReturnType<typeof useTokens>['tokens'], key: string | null, height: number): boolean =>
+  tokens.some(({ messages, y }) => y > height / 2 && messages.some((message) => message.key === key));
+
+function messageWords({ noun, from, to, isLost }: TableMessage, { nodes, cuts = [] }: TableState): string {
+  const { name, status } = nodes[to] as TableNode;
+  if (isLost) return `${noun} never reached ${name}.`;
+  if (status !== 'up') return `${noun} cannot arrive while ${name} is ${status}.`;
+  const isCut = cuts.some((cut) => cut.includes(from) && cut.includes(to));
+  return isCut ? `${noun} cannot reach ${name} while the link is cut.` : `${noun} is on its way to ${name}.`;
 }
 
-/** What can be done with the thing that was chosen. */
-const buttonsFor = (moves: readonly TableMove[], chosen: Chosen): readonly MoveButton[] =>
-  moves.flatMap(({ index, handles }) =>
-    handles.flatMap((handle) => {
-      if (handle.on === 'message') return handle.key === chosen ? [{ index, verb: handle.verb }] : [];
-      return handle.on === 'node' && handle.node === chosen ? [{ index, verb: handle.verb }] : [];
-    }),
-  );
-
-interface LinkMove {
-  readonly index: number;
-  readonly isCut: boolean;
-}
-const noLinks: ReadonlyMap<number, LinkMove> = new Map();
-
-/** For each node at the other end of a link of `self`, the move that cuts or repairs this link. */
-const linksAt = (moves: readonly TableMove[], self: number): ReadonlyMap<number, LinkMove> =>
-  new Map(
-    moves.flatMap(({ index, handles }) =>
-      handles.flatMap((handle): [number, LinkMove][] => {
-        if (handle.on !== 'link' || !handle.between.includes(self)) return [];
-        const [one, other] = handle.between;
-        return [[one === self ? other : one, { index, isCut: handle.isCut }]];
-      }),
-    ),
-  );
-
-interface DoingProps extends Pick<TableProps, 'shown'> {
-  readonly buttons: readonly MoveButton[];
-  readonly onMove: (index: number) => void;
-  readonly children?: ComponentChildren;
+function waitingWords(messages: readonly TableMessage[]): string {
+  const listed = (start: string, some: readonly TableMessage[]): string =>
+    some.length === 0 ? '' : `${start}: ${some.map(({ noun }) => noun).join('; ')}.`;
+  const lost = messages.filter(({ isLost }) => isLost);
+  const coming = messages.filter(({ isLost }) => !isLost);
+  return `${listed('On the way to it', coming)} ${listed('Lost on the way', lost)}`.trim();
 }
 
-function Doing({ buttons, shown, onMove, children }: DoingProps) {
-  return (
-    <div class={css.doing}>
-      {buttons.map(({ index, verb }, place) => (
-        <button
-          key={place}
-          type="button"
-          class={css.do}
-          tabIndex={-1}
-          data-shown={index === shown}
-          onClick={() => onMove(index)}
-        >
-          {verb}
-        </button>
-      ))}
-      {children}
-    </div>
-  );
+/** The buttons on the table are hidden from screen readers, so they must not take the focus either. */
+function keepFocus(event: Event): void {
+  if ((event.target as Element).closest('[aria-hidden=true]')) event.preventDefault();
 }
-
-/** The handle between two cards, where the network can be cut and repaired. */
-function Gap({
-  below,
-  moves,
-  onMove,
-}: Pick<TableProps, 'moves'> & { readonly below: number; readonly onMove: (index: number) => void }) {
-  for (const { index, handles } of moves)
-    for (const handle of handles)
-      if (handle.on === 'gap' && handle.below === below)
-        return (
-          <button type="button" class={css.gap} tabIndex={-1} data-cut={handle.isCut} onClick={() => onMove(index)}>
-            <Icon name="cut" />
-          </button>
-        );
-  return null;
-}
-
-/**
- * Messages that wait together and would look the same also show what tells them apart, such as "try 2" or "term 1". We find
- * it where their full names differ, with the word before it.
- */
-function withDetails(waiting: readonly TableMessage[]) {
-  return waiting.map((message) => {
-    const words = message.noun.split(' ');
-    const alike = waiting.find(
-      ({ from, brief, noun }) => from === message.from && brief === message.brief && noun !== message.noun,
-    );
-    const others = alike?.noun.split(' ') ?? words;
-    const place = words.findIndex((word, index) => word !== others[index]);
-    return { ...message, detail: place < 1 ? '' : `${words[place - 1]} ${words[place]}`.replaceAll(/[()]/g, '') };
-  });
-}
-
-const nounWords = ({ noun }: TableMessage, receiver: string, isStuck: boolean): string =>
-  isStuck ? `${noun} cannot reach ${receiver} now.` : `${noun} waits for ${receiver}.`;
-
-const waitingWords = (waiting: readonly TableMessage[]): string =>
-  waiting.length === 0 ? '' : `On the way to it: ${waiting.map(({ noun }) => noun).join('; ')}.`;
-
-/** The buttons on the cards are hidden from screen readers, so they must not take the focus either. */
-const keepFocus = (event: Event): void => event.preventDefault();

@@ -27,11 +27,12 @@ export const paxosLabels = (leader: NodeId | undefined): Paxos['labels'] => ({
         return { brief: `prepare ${message.ballot}`, noun: `prepare request for ballot ${message.ballot}` };
       case 'Promise': {
         const accepted = message.accepted ? ` with accepted value ${message.accepted.value}` : '';
-        return { brief: `promise ${message.ballot}`, noun: `promise for ballot ${message.ballot}${accepted}` };
+        const has = message.accepted ? `, accepted ${message.accepted.value}` : '';
+        return { brief: `promise ${message.ballot}${has}`, noun: `promise for ballot ${message.ballot}${accepted}` };
       }
       case 'Accept':
         return {
-          brief: `accept ${message.value}`,
+          brief: `accept ${message.value} at ${message.ballot}`,
           noun: `accept request for ${message.value} in ballot ${message.ballot}`,
         };
       case 'Accepted':

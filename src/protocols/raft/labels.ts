@@ -23,11 +23,11 @@ type Words = ReturnType<Raft['labels']['messageWords']>;
 function messageWords(message: RaftMessage): Words {
   switch (message.kind) {
     case 'RequestVote':
-      return { brief: 'vote?', noun: `request for a vote in term ${message.term}` };
+      return { brief: `vote? term ${message.term}`, noun: `request for a vote in term ${message.term}` };
     case 'Vote':
       return message.voteGranted
-        ? { brief: 'yes', noun: `vote in term ${message.term}` }
-        : { brief: 'no', noun: `refusal in term ${message.term}` };
+        ? { brief: `yes, term ${message.term}`, noun: `vote in term ${message.term}` }
+        : { brief: `no, term ${message.term}`, noun: `refusal in term ${message.term}` };
     case 'AppendEntries': {
       const { entries, term } = message;
       if (entries.length === 0) return { brief: 'heartbeat', noun: `heartbeat of term ${term}` };
@@ -90,7 +90,7 @@ function serverSummary(
   const votedFor = server ? server.votedFor : savedVote;
   const commitIndex = server?.commitIndex ?? 0;
   const facts: Fact[] = [];
-  if (!server && currentTerm > 0) facts.push({ name: 'term', value: `${currentTerm}`, isOnDisk: true });
+  if (currentTerm > 0) facts.push({ name: 'term', value: `${currentTerm}`, isOnDisk: true });
   if (votedFor !== null) facts.push({ name: 'voted for', value: nodeLetter(votedFor), isOnDisk: savedVote !== null });
   if (server?.role === 'candidate') facts.push({ name: 'votes', value: `${server.votes.length} of ${servers}` });
   const cells = log.map(({ value, term }, place): Cell => ({

@@ -52,6 +52,7 @@ export const raftStepsBoard: BoardEntry<RaftStepsState, RaftStep> = {
       },
       invariants: [],
       table: ({ terms: current, leads, logs, committed }) => ({
+        isInRows: true,
         nodes: logs.map((log, server) => ({
           name: name(server),
           status: 'up',

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { WhatIf } from '#content/what-if.ts';
 import { Table } from '#figures/table/table.tsx';
-import { tableOf } from '#simulator/table.ts';
+import { handlesOf, tableOf } from '#simulator/table.ts';
 import { classNames } from '#ui/styles/class-names.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import { useIsWide } from '#ui/layout/use-media.ts';
@@ -44,7 +44,7 @@ export function Bench({ model, whatIfs, hasMotion }: BenchProps) {
       {model.fault.value !== null && <p>{model.fault.value}</p>}
       {progress && (
         <>
-          <div class={page.table}>
+          <div class={page.table} data-table>
             <ClusterTable model={model} />
           </div>
           <FaultsPart model={model} progress={progress} />
@@ -63,7 +63,7 @@ export function Bench({ model, whatIfs, hasMotion }: BenchProps) {
   );
 }
 
-/** While the run plays, messages come and go too quickly to be read, so they are only shown when it is paused. */
+/** While the run plays, messages come and go too quickly to be read, so only their wires are drawn until it is paused. */
 function ClusterTable({ model }: { readonly model: LabModel }) {
   const progress = model.progress.value;
   // What is shown again is slow enough to show its messages too.
@@ -77,8 +77,12 @@ function ClusterTable({ model }: { readonly model: LabModel }) {
     const world = kept[cursor]?.world ?? run.before();
     const before = kept[cursor - 1]?.world ?? run.before();
     const state = tableOf(setUp.setup, world, showsClocks);
+    const move = kept[cursor]?.move;
     return {
-      state: isPlaying ? { ...state, messages: [] } : state,
+      lastMove: move && handlesOf(setUp.setup, before, move)[0],
+      state: isPlaying
+        ? { ...state, messages: [], trails: state.messages.map(({ from, to }) => [from, to] as const) }
+        : state,
       before: isPlaying ? undefined : tableOf(setUp.setup, before, showsClocks),
       moves: labMoves(setUp, world, isPlaying),
     };

@@ -8,7 +8,7 @@ import styles from './puzzle-screen.module.css';
 interface GoalProps {
   readonly round: Pick<ProvenRound, 'ask' | 'rule'>;
   readonly parts?: RoundProgress['parts'];
-  /** Whether the goal may fold if the table below it has too little room, which is so from five nodes on. */
+  /** Whether the goal may fold if the table below it has too little room. */
   readonly canFold?: boolean;
 }
 

@@ -3,6 +3,7 @@ import { faultsLeft } from '#figures/table/faults-left.ts';
 import { GrowingDiagram } from '#figures/table/growing-diagram.tsx';
 import type { Way } from '#figures/table/play.ts';
 import { runOfBoard, tableMoves } from '#figures/table/run-of-board.ts';
+import { tableOfReplay } from '#figures/table/table-of-replay.ts';
 import { Table } from '#figures/table/table.tsx';
 import { testOf } from '#puzzles/condition.ts';
 import { roundProgress, type RoundProgress } from '#puzzles/judge.ts';
@@ -21,9 +22,6 @@ import { MovesDialog } from './moves-dialog.tsx';
 import type { PlaceProps } from './place-props.ts';
 import styles from './puzzle-screen.module.css';
 import page from '#features/page/table-page.module.css';
-
-/** With more nodes than this, a phone may have no room for all of them and the whole goal. */
-const MOST_NODES_IN_VIEW = 4;
 
 type OpenDialog = 'moves' | 'help' | 'claim' | null;
 
@@ -44,6 +42,7 @@ export function Playing(place: PlaceProps) {
   const count = replay.moves.length;
   const progress = roundProgress(board, round, replay);
   const moves = useMemo(() => tableMoves(board, state, testOf(round.goal, board)), [board, state]);
+  const table = useMemo(() => tableOfReplay(board, replay), [board, replay]);
   const run = useMemo(() => runOfBoard(board, replay), [board, replay]);
   const last = lastMoveWords(board, replay);
   // Once another move has been made or taken back, what was shown no longer applies.
@@ -60,19 +59,12 @@ export function Playing(place: PlaceProps) {
   useSpokenMoves(count, last, progress);
   const undo = () => count > 0 && model.apply({ kind: 'goBack', length: count - 1 });
   useShortcuts({ u: undo, h: () => setDialog('help') });
-  const earlier = replay.states[count - 1];
   const close = () => setDialog(null);
   return (
     <>
-      <Goal round={round} parts={progress.parts} canFold={board.names.length > MOST_NODES_IN_VIEW} />
+      <Goal round={round} parts={progress.parts} canFold />
       <div class={page.table} data-table>
-        <Table
-          state={board.table(state)}
-          before={count === 0 ? undefined : board.table(earlier)}
-          moves={moves}
-          shown={next?.index}
-          onMove={(index) => model.apply({ kind: 'move', index })}
-        />
+        <Table {...table} moves={moves} shown={next?.index} onMove={(index) => model.apply({ kind: 'move', index })} />
         {moves.length === 0 && (
           <p class="quiet">
             The rules of this puzzle allow no further move. Undo a move, or ask under Hint where the goal got out of
@@ -83,7 +75,7 @@ export function Playing(place: PlaceProps) {
       <div class={page.bottom}>
         <button type="button" class={page.strip} onClick={() => setDialog('moves')}>
           <span class={styles.last}>
-            {next ? nextWords(next.sentence) : last || 'Tap a message or a server to make a move.'}
+            {next ? nextWords(next.sentence) : last || 'Tap a machine to let it act, or a message to deliver it.'}
           </span>
           <span>{[moveCount(count), faultsLeft(board, state)].filter(Boolean).join(' · ')}</span>
           <Icon name="up" />

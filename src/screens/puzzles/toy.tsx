@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import { Prose } from '#figures/prose.tsx';
 import { beginPlay, makeMove } from '#figures/table/play.ts';
 import { tableMoves } from '#figures/table/run-of-board.ts';
+import { tableOfReplay } from '#figures/table/table-of-replay.ts';
 import { Table } from '#figures/table/table.tsx';
 import { loadBoard } from '#puzzles/load-board.ts';
 import type { Board } from '#puzzles/board.ts';
@@ -21,8 +22,8 @@ const system = {
 };
 
 const lessons = [
-  'Each card is a machine, and you are the network between them. **Tap Customer**, then let the customer pay.',
-  'The payment is waiting to be delivered to the shop. **Tap the message**, then deliver it.',
+  'Each card is a machine, and you are the network between them. **Tap Customer** to let the customer pay.',
+  'The payment waits on its wire to be delivered to the shop. **Tap the message** to deliver it.',
   'That is all there is to it. From now on, each message waits until you decide what happens to it.',
 ];
 
@@ -51,7 +52,7 @@ function TwoMoves({ board, onDone }: ToyProps & { readonly board: Board }) {
       </p>
       <div class={page.table}>
         <Table
-          state={board.table(state)}
+          {...tableOfReplay(board, play.replay)}
           moves={tableMoves(board, state)}
           onMove={(index) => setPlay(makeMove(board.system, play, index))}
         />

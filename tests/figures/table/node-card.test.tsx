@@ -54,34 +54,31 @@ const withFirstNode = (world: World<Voting>, change: Partial<World<Voting>['node
 interface Shown {
   readonly before?: World<Voting>;
   readonly waiting?: string;
-  readonly isWhole?: boolean;
-  readonly isBrief?: boolean;
-  readonly hasMoves?: boolean;
+  readonly columns?: number;
   readonly onChoose?: () => void;
 }
 
-function show(world: World<Voting>, { before, waiting = '', isWhole = true, ...rest }: Shown = {}) {
+function show(world: World<Voting>, { before, waiting = '', columns = 2, onChoose = () => {} }: Shown = {}) {
   cleanup();
-  const node = tableOf(setup, world, false).nodes[0]!;
   const given = {
-    node,
+    self: 0,
+    node: tableOf(setup, world, false).nodes[0]!,
     before: before && tableOf(setup, before, false).nodes[0]!,
-    waiting,
-    isWhole,
-    isBrief: !isWhole,
+    buttons: { direct: [], hasMenu: true },
+    hasForbidden: false,
+    shown: undefined,
     isChosen: false,
-    messages: null,
   };
   render(
     <ul>
-      <NodeCard {...given} hasMoves={false} onChoose={() => {}} {...rest} />
+      <NodeCard {...given} waiting={waiting} columns={columns} onMove={() => {}} onChoose={onChoose} />
     </ul>,
   );
   return screen;
 }
 
 /** What is seen on the card, which screen readers do not get. */
-const seen = () => document.querySelector('[aria-hidden=true]')?.textContent;
+const seen = (place: 'memory' | 'disk') => document.querySelector(`[data-place=${place}]`)?.textContent;
 
 test('a screen reader hears sentences that say what is on disk and what a crash would lose', () => {
   const leader = withFirstNode(start, {
@@ -104,8 +101,8 @@ test('a screen reader hears sentences that say what is on disk and what a crash 
 test('the card of a crashed node shows only what is on its disk', () => {
   const card = show(withFirstNode(start, { status: 'down', volatile: null }));
   expect(card.getByText('A is down. On disk: voted for nobody; log: empty.')).toBeTruthy();
-  expect(card.getByText('down')).toBeTruthy();
-  expect(card.queryByText('memory only:')).toBeNull();
+  expect(card.getByText('crashed')).toBeTruthy();
+  expect(seen('memory')).toBe('memory lost');
 });
 
 test('the card says from which other nodes a node is cut off', () => {
@@ -139,19 +136,17 @@ const full = withFirstNode(start, {
   volatile: { votes: 2 },
 });
 
-test('a brief card shows the end of its row, and others show everything', () => {
-  show(full, { isWhole: false });
-  expect(seen()).toBe('Aleader…wxyz');
-  show(full, { isWhole: true, isBrief: true });
-  expect(seen()).toBe('Aleader…wxyz');
+test('memory and disk each have their place, and a narrow card shows the end of a long row', () => {
   show(full);
-  expect(seen()).toBe('Aleadervoted for Aloguvwxyzmemory only:votes 2 of 3');
+  expect([seen('memory'), seen('disk')]).toEqual(['memoryvotes 2 of 3', 'diskvoted for Alog uvwxyz']);
+  show(full, { columns: 3 });
+  expect(seen('disk')).toBe('diskvoted for Alog …xyz');
 });
 
-test('a screen reader hears everything, also of a card in one line, and what waits for the node', () => {
+test('a screen reader hears everything, also of a narrow card, and what waits for the node', () => {
   const waiting = 'On the way to it: B’s vote.';
   expect(
-    show(full, { isWhole: false, waiting }).getByText(
+    show(full, { columns: 4, waiting }).getByText(
       'A is up and in charge: leader. On disk: voted for A; log: u, v, w, x, y, z. In memory only: votes 2 of 3. On the way to it: B’s vote.',
     ),
   ).toBeTruthy();
@@ -159,7 +154,7 @@ test('a screen reader hears everything, also of a card in one line, and what wai
 
 test('a tap on the card chooses the node, and neither the keyboard nor a screen reader finds this button', () => {
   const onChoose = vi.fn();
-  show(start, { onChoose, hasMoves: true });
+  show(start, { onChoose });
   expect(screen.queryByRole('button')).toBeNull();
   const top = screen.getByRole('button', { hidden: true });
   expect(top.tabIndex).toBe(-1);

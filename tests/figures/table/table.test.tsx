@@ -1,13 +1,15 @@
 // @vitest-environment happy-dom
 import { cleanup, createEvent, fireEvent, render, screen, within } from '@testing-library/preact';
 import { useState } from 'preact/hooks';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { beginPlay, makeMove } from '#figures/table/play.ts';
 import { tableMoves } from '#figures/table/run-of-board.ts';
+import { tableOfReplay } from '#figures/table/table-of-replay.ts';
 import { Table } from '#figures/table/table.tsx';
 import type { PuzzleSystem } from '#content/puzzle.ts';
 import { latencyMapBoard } from '#puzzles/boards/latency-map-board.ts';
 import { lastState } from '#simulator/replay.ts';
+import type { TableNode, TableState } from '#simulator/table.ts';
 import { boardOfShop } from '#tests/puzzles/board-of-shop.ts';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 
@@ -25,7 +27,7 @@ function show(varied: Partial<PuzzleSystem> = {}) {
     const state = lastState(play.replay);
     return (
       <Table
-        state={board.table(state)}
+        {...tableOfReplay(board, play.replay)}
         moves={tableMoves(board, state)}
         onMove={(index) => setPlay(makeMove(board.system, play, index))}
       />
@@ -49,60 +51,87 @@ const sentences = () => moves().map(({ firstChild }) => firstChild?.textContent)
 const press = (name: RegExp) => fireEvent.click(within(list()).getByRole('button', { name }));
 const paid = 'Customer’s request to pay 20 (try 1)';
 
-test('a tap on a message shows what it is and what can be done with it, and does it', () => {
+const flight = () => document.querySelector<HTMLElement>('[data-flight]')?.dataset;
+
+test('one tap lets a machine make its only move, and one tap delivers a message, which is seen to travel', () => {
   show();
-  tap(/^Customer/);
-  tap('Customer pays 20');
-  expect(verbs()).not.toContain('Deliver');
-  tap('Customer → pay 20');
-  expect(screen.getByText(`${paid} waits for Shop.`)).toBeTruthy();
-  expect(verbs()).toEqual(expect.arrayContaining(['Deliver', 'Lose']));
-  tap('Deliver');
+  tap('Pays 20');
+  tap('pay 20 Customer → Shop');
   expect(screen.getByText(/^Shop is up: charged 20/)).toBeTruthy();
-  expect(verbs()).not.toContain('Deliver');
-  expect(verbs()).not.toContain('Customer → pay 20');
+  expect(verbs()).not.toContain('pay 20 Customer → Shop');
+  expect(flight()).toMatchObject({ flight: 'arrives', label: 'pay 20' });
+});
+
+test('the menu of a message has its whole sentence, and a message that is lost does not arrive', () => {
+  show();
+  tap('Pays 20');
+  tap('•••');
+  expect(screen.getByText(`${paid} is on its way to Shop.`)).toBeTruthy();
+  tap('Lose');
+  expect(verbs()).not.toContain('Lose');
+  expect(flight()).toMatchObject({ flight: 'lost' });
 });
 
 test('messages that look the same also show what tells them apart', () => {
   show({ options: { retries: 3, answersLater: false } });
-  tap(/^Customer/);
-  tap('Customer pays 20');
-  tap('Customer’s request times out');
-  expect(verbs()).toEqual(expect.arrayContaining(['Customer → pay 20', 'Customer → pay 20 again']));
-  tap('Customer’s request times out');
-  expect(verbs()).toEqual(
-    expect.arrayContaining(['Customer → pay 20', 'Customer → pay 20 again try 2', 'Customer → pay 20 again try 3']),
-  );
+  tap('Pays 20');
+  tap('Request times out');
+  const labels = () => [...document.querySelectorAll('[data-message] b')].map(({ textContent }) => textContent);
+  expect(labels()).toEqual(['pay 20', 'pay 20 again']);
+  tap('Request times out');
+  expect(labels()).toEqual(['pay 20', 'pay 20 again, try 2', 'pay 20 again, try 3']);
 });
 
 test('a second tap closes what the first one has opened', () => {
   show();
   press(/pays 20/);
-  tap('Customer → pay 20');
-  tap('Customer → pay 20');
-  expect(screen.queryByText(/waits for Shop/)).toBeNull();
+  tap('•••');
+  tap('•••');
   expect(verbs()).not.toContain('Lose');
 });
 
-test('a message that cannot arrive says so', () => {
+test('a message that cannot arrive says why', () => {
   show({ budget: { crashes: 1, drops: 0 }, sheltered: [1], moves: ['request', 'deliver', 'crash'] });
   press(/pays 20/);
   press(/Shop crashes/);
-  tap('Customer → pay 20');
-  expect(screen.getByText(`${paid} cannot reach Shop now.`)).toBeTruthy();
+  tap('pay 20 Customer → Shop');
+  expect(screen.getByText(`${paid} cannot arrive while Shop is down.`)).toBeTruthy();
   expect(verbs()).not.toContain('Deliver');
   expect(sentences()).toEqual([]);
 });
 
-test('a node stays chosen after a move, as long as there is something to do with it', () => {
-  show({ moves: ['request', 'fire: retry timer'] });
-  tap(/^Customer/);
-  tap('Customer pays 20');
-  expect(verbs()).toContain('Customer’s request times out');
-  tap('Customer’s request times out');
-  tap('Customer’s request times out');
-  expect(verbs().filter((verb) => verb?.startsWith('Customer’s'))).toEqual([]);
-  expect(screen.getByText('No move is possible.')).toBeTruthy();
+const server = (name: string, zone: string): TableNode => ({
+  name,
+  zone,
+  status: 'up',
+  role: null,
+  troubles: [],
+  summary: {},
+});
+const zoned: TableState = {
+  nodes: [server('A', 'Zone 1'), server('B', 'Zone 2'), server('C', 'Zone 2')],
+  messages: [{ key: 'order', from: 0, to: 1, brief: 'order', noun: 'A’s order', isLost: true }],
+  cuts: [[0, 2]],
+};
+
+test('a plain view is drawn with its zones, its cuts and its lost messages, and offers no move', () => {
+  render(<Table state={zoned} moves={[]} />);
+  const zones = [...document.querySelectorAll('[data-zone]')];
+  expect(zones.map((zone) => zone.querySelectorAll('[data-machine]').length)).toEqual([1, 2]);
+  expect(document.querySelectorAll('[data-cut]')).toHaveLength(1);
+  expect(screen.getByText(/^B is up\. Lost on the way: A’s order\.$/)).toBeTruthy();
+  expect(document.querySelector('[data-makes]')).toBeNull();
+});
+
+test('a forbidden move is shown with its rule, on its machine and in the list, and cannot be made', () => {
+  const onMove = vi.fn();
+  const rule = 'The entry is from an earlier term.';
+  const forbidden = [{ handle: { on: 'node', node: 0, verb: 'Commit' }, rule }] as const;
+  render(<Table state={zoned} moves={[]} forbidden={forbidden} onMove={onMove} />);
+  tap(/^Moves/);
+  expect(document.querySelector('[data-menu] [data-forbidden]')?.textContent).toBe(`Not allowed: Commit. ${rule}`);
+  press(/^Not allowed: Commit\. The entry/);
+  expect(onMove).not.toHaveBeenCalled();
 });
 
 test('every move on the cards is also in the list, which is all that the keyboard and screen readers find', () => {

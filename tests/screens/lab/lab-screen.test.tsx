@@ -27,6 +27,16 @@ const moves = () => within(screen.getByRole('group', { name: 'Possible moves' })
 /** Makes a move of the list. The name of its button may end with its shortcut. */
 const make = (sentence: string) => fireEvent.click(moves().getByText(sentence, { selector: 'button' }));
 
+const tapMachine = (name: string) =>
+  fireEvent.click(
+    screen.getByText(name, { selector: 'b:first-child:not(span > b)' }).closest('li')!.querySelector('[data-opens]')!,
+  );
+/** Makes a move in the menu of a machine. */
+function tap(name: string, verb: string): void {
+  tapMachine(name);
+  fireEvent.click(screen.getByText(verb, { selector: '[data-menu] button' }));
+}
+
 const whatIf: WhatIf = {
   id: 'crash-the-leader',
   protocol: 'raft',
@@ -144,26 +154,23 @@ test('the reader can step through a run in both directions, and see what a serve
   expect(screen.getByText(/^B is /).textContent).toBe(held);
 });
 
-test('a tap on a server shows what can be done with it, and the scissors cut the network below it', async () => {
+test('a tap on a server shows what can be done with it, and the network can be split behind it', async () => {
   await open('#protocol=raft&size=5&seed=1');
-  const cardOf = (name: string) => screen.getByText(name, { selector: 'b' }).closest('li')!;
-  const tap = (name: string, words: string) =>
-    fireEvent.click(within(cardOf(name)).getByText(words, { selector: 'button' }));
-  fireEvent.click(cardOf('D').querySelector('button')!);
   tap('D', 'Cut off');
   tap('D', 'Crash');
   expect(screen.getByText(/^D is down.* and cut off/)).toBeTruthy();
-  fireEvent.click(cardOf('B').querySelector('[data-cut=false]')!);
+  tap('B', 'Split C, D, E from the rest');
   expect(screen.getByText(/^A is .*cut off from all but B and Client/)).toBeTruthy();
-  expect(cardOf('B').querySelector('[data-cut=true]')).not.toBeNull();
+  // D has a stub for all of its links, and C and E have each lost three.
+  expect(document.querySelectorAll('[data-cut]')).toHaveLength(7);
+  tap('B', 'Join C, D, E to the rest');
+  expect(document.querySelectorAll('[data-cut]').length).toBeLessThan(7);
 });
 
 test('a tap on two servers cuts the link between them, and a tap on the cut repairs it', async () => {
   await open('#protocol=raft&size=5&seed=1&loss=0&copies=0');
-  const top = (name: string) => screen.getByText(name, { selector: 'b' }).closest('button')!;
-  fireEvent.click(top('A'));
-  fireEvent.click(screen.getByText('Cut one link'));
-  fireEvent.click(top('D'));
+  tap('A', 'Cut one link');
+  tapMachine('D');
   expect(screen.getByText(/^A is cut off from D/, card)).toBeTruthy();
   expect(screen.getByText(/^D is cut off from A/, card)).toBeTruthy();
   fireEvent.click(within(wrong()).getByRole('button', { name: /^A cut off from D/ }));

@@ -295,7 +295,7 @@ describe('under Hint', () => {
     expect(button(/^A good next move: Customer’s request/)).toBeTruthy();
     expect(screen.queryByRole('dialog', { name: 'Hints' })).toBeNull();
     expect(screen.getByText('2 moves')).toBeTruthy();
-    const deliver = screen.getByText('Deliver');
+    const deliver = screen.getByText('pay 20', { selector: 'button b' }).closest('button')!;
     expect(deliver.dataset['shown']).toBe('true');
     fireEvent.click(deliver);
     expect(await screen.findByRole('heading', { name: /^Solved in 3 moves, with help/ })).toBeTruthy();

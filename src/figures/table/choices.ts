@@ -1,0 +1,87 @@
+/** Sorts the possible moves by the machine or message on which they are made, and picks those that take a single tap. */
+import type { ForbiddenMove, Handle, TableNode } from '#simulator/table.ts';
+import type { TableMove } from './table-move.ts';
+
+/** A move with the words on its button. */
+export interface Choice {
+  readonly index: number;
+  readonly verb: string;
+}
+
+/** A machine by its number, or a message by its key. */
+export type Thing = number | string;
+
+export const isOn = (handle: Handle, thing: Thing): boolean =>
+  (handle.on === 'message' && handle.key === thing) || (handle.on === 'node' && handle.node === thing);
+
+export const choicesOn = (moves: readonly TableMove[], thing: Thing): readonly Choice[] =>
+  moves.flatMap(({ index, handles }) =>
+    handles.flatMap((handle) => (isOn(handle, thing) && 'verb' in handle ? [{ index, verb: handle.verb }] : [])),
+  );
+
+export const forbiddenOn = (forbidden: readonly ForbiddenMove[], thing: Thing): readonly ForbiddenMove[] =>
+  forbidden.filter(({ handle }) => isOn(handle, thing));
+
+export const deliveryOf = (moves: readonly TableMove[], key: string): Choice | undefined =>
+  choicesOn(moves, key).find(({ verb }) => verb === 'Deliver');
+
+export interface LinkMove {
+  readonly index: number;
+  readonly isCut: boolean;
+}
+
+/** For each machine at the other end of a link of `self`, the move that cuts or repairs this link. */
+export const linksAt = (moves: readonly TableMove[], self: number): ReadonlyMap<number, LinkMove> =>
+  new Map(
+    moves.flatMap(({ index, handles }) =>
+      handles.flatMap((handle): [number, LinkMove][] => {
+        if (handle.on !== 'link' || !handle.between.includes(self)) return [];
+        const [one, other] = handle.between;
+        return [[one === self ? other : one, { index, isCut: handle.isCut }]];
+      }),
+    ),
+  );
+
+/** Splits the network behind `self`. A side with a single machine is left out, because that machine can be cut off. */
+export function splitsAt(
+  moves: readonly TableMove[],
+  self: number,
+  order: readonly number[],
+  nodes: readonly TableNode[],
+): readonly Choice[] {
+  const count = order.indexOf(self) + 1;
+  const side = count * 2 < order.length ? order.slice(0, count) : order.slice(count);
+  const names = side.map((node) => nodes[node]?.name).join(', ');
+  if (side.length < 2) return [];
+  return moves.flatMap(({ index, handles }) =>
+    handles.flatMap((handle) =>
+      handle.on === 'gap' && handle.below === self
+        ? [{ index, verb: handle.isCut ? `Join ${names} to the rest` : `Split ${names} from the rest` }]
+        : [],
+    ),
+  );
+}
+
+/** The buttons on a machine itself, and whether it has a menu with further moves. */
+export interface MachineButtons {
+  readonly direct: readonly Choice[];
+  readonly hasMenu: boolean;
+}
+
+/** A button beside another one has room for three short lines. */
+const LONGEST_SHARED_VERB = 30;
+
+/** `room` is the number of buttons that fit side by side. `hasMore` says that the menu is needed in any case. */
+export function machineButtons(name: string, all: readonly Choice[], room: number, hasMore: boolean): MachineButtons {
+  const choices = all.map(({ index, verb }) => ({ index, verb: withoutSubject(verb, name) }));
+  const short = choices.filter(({ verb }) => verb.length <= LONGEST_SHARED_VERB);
+  const allFit = (choices.length === 1 && room > 0) || (choices.length <= room && short.length === choices.length);
+  if (allFit && !hasMore) return { direct: choices, hasMenu: false };
+  return { direct: short.slice(0, Math.max(0, room - 1)), hasMenu: true };
+}
+
+/** On A’s own card, "A’s election timer runs out" needs no name. */
+function withoutSubject(verb: string, name: string): string {
+  const subject = [`${name} `, `${name}’s `, `${name}’ `].find((start) => verb.startsWith(start)) ?? '';
+  return verb.charAt(subject.length).toUpperCase() + verb.slice(subject.length + 1);
+}

@@ -1,0 +1,79 @@
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { ForbiddenMove } from '#simulator/table.ts';
+import { Icon } from '#ui/styles/icon.tsx';
+import type { Choice } from './choices.ts';
+import css from './table.module.css';
+
+/** One machine or message, and what can and cannot be done with it. */
+export interface MenuPart {
+  readonly title: string;
+  readonly choices: readonly Choice[];
+  readonly forbidden: readonly ForbiddenMove[];
+  /** What stands between the title and the buttons. */
+  readonly facts?: ComponentChildren;
+  /** A further button. */
+  readonly extra?: ComponentChildren;
+}
+
+interface MoveMenuProps {
+  readonly parts: readonly MenuPart[];
+  /** The side of the network from which it opens. */
+  readonly side: 'above' | 'below';
+  readonly shown: number | undefined;
+  readonly onMove: (index: number) => void;
+  readonly onClose: () => void;
+}
+
+/** The moves that have no button of their own on the table. A forbidden move stands there too, with its rule. */
+export function MoveMenu({ parts, side, shown, onMove, onClose }: MoveMenuProps) {
+  const menu = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const element = menu.current;
+    const table = element?.closest('[data-board]')?.getBoundingClientRect();
+    if (!element || !table) return;
+    // A menu that is higher than the network may cover machines, but it must not leave the table.
+    element.style.translate = '';
+    const { top, bottom } = element.getBoundingClientRect();
+    element.style.translate = `0 ${Math.max(table.top - top, Math.min(0, table.bottom - bottom))}px`;
+    element.scrollIntoView?.({ block: 'nearest' });
+  }, [parts.map(({ title }) => title).join(), side]);
+  return (
+    <div class={css.menu} ref={menu} data-menu data-side={side} aria-hidden="true">
+      <button type="button" class={css.close} tabIndex={-1} data-close onClick={onClose}>
+        <Icon name="cross" />
+      </button>
+      {parts.map(({ title, choices, forbidden, facts, extra }, part) => (
+        <div key={part} class={css.part}>
+          <p class={css.title}>{title}</p>
+          {facts}
+          {choices.map(({ index, verb }) => (
+            <button
+              key={index}
+              type="button"
+              class={css.do}
+              tabIndex={-1}
+              data-makes={index}
+              data-shown={index === shown}
+              onClick={() => onMove(index)}
+            >
+              {verb}
+            </button>
+          ))}
+          {extra}
+          {forbidden.map((move, place) => (
+            <Forbidden key={place} move={move} />
+          ))}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+export function Forbidden({ move: { handle, rule } }: { readonly move: ForbiddenMove }) {
+  return (
+    <p class={css.forbidden} data-forbidden>
+      <b>Not allowed{'verb' in handle && `: ${handle.verb}`}.</b> {rule}
+    </p>
+  );
+}

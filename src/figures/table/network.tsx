@@ -1,0 +1,151 @@
+/** The network between the two rows of machines: wires, the messages on them, cuts, and the message that has just left. */
+import { useRef } from 'preact/hooks';
+import type { Handle, TableState } from '#simulator/table.ts';
+import { deliveryOf } from './choices.ts';
+import { MessageToken, type TokenControls } from './message-token.tsx';
+import type { Frame, PlacedToken, Point } from './network-layout.ts';
+import css from './network.module.css';
+import type { Token } from './tokens.ts';
+import { arrowAt, crossAt, cutWires, linkBetween, wiresOf, type Wire } from './wires.ts';
+
+interface NetworkProps extends TokenControls {
+  readonly state: TableState;
+  readonly before: TableState | undefined;
+  readonly lastMove: Handle | undefined;
+  readonly frame: Frame;
+  readonly tokens: readonly PlacedToken[];
+}
+
+export function Network({ state, before, lastMove, frame, tokens, ...controls }: NetworkProps) {
+  const wires = wiresOf(tokens, frame);
+  const flight = useFlight(wires, state, before, lastMove);
+  /** `away` is where the token comes from or flies to. */
+  const box = ({ x, y, width }: PlacedToken, away: Point) => ({
+    left: `${x - width / 2}px`,
+    top: `${y - frame.tokenHeight / 2}px`,
+    width: `${width}px`,
+    height: `${frame.tokenHeight}px`,
+    '--away': `${Math.round(away.x - x)}px ${Math.round(away.y - y)}px`,
+  });
+  return (
+    <>
+      <svg class={css.wires}>
+        {[...new Map(state.trails?.map((trail) => [trail.join(), trail])).values()].map(([from, to]) => {
+          const { path, end } = linkBetween(frame, from, to);
+          return (
+            <g key={`${from} ${to}`} class={css.trail}>
+              <path d={path} pathLength={1} />
+              <path class={css.arrow} d={arrowAt(end)} />
+            </g>
+          );
+        })}
+        {cutWires(state.cuts ?? [], frame).map(({ path, middle }) => (
+          <g key={path} class={css.cut} data-cut>
+            <path d={path} />
+            <path class={css.cross} d={crossAt(middle)} />
+          </g>
+        ))}
+        {flight && !flight.isLost && <path key={flight.count} class={css.used} d={flight.wire.ahead} />}
+        {wires.map((wire) => (
+          <WireLine
+            key={`${wire.from} ${wire.token.key}`}
+            wire={wire}
+            state={state}
+            isWaiting={isStuck(wire.token, state, controls)}
+          />
+        ))}
+      </svg>
+      {tokens.map((token) => (
+        <MessageToken
+          key={token.key}
+          {...controls}
+          token={token}
+          isStuck={isStuck(token, state, controls)}
+          style={box(token, wires.find((wire) => wire.token === token)?.start ?? token)}
+        />
+      ))}
+      {flight && (
+        <div
+          key={flight.count}
+          class={css.flight}
+          data-flight={flight.isLost ? 'lost' : 'arrives'}
+          data-label={flight.label}
+          style={box(flight.wire.token, flight.wire.end)}
+        />
+      )}
+    </>
+  );
+}
+
+const isCut = ({ cuts = [] }: TableState, from: number, to: number): boolean =>
+  cuts.some((cut) => cut.includes(from) && cut.includes(to));
+
+/** Whether none of the token's messages can arrive now. */
+export const isStuck = (
+  { to, senders, messages }: Token,
+  state: TableState,
+  { isPlayed, moves }: TokenControls,
+): boolean =>
+  isPlayed
+    ? messages.every(({ key }) => !deliveryOf(moves, key))
+    : state.nodes[to]?.status !== 'up' || senders.every((from) => isCut(state, from, to));
+
+interface WireLineProps {
+  readonly wire: Wire;
+  readonly state: TableState;
+  readonly isWaiting: boolean;
+}
+
+function WireLine({ wire, state, isWaiting }: WireLineProps) {
+  const { token, from, sent, ahead, end } = wire;
+  const isBroken = token.messages.every(({ isLost }) => isLost) || isCut(state, from, token.to);
+  return (
+    <g class={css.wire} data-broken={isBroken} data-stuck={isWaiting}>
+      <path d={sent} />
+      <path class={css.ahead} d={ahead} />
+      {isBroken ? (
+        <path class={css.cross} d={crossAt({ x: end.x, y: Math.abs(end.y - 8) })} />
+      ) : (
+        <path class={css.arrow} d={arrowAt(end)} />
+      )}
+    </g>
+  );
+}
+
+/** The message that the last move has taken off its wire. */
+interface Flight {
+  readonly count: number;
+  readonly wire: Wire;
+  readonly label: string;
+  readonly isLost: boolean;
+}
+
+/** A message flies only if the position before the last move was on the screen, so nothing flies when a move is undone. */
+function useFlight(
+  wires: readonly Wire[],
+  state: TableState,
+  before: TableState | undefined,
+  lastMove: Handle | undefined,
+): Flight | undefined {
+  const seen = useRef<{ wires: readonly Wire[]; position: string; count: number; flight?: Flight | undefined }>({
+    wires,
+    position: '',
+    count: 0,
+  });
+  const position = JSON.stringify(state);
+  if (position !== seen.current.position) {
+    const follows = JSON.stringify(before) === seen.current.position;
+    const handle = lastMove?.on === 'message' ? lastMove : undefined;
+    const message = before?.messages.find(({ key, isLost }) =>
+      lastMove ? key === handle?.key : !isLost && state.messages.every((now) => now.key !== key),
+    );
+    const wire = seen.current.wires.find(
+      ({ token, from }) => from === message?.from && token.messages.some(({ key }) => key === message.key),
+    );
+    const count = seen.current.count + 1;
+    const flight = follows && message && wire && { count, wire, label: message.brief, isLost: handle?.verb === 'Lose' };
+    seen.current = { wires, position, count, flight: flight || undefined };
+  }
+  seen.current.wires = wires;
+  return seen.current.flight;
+}

@@ -1,0 +1,28 @@
+import type { Board } from '#puzzles/board.ts';
+import { lastState, type Replay } from '#simulator/replay.ts';
+import type { ForbiddenMove, Handle, TableState } from '#simulator/table.ts';
+
+interface TableOfReplay {
+  readonly state: TableState;
+  readonly before: TableState | undefined;
+  readonly lastMove: Handle | undefined;
+  readonly forbidden: readonly ForbiddenMove[] | undefined;
+}
+
+/** What the table shows after the moves of a replay. */
+export function tableOfReplay(board: Board, replay: Replay<unknown, unknown>): TableOfReplay {
+  const { states, moves } = replay;
+  const state = lastState(replay);
+  const count = moves.length;
+  // On a board written by hand, a move that is made on two nodes is one of them telling the other.
+  const trails = moves.flatMap((step, place): [number, number][] => {
+    const [from, to] = board.picture.kind === 'steps' ? board.handles(states[place], step) : [];
+    return from?.on === 'node' && to?.on === 'node' ? [[from.node, to.node]] : [];
+  });
+  return {
+    state: { ...board.table(state), ...(trails.length > 0 && { trails }) },
+    before: count === 0 ? undefined : board.table(states[count - 1]),
+    lastMove: count === 0 ? undefined : board.handles(states[count - 1], moves[count - 1])[0],
+    forbidden: board.forbidden?.(state),
+  };
+}
