@@ -71,6 +71,8 @@ export function readHeader(line: string, others: readonly string[]): Result<Desc
     return notABackup(
       'it was reformatted, and a backup needs each entry on a line of its own, without brackets around them',
     );
+  if (!isHeader && others.slice(0, 12).some((one) => one.includes(`"${FORMAT}"`)))
+    return notABackup(`other text stands before the line that says "${FORMAT}", so remove that text`);
   if (!isHeader) return notABackup(`its first line does not say "${FORMAT}"`);
   if (!isCount(header.version) || header.version < 1) return notABackup('its first line has no version');
   if (header.version > VERSION) return failed({ kind: 'newer-backup', found: header.version, known: VERSION });

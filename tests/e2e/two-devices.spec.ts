@@ -23,7 +23,10 @@ async function carryBackup(from: Page, to: Page): Promise<void> {
     from.getByRole('button', { name: 'Save a backup' }).click(),
   ]);
   await open(to, 'you/settings/');
-  await to.locator('input[type=file]').first().setInputFiles(await download.path());
+  await to
+    .locator('input[type=file]')
+    .first()
+    .setInputFiles(await download.path());
   await to.getByRole('button', { name: 'Restore progress' }).click();
   await expect(to.locator('main').getByText(/^Added \d+ entr/)).toBeVisible();
 }

@@ -29,6 +29,10 @@ interface TextChoiceProps {
 /** Joining texts must not make a field so long that the writing no longer fits into an event. */
 const LONGEST_JOINED_CHARACTERS = 16_000;
 
+/** Two names, links or lists cannot be put one after the other. */
+const isProse = (kind: WritingKind, field: string): boolean =>
+  kind === 'designReview' ? field !== 'system' : ['text', 'prompt', 'answer'].includes(field);
+
 /** Shows the texts that two devices wrote without knowing of each other, and saves the one that the learner chooses. */
 export function TextChoice({ kind, row, labels }: TextChoiceProps) {
   const services = useServices();
@@ -64,7 +68,7 @@ export function TextChoice({ kind, row, labels }: TextChoiceProps) {
           key={field}
           label={Object.hasOwn(labels, field) ? (labels[field] ?? field) : field}
           rivals={rivalsOf(row, field)}
-          canJoin={kind !== 'labSetUp'}
+          canJoin={isProse(kind, field)}
           onKeep={(text) => keep(field, text)}
         />
       ))}

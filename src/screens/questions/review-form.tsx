@@ -6,6 +6,7 @@ import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { TextChoice } from '#features/writing/text-choice.tsx';
 import { useWriting } from '#features/writing/use-writing.ts';
 import { Prose } from '#figures/prose.tsx';
+import { retiredQuestionsOf } from '#services/backup/exports.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
@@ -66,6 +67,11 @@ export function ReviewForm({ opened, model, questions }: ReviewFormProps) {
           onInput={(text) => review.type(question.id, text)}
           onBlur={leaveField}
         />
+      ))}
+      {retiredQuestionsOf(opened, questions).map((id) => (
+        <p key={id} class="quiet">
+          To a question that the course no longer asks, you answered: <q>{review.text(id)}</q>
+        </p>
       ))}
       <TakeAlong review={review} questions={questions} isOff={answered === 0} />
       <Foot

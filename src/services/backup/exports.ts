@@ -9,7 +9,7 @@ import { isWordingOutdated } from '#progress/card-wording.ts';
 import type { LogEvent, ProgressEvent } from '#progress/event.ts';
 import type { CardRow } from '#progress/rows.ts';
 import { isKnown } from '#progress/subjects.ts';
-import { rivalsOf, type WritingRow } from '#progress/writing.ts';
+import { fieldsOf, rivalsOf, textOf, type WritingRow } from '#progress/writing.ts';
 import { DAY_MS, studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
 import { harmlessMarkdown } from './harmless-markdown.ts';
 
@@ -114,12 +114,23 @@ export function designReviewMarkdown(review: WritingRow, questions: QuestionPage
     const answer = versionsOf(id).join('\n\n*Another version, from a different device:*\n\n');
     return `## ${text}\n\n*${why}*\n\n${answer || 'Not answered yet.'}\n`;
   });
+  for (const field of retiredQuestionsOf(review, questions))
+    parts.push(`## A question that the course no longer asks\n\n${versionsOf(field).join('\n\n')}\n`);
   const system = versionsOf('system').join(' / ') || 'A system without a name';
   const localMs = review.changedAt - new Date(review.changedAt).getTimezoneOffset() * 60_000;
   return [`# Design review: ${system}\n\nLast saved on ${dateOf(Math.floor(localMs / DAY_MS))}.\n`, ...parts].join(
     '\n',
   );
 }
+
+/** The ids of the questions that a review has answered, but that an update has removed from the course. */
+export const retiredQuestionsOf = (
+  review: WritingRow,
+  questions: readonly { readonly id: string }[],
+): readonly string[] =>
+  fieldsOf(review).filter(
+    (field) => field !== 'system' && textOf(review, field) !== '' && questions.every(({ id }) => id !== field),
+  );
 
 function gradeIn(event: ProgressEvent) {
   if (event.kind === 'cardGraded') return event;

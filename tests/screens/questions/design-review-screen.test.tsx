@@ -145,3 +145,17 @@ test('if a review cannot be saved, its text stays, and the learner can try again
   await waitFor(async () => expect(await saved(services)).toHaveLength(1));
   await waitFor(() => expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull());
 });
+
+test('an answer to a question that an update has removed stays in the form and in the export', async () => {
+  const services = fakeServices();
+  const answers = { 'what-if-fog': 'We wait.', removed: 'We sail anyway.' };
+  await services.progress.record(
+    [{ kind: 'designReviewSaved', review: 'r', system: 'Ferry', answers }],
+    services.clock.now(),
+  );
+  await show(services);
+  fireEvent.click(await screen.findByRole('button', { name: /^Ferry/ }));
+  expect(await screen.findByText('We sail anyway.')).toBeTruthy();
+  fireEvent.click(button('Export as Markdown'));
+  expect(services.savedFiles[0]?.text).toContain('no longer asks\n\nWe sail anyway.');
+});

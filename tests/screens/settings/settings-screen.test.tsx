@@ -150,7 +150,7 @@ test('cards, grades and design reviews can be exported for other programs', asyn
   await record(grade('ferry-needs-two'));
   await open();
   press('Cards for Anki');
-  await waitFor(() => expect(services.savedFiles[0]?.text).toMatch(/#deck:Quorum/));
+  await waitFor(() => expect(services.savedFiles[0]?.text).toMatch(/\tQuorum\t/));
   await part('Backup').findByText(/Saved 3 cards/);
   press('Review log (CSV)');
   await waitFor(() => expect(services.savedFiles[1]?.text).toMatch(/ferry-needs-two/));

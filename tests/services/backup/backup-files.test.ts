@@ -92,6 +92,7 @@ function video(size: number): Blob {
 test.each([
   [video(1e9), 'This file has 1,000 MB, and a Quorum backup has at most 400 MB.'],
   [video(3e8), 'its first line does not say "quorum-backup"'],
+  [new Blob([`# My backup\n${today}`]), 'remove that text'],
   [new Blob([]), 'it is empty'],
   [new Blob(['PK\u0003\u0004quorum-backup.jsonl']), 'unpack it'],
   [new Blob([`[${linesOf(today).join(',')}]`]), 'each entry on a line of its own'],
