@@ -5,7 +5,7 @@
 import { checksumOf } from '#base/checksum.ts';
 import type { EventHead } from './event.ts';
 import { applyEdit } from './writing-edits.ts';
-import { fieldsOf, type Texts, type TextVersion, type WholeSave, type WritingRow } from './writing.ts';
+import { fieldNamesOf, type Texts, type TextVersion, type WholeSave, type WritingRow } from './writing.ts';
 
 /** Two devices may well type the same short text, such as "no idea", so only a longer one shows that it was copied. */
 const SHORTEST_COPIED_TEXT = 12;
@@ -30,7 +30,7 @@ export function applyWholeSave(
   const wasShown = shownTo(row, device, isSharedByRestore ? texts : null);
   const given = new Map(Object.entries(texts));
   let next = applyEdit(row, { key: row.key, revives: deletionsBy(row, device) }, event.id, at);
-  for (const field of new Set([...given.keys(), ...fieldsOf(row)])) {
+  for (const field of new Set([...given.keys(), ...fieldNamesOf(row)])) {
     const text = given.get(field) ?? '';
     const version = versionOf(field, text);
     if (ownLast.includes(version)) continue;

@@ -1,7 +1,7 @@
 /** Makes the changes to a writing, and applies them. A change names only what the learner had in front of them. */
 import type { EventBody, WritingEdit } from './event.ts';
 import { LONGEST_EVENT_CHARACTERS } from './limits.ts';
-import { fieldsOf, isDeleted, textOf, type Texts, type WritingKind, type WritingRow } from './writing.ts';
+import { fieldNamesOf, isDeleted, textOf, type Texts, type WritingKind, type WritingRow } from './writing.ts';
 
 /**
  * Changes some fields of `shown`, the row that the learner was looking at. Returns `null` if nothing differs. Only the
@@ -13,7 +13,7 @@ export function editOf(key: string, shown: WritingRow | undefined, texts: Texts)
   if (shown === undefined) return { key, texts: Object.fromEntries(changed) };
   // Writing in the place of something deleted starts afresh, so its other fields must not come back.
   if (isDeleted(shown)) {
-    const emptied = fieldsOf(shown).map((field) => [field, ''] as const);
+    const emptied = fieldNamesOf(shown).map((field) => [field, ''] as const);
     return { ...choiceOf(shown, Object.fromEntries([...emptied, ...changed])), ...revivalOf(shown) };
   }
   const edit = replacing(shown, Object.fromEntries(changed), (field, text) => text === textOf(shown, field));

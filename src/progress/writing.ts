@@ -70,10 +70,12 @@ export function textOf(row: WritingRow | undefined, field: string): string {
   return row.versions.findLast((version) => version.field === field && version.text !== '')?.text ?? '';
 }
 
-export const fieldsOf = (row: WritingRow): readonly string[] => [...new Set(row.versions.map(({ field }) => field))];
+export const fieldNamesOf = (row: WritingRow): readonly string[] => [
+  ...new Set(row.versions.map(({ field }) => field)),
+];
 
 export const textsOf = (row: WritingRow | undefined): Texts =>
-  Object.fromEntries((row ? fieldsOf(row) : []).map((field) => [field, textOf(row, field)]));
+  Object.fromEntries((row ? fieldNamesOf(row) : []).map((field) => [field, textOf(row, field)]));
 
 /** The different texts of a field, the latest first. If there is more than one, the learner has to choose. */
 export function rivalsOf(row: WritingRow, field: string): readonly TextVersion[] {
@@ -89,6 +91,8 @@ export const REVISION_FIELD = 'revision';
 
 /** The fields with several texts. */
 export const disputedFields = (row: WritingRow): readonly string[] =>
-  isPresent(row) ? fieldsOf(row).filter((field) => field !== REVISION_FIELD && rivalsOf(row, field).length > 1) : [];
+  isPresent(row)
+    ? fieldNamesOf(row).filter((field) => field !== REVISION_FIELD && rivalsOf(row, field).length > 1)
+    : [];
 
 export const needsChoice = (row: WritingRow): boolean => isDeletionDisputed(row) || disputedFields(row).length > 0;

@@ -88,3 +88,12 @@ test('progress can be sent to another device as a file, and the import there can
     await laptop.close();
   }
 });
+
+test('an answer that an older app has kept outside the log moves into it when the app starts', async ({ page }) => {
+  await open(page, 'learn/');
+  await page.evaluate(() => localStorage.setItem('quorum.own-words', '{"slow-or-dead#why":"Silence looks the same."}'));
+  await open(page, 'you/');
+  await page.waitForFunction(() => localStorage.getItem('quorum.own-words') === null);
+  const edits = [{ key: 'slow-or-dead#why', texts: { text: 'Silence looks the same.' } }];
+  expect((await stored(page)).events).toMatchObject([{ kind: 'textsWritten', of: 'answer', edits }]);
+});

@@ -254,8 +254,8 @@ test('the first Tab offers to skip the navigation, and each tab moves the focus 
 test('when Tab moves the focus through a form, the bar at the bottom never covers the field', async ({ page }) => {
   await open(page, 'questions/review/');
   await tabTo(page, page.getByLabel('Which system?'));
-  const save = button(page, 'Save');
-  while (!(await save.evaluate((element) => element === document.activeElement))) {
+  const last = button(page, 'All reviews');
+  while (!(await last.evaluate((element) => element === document.activeElement))) {
     expect(await isFocusCovered(page)).toBe(false);
     await page.keyboard.press('Tab');
   }

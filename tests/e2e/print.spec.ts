@@ -52,5 +52,5 @@ test('a term that opens its meaning is printed as a plain word', async ({ page }
   await open(page, 'questions/review/#kubernetes-controller');
   await page.emulateMedia({ media: 'print' });
   await expect(page.getByRole('button', { name: 'Raft' }).first()).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Save' })).toBeHidden();
+  await expect(page.getByRole('button', { name: 'All reviews' })).toBeHidden();
 });

@@ -1,4 +1,6 @@
 import type { Page } from '@playwright/test';
+import { editOf, textsWritten } from '#progress/writing-edits.ts';
+import type { Learner } from '#tests/support/learner.ts';
 import { appStarted, logCopied } from '#tests/support/browser.ts';
 import { asUsual, press, type Scene } from './scene.ts';
 
@@ -24,6 +26,15 @@ async function chooseFile(page: Page): Promise<void> {
   await page.locator('input[type=file]').setInputFiles(file);
 }
 
+/** Two devices have answered the same question of a design review. */
+async function writeTwoVersions(learner: Learner): Promise<void> {
+  const answers = { phone: 'We retry three times.', laptop: 'We retry with the same idempotency key.' };
+  for (const [device, answer] of Object.entries(answers)) {
+    const edit = editOf('lockers', undefined, { system: 'Parcel lockers', 'what-if-this-call-fails': answer });
+    for (const body of textsWritten('designReview', [edit], device)) await learner.record(body);
+  }
+}
+
 export const backupScenes: readonly Scene[] = [
   {
     name: 'settings-sent',
@@ -39,6 +50,7 @@ export const backupScenes: readonly Scene[] = [
     act: chooseFile,
     shows: 'Restore this backup?',
   },
+  { name: 'you-versions', path: 'you/', study: writeTwoVersions, shows: 'Which version do you want to keep?' },
   { name: 'settings-copies', path: 'you/settings/#backup', study: asUsual, act: openCopies, shows: 'Weekly copy' },
   { name: 'today-emptied', path: '', study: asUsual, act: emptyStorage, shows: 'Quorum still has a copy' },
   { name: 'review-emptied', path: 'review/', study: asUsual, act: emptyStorage, shows: 'Quorum still has a copy' },

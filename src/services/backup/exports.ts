@@ -9,7 +9,7 @@ import { isWordingOutdated } from '#progress/card-wording.ts';
 import type { LogEvent, ProgressEvent } from '#progress/event.ts';
 import type { CardRow } from '#progress/rows.ts';
 import { isKnown } from '#progress/subjects.ts';
-import { fieldsOf, rivalsOf, textOf, type WritingRow } from '#progress/writing.ts';
+import { fieldNamesOf, rivalsOf, textOf, type WritingRow } from '#progress/writing.ts';
 import { DAY_MS, studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
 import { harmlessMarkdown } from './harmless-markdown.ts';
 
@@ -128,7 +128,7 @@ export const retiredQuestionsOf = (
   review: WritingRow,
   questions: readonly { readonly id: string }[],
 ): readonly string[] =>
-  fieldsOf(review).filter(
+  fieldNamesOf(review).filter(
     (field) => field !== 'system' && textOf(review, field) !== '' && questions.every(({ id }) => id !== field),
   );
 

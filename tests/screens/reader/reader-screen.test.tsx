@@ -417,7 +417,7 @@ test('an answer in the learner’s own words is kept while it is typed, and the 
   fireEvent.input(await answer(), { target: { value: 'Because of the tide.' } });
   expect(screen.queryByText('Mind the wind')).toBeNull();
   await reopen('#why-wait');
-  expect((await answer()).value).toBe('Because of the tide.');
+  await waitFor(async () => expect((await answer()).value).toBe('Because of the tide.'));
 
   press('Compare with a good answer');
   expect(screen.getByText('Because of the tide.')).toBeTruthy();
