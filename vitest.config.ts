@@ -31,7 +31,6 @@ const needsOwnEnvironment = (file: string): boolean =>
   );
 
 export default defineConfig({
-  define: { 'import.meta.env.BUILD_ID': JSON.stringify('development') },
   css: { modules: { generateScopedName: cssNames(root, true) } },
   test: {
     // Both of a small machine's cores: nothing else runs meanwhile.

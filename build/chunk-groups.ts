@@ -2,13 +2,16 @@
  * Decides which modules share a file. Left alone, the bundler makes a file for every set of screens that share a
  * module, and hundreds of small files compress worse than a few large ones and need more requests.
  */
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizePath, type Rolldown } from 'vite';
-import { filesLoadedWith } from './import-graph.ts';
+import { importsIn } from './import-graph.ts';
 
-/** A chunk takes whole folders, or whatever some files import statically. */
-export type Chunk = { readonly folders: readonly string[] } | { readonly importsOf: readonly string[] };
+/** A chunk takes whole folders, only the small modules of folders, or whatever some files import statically. */
+export type Chunk =
+  | { readonly folders: readonly string[] }
+  | { readonly smallIn: readonly string[] }
+  | { readonly importsOf: readonly string[] };
 
 /**
  * A module goes into the first chunk that asks for it, and brings along what it imports unless an earlier chunk has
@@ -29,37 +32,87 @@ export const chunks: Readonly<Record<string, Chunk>> = {
   progress: { folders: ['src/progress'] },
   widgets: { folders: ['src/ui/controls', 'src/ui/layout', 'src/ui/text', 'src/ui/charts', 'src/ui/styles'] },
   parts: { folders: ['src/features/page', 'src/features/saving', 'src/features/memory', 'src/services/study'] },
+
+  // Each of these would otherwise be a file of a few hundred bytes, and an entry in the service worker's list.
+  'storage-parts': { smallIn: ['src/storage'] },
+  'service-parts': { smallIn: ['src/services'] },
+  'figure-parts': { smallIn: ['src/ui', 'src/figures'] },
+  'feature-parts': { smallIn: ['src/features'] },
+  notices: { smallIn: ['src/app'] },
 };
 
 /** The bundler's own helpers for dynamic imports and for older browsers, which the worker needs as well. */
 const BUNDLER_HELPERS = /vite\/preload-helper|@oxc-project.runtime/;
 
+/**
+ * A module is small if it has at most so many bytes of source, with whatever it adds by its static imports. One that
+ * needs the simulator never is, because only the lab and the puzzles may wait for that.
+ */
+const SMALL_BYTES = 7000;
+
+/** The packages that the daily path loads anyway. A module that imports any other is not small. */
+const LOADED_PACKAGES = /^(preact|@preact\/signals|idb$)/;
+
 /** Throws if a path of a chunk does not exist, because the modules meant by it would go astray. */
 export function chunkGroups(root: string, wanted: typeof chunks): Rolldown.CodeSplittingGroup[] {
   const prefix = `${normalizePath(root)}/`;
+  const staticImports = staticImportsIn(root);
+  const taken = new Set<string>();
+  const isSmall = (file: string): boolean =>
+    isLight(root, reachable([file], staticImports, taken)) &&
+    !reachable([file], staticImports, new Set()).some((module) => module.startsWith('src/simulator/'));
   return Object.entries(wanted).map(([name, chunk]) => {
-    const paths = 'folders' in chunk ? chunk.folders : chunk.importsOf;
+    const [paths = []]: (readonly string[])[] = Object.values(chunk);
     const missing = paths.find((path) => !existsSync(join(root, path)));
     if (missing !== undefined)
       throw new Error(
         `The chunk "${name}" lists ${missing}, which does not exist: correct it in build/chunk-groups.ts.`,
       );
-    const takes = 'folders' in chunk ? isInside(paths) : isImportedBy(root, paths);
+    const added = (files: readonly string[]): readonly string[] => reachable(files, staticImports, taken);
+    const files = new Set(
+      'importsOf' in chunk
+        ? // The files themselves stay out, because prerendered pages refer to them by name.
+          added(paths).filter((file) => !paths.includes(file))
+        : modulesIn(root, paths).filter((file) => !taken.has(file) && ('folders' in chunk || isSmall(file))),
+    );
+    for (const file of added('importsOf' in chunk ? paths : [...files])) taken.add(file);
     return {
       name,
       test: (id: string) =>
-        BUNDLER_HELPERS.test(id) ? name === 'base' : takes(normalizePath(id).replace(prefix, '').replace(/\?.*$/, '')),
+        BUNDLER_HELPERS.test(id)
+          ? name === 'base'
+          : files.has(normalizePath(id).replace(prefix, '').replace(/\?.*$/, '')),
     };
   });
 }
 
-const isInside =
-  (folders: readonly string[]) =>
-  (file: string): boolean =>
-    folders.some((folder) => file.startsWith(`${folder}/`));
+const modulesIn = (root: string, folders: readonly string[]): readonly string[] =>
+  folders.flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+      .filter((file) => /\.(tsx?|css)$/.test(file))
+      .map((file) => `${folder}/${normalizePath(file)}`),
+  );
 
-/** The files themselves stay out, because prerendered pages refer to them by name. */
-function isImportedBy(root: string, entries: readonly string[]): (file: string) => boolean {
-  const files = new Set(entries.flatMap((entry) => filesLoadedWith(root, entry, 'static')));
-  return (file) => files.has(file) && !entries.includes(file);
+function isLight(root: string, modules: readonly string[]): boolean {
+  const files = modules.filter((module) => !LOADED_PACKAGES.test(module) && !module.endsWith('.css'));
+  if (!files.every((file) => file.startsWith('src/'))) return false;
+  return files.reduce((bytes, file) => bytes + statSync(join(root, file)).size, 0) <= SMALL_BYTES;
+}
+
+/** These modules and all that they import, without going through those that are `taken`. */
+function reachable(
+  modules: readonly string[],
+  importsOf: (module: string) => readonly string[],
+  taken: ReadonlySet<string>,
+): readonly string[] {
+  const found = new Set(modules.filter((module) => !taken.has(module)));
+  for (const module of found) for (const next of importsOf(module)) if (!taken.has(next)) found.add(next);
+  return [...found];
+}
+
+function staticImportsIn(root: string): (module: string) => readonly string[] {
+  const imports = new Map<string, string[]>();
+  for (const { from, to, isType, isDynamic } of importsIn(root, 'src'))
+    if (!isType && !isDynamic) imports.set(from, [...(imports.get(from) ?? []), to]);
+  return (module) => imports.get(module) ?? [];
 }

@@ -15,7 +15,7 @@ const compiler = 'authoring/build-content.ts';
 export function compiledContent(root: string): CompiledContent {
   // A folder that holds nothing but content, as in some tests, has no code from which to tell that the result is old.
   if (!existsSync(join(root, compiler))) return buildContent(root);
-  const hash = hashWithCourse(root, ['package-lock.json', ...filesLoadedWith(root, compiler, 'all')]);
+  const hash = hashWithCourse(root, ['package-lock.json', ...filesLoadedWith(root, compiler)]);
   const file = join(root, 'node_modules/.cache/quorum-content', `${hash}.json`);
   if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8')) as CompiledContent;
   const { course: _course, ...compiled } = buildContent(root);

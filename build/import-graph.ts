@@ -23,13 +23,12 @@ export function importsIn(root: string, folder: string): readonly Import[] {
 }
 
 /** A TypeScript file and all files of the project whose code it can load, directly or through others. */
-export function filesLoadedWith(root: string, entry: string, through: 'static' | 'all'): readonly string[] {
+export function filesLoadedWith(root: string, entry: string): readonly string[] {
   const files = new Set([entry]);
   for (const file of files) {
     if (!/\.tsx?$/.test(file)) continue;
-    for (const { to, isType, isDynamic } of importsOf(root, file)) {
-      const isLoaded = !isType && (through === 'all' || !isDynamic);
-      if (isLoaded && /^(src|authoring|build)\//.test(to)) files.add(to);
+    for (const { to, isType } of importsOf(root, file)) {
+      if (!isType && /^(src|authoring|build)\//.test(to)) files.add(to);
     }
   }
   return [...files].toSorted();
