@@ -40,8 +40,9 @@ export function StatusPart({ sync, place, isNew }: StatusPartProps) {
   const problem = failed && problemWords(failed.problem, place);
   const troubles = [...new Set(worked?.troubles.map(({ trouble }) => trouble))];
   useEffect(() => {
-    if (isNew) heading.current?.focus();
-    setAwaited(isNew);
+    if (!isNew) return;
+    heading.current?.focus();
+    setAwaited(true);
   }, [isNew]);
   // Only a sync that the learner has asked for is announced.
   useEffect(() => {

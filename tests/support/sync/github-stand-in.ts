@@ -16,6 +16,7 @@ export interface StandInAnswer {
 }
 
 export interface GitHubStandIn extends StorageServer {
+  readonly url: string;
   /** The files of each repository, by path. */
   readonly repositories: Map<string, Map<string, Buffer>>;
   /** Every request so far, with the bytes of both bodies. */
@@ -46,7 +47,7 @@ function answer(
 ): StandInAnswer {
   const right = tokens.get(headers.authorization?.replace('Bearer ', '') ?? '');
   if (right === undefined) return refusal(401, 'Bad credentials');
-  const [, name = '', call = ''] = /^\/repos\/([^/]+\/[^/?]+)([^?]*)/.exec(url) ?? [];
+  const [, name = '', call = ''] = /^\/api\/v3\/repos\/([^/]+\/[^/?]+)([^?]*)/.exec(url) ?? [];
   const files = repositories.get(name);
   if (files === undefined) return refusal(404, 'Not Found');
   if (method === 'GET' && call === '') return { status: 200, body: { private: true, default_branch: 'main' } };
@@ -103,8 +104,11 @@ export async function startGitHubStandIn(): Promise<GitHubStandIn> {
     );
   });
   await once(server.listen(0, LOOPBACK), 'listening');
-  const api = `http://${LOOPBACK}:${(server.address() as AddressInfo).port}`;
+  const url = `http://${LOOPBACK}:${(server.address() as AddressInfo).port}`;
+  // The API is where a company's own GitHub has it, so that a learner can enter this address.
+  const api = `${url}/api/v3`;
   const standIn: GitHubStandIn = {
+    url,
     repositories: new Map(),
     requests: [],
     tokens: new Map([
@@ -124,6 +128,7 @@ export async function startGitHubStandIn(): Promise<GitHubStandIn> {
       };
     },
     stop: async () => {
+      if (!server.listening) return;
       server.close().closeAllConnections();
       await once(server, 'close');
     },

@@ -1,0 +1,44 @@
+/** Does what learners do on the screen for sync. */
+import { expect, type Page } from '@playwright/test';
+import { fieldsOf } from '#services/sync/place-fields.ts';
+import type { Place } from '#sync/pairing.ts';
+import { open } from './app-test.ts';
+
+const kinds = { github: 'A repository on GitHub', gitea: 'A repository on Gitea', s3: 'An S3-compatible bucket' };
+
+/** Fills the form of the first device, and sends it. */
+export async function enterPlace(page: Page, place: Place): Promise<void> {
+  const { address } = fieldsOf(place);
+  await open(page, 'you/sync/');
+  await page.getByRole('radio', { name: kinds[place.kind] }).check();
+  const typed =
+    place.kind === 's3'
+      ? { 'Bucket address': address, 'Access key ID': place.accessKeyId, 'Secret access key': place.secret }
+      : { Repository: address, Token: place.token };
+  for (const [label, text] of Object.entries(typed)) await page.getByLabel(label, { exact: true }).fill(text);
+  await page.getByRole('button', { name: 'Test and switch on' }).click();
+}
+
+/** The part of the screen that says how sync goes. */
+export const status = (page: Page) => page.getByRole('region', { name: 'Sync is on' });
+
+export async function shownCode(page: Page): Promise<string> {
+  await page.getByRole('button', { name: 'Show the code' }).click();
+  return page.getByRole('dialog').getByRole('textbox', { name: 'Code' }).inputValue();
+}
+
+/** Joins with a code, and waits for the first sync. */
+export async function join(page: Page, code: string): Promise<void> {
+  await open(page, 'you/sync/');
+  await page.getByLabel('Or paste the code').fill(code);
+  await page.getByRole('button', { name: 'Join', exact: true }).click();
+  await expect(status(page)).toContainText('Synced');
+}
+
+/** Taps Sync now on the open screen, and waits until that sync has ended. */
+export async function syncNow(page: Page): Promise<void> {
+  const button = page.getByRole('button', { name: 'Sync now' });
+  await expect(button).toBeEnabled();
+  await button.click();
+  await expect(button).toBeEnabled();
+}

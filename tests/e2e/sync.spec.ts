@@ -1,0 +1,247 @@
+/** Sync in a real browser, against the stand-in for GitHub. `tests/long` tells its story with real servers. */
+import { readFileSync } from 'node:fs';
+import type { BrowserContext, Page } from '@playwright/test';
+import { codeOf, newKey } from '#services/sync/pairing-code.ts';
+import { type GitHubStandIn, startGitHubStandIn } from '#tests/support/sync/github-stand-in.ts';
+import { expect, installed, open, test as base } from './support/app-test.ts';
+import { gradeCard, openReview } from './support/learner.ts';
+import { stored } from './support/stored.ts';
+import { restoreStudiedWeeks, studiedBackup } from './support/studied-weeks.ts';
+import { enterPlace, join, shownCode, status, syncNow } from './support/syncing.ts';
+
+const test = base.extend<{ github: GitHubStandIn; code: string }>({
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of what a fixture needs from here
+  github: async ({}, use) => {
+    const github = await startGitHubStandIn();
+    await use(github);
+    await github.stop();
+  },
+  code: async ({ github }, use) => use(codeOf({ place: (await github.newStorage()).place, key: newKey() })),
+});
+
+/** Collects every request of pages and workers from now on. */
+function requestsOf(context: BrowserContext): readonly URL[] {
+  const urls: URL[] = [];
+  context.on('request', (request) => urls.push(new URL(request.url())));
+  return urls;
+}
+
+const writesTo = ({ requests }: GitHubStandIn): number => requests.filter(({ method }) => method === 'PUT').length;
+
+async function restoreFile(page: Page): Promise<void> {
+  const file = { name: 'quorum.txt', mimeType: 'text/plain', buffer: Buffer.from(await studiedBackup()) };
+  await page.locator('input[type=file]').setInputFiles(file);
+}
+
+test.describe(() => {
+  // The service worker downloads every file, which would hide what the pages ask for.
+  test.use({ serviceWorkers: 'block' });
+
+  test('nothing leaves the site before sync is on, and afterwards only for the storage, without secrets', async ({
+    page,
+    context,
+    site,
+    github,
+  }) => {
+    const { place } = await github.newStorage();
+    const urls = requestsOf(context);
+    const origins = () => [...new Set(urls.map(({ origin }) => origin))];
+    await restoreStudiedWeeks(page, site.url);
+    await open(page, '');
+    await openReview(page);
+    await gradeCard(page, 'Good');
+    await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
+    expect(urls.filter(({ pathname }) => /open-sync|sync-(line|worker|screen)|qr-/.test(pathname))).toEqual([]);
+    await open(page, 'you/sync/');
+    await page.getByLabel('Or paste the code').waitFor();
+    expect(origins()).toEqual([new URL(site.url).origin]);
+
+    await enterPlace(page, place);
+    await expect(status(page)).toContainText(/Sent \d+ entries/);
+    await expect(page.getByRole('heading', { name: 'Sync is on' })).toBeFocused();
+    expect(origins()).toEqual([new URL(site.url).origin, github.url]);
+    const asked = github.requests.length;
+    expect(await page.evaluate((url) => fetch(url).then(String, () => 'blocked'), github.url)).toBe('blocked');
+    expect(github.requests).toHaveLength(asked);
+
+    const code = await shownCode(page);
+    const [key = ''] = atob(code.split('.')[1] ?? '').split(' ');
+    await open(page, 'you/settings/');
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Save a backup', exact: true }).click(),
+    ]);
+    const files = [...github.repositories.values()].flatMap((repository) => [...repository.values()]).join();
+    const everything = [
+      readFileSync(await download.path(), 'utf8'),
+      JSON.stringify(await stored(page)),
+      files,
+      ...urls,
+    ].join();
+    for (const secret of [key, 'token-that-writes', code.slice(8, 40)]) expect(everything).not.toContain(secret);
+    expect(files).not.toContain('cardGraded');
+  });
+});
+
+test('a second device joins from its first visit by scanning the code', async ({ page, browser, site, code }) => {
+  await restoreStudiedWeeks(page, site.url);
+  await join(page, code);
+  await shownCode(page);
+  const picture = await page.getByRole('img', { name: 'The code as a QR code' }).screenshot();
+
+  const phone = await browser.newPage({ baseURL: site.url });
+  // The camera sees the first device's screen, small, tilted and a little out of focus.
+  await phone.addInitScript((png) => {
+    navigator.mediaDevices.getUserMedia = async () => {
+      const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (byte) => byte.charCodeAt(0))]));
+      const canvas = Object.assign(document.createElement('canvas'), { width: 1280, height: 720 });
+      const context = canvas.getContext('2d') as CanvasRenderingContext2D;
+      context.fillRect(0, 0, 1280, 720);
+      context.rotate(0.12);
+      context.filter = 'blur(0.8px) brightness(0.8)';
+      const stream = canvas.captureStream();
+      setInterval(() => context.drawImage(image, 450, 60, 420, 420), 100);
+      return Object.assign(globalThis, { camera: stream }).camera;
+    };
+  }, picture.toString('base64'));
+  await open(phone, '');
+  await phone.getByRole('link', { name: 'Join your other device' }).click();
+  await phone.getByRole('button', { name: 'Scan the code' }).click();
+  await expect(phone.getByLabel('Or paste the code')).toHaveValue(code);
+  expect(await phone.evaluate(() => Reflect.get(globalThis, 'camera').active)).toBe(false);
+  await phone.getByRole('button', { name: 'Join', exact: true }).click();
+  await expect(status(phone)).toContainText(/Received \d+ entries/);
+  await phone.getByRole('link', { name: 'Go to Today' }).click();
+  await expect(phone.getByRole('link', { name: /^Synced today at/ })).toBeVisible();
+  expect((await stored(phone)).events).toEqual((await stored(page)).events);
+  await phone.close();
+});
+
+test('it syncs by itself after studying and when the network is back, and a silent storage delays no card', async ({
+  page,
+  context,
+  site,
+  github,
+  code,
+}) => {
+  await restoreStudiedWeeks(page, site.url);
+  await join(page, code);
+  await installed(page);
+  const { promise: released, resolve: release } = held();
+  let asked = 0;
+  github.interfere = () => {
+    asked++;
+    return released;
+  };
+  await openReview(page);
+  await expect.poll(() => asked).toBe(1);
+  const tab = await context.newPage();
+  await open(tab, '');
+  await expect
+    .poll(() =>
+      tab.evaluate(async () => (await navigator.locks.query()).pending?.some(({ name }) => name === 'quorum-sync')),
+    )
+    .toBe(true);
+  await gradeCard(page, 'Good');
+  expect(asked).toBe(1);
+  await tab.close();
+  let writes = writesTo(github);
+  release();
+  await expect.poll(() => writesTo(github)).toBe(++writes);
+
+  await gradeCard(page, 'Good');
+  await goToToday(page);
+  await expect.poll(() => writesTo(github)).toBe(++writes);
+
+  await page.goBack();
+  await context.setOffline(true);
+  await gradeCard(page, 'Good');
+  await goToToday(page);
+  await expect(page.getByRole('link', { name: /^Synced today at .* offline now$/ })).toBeVisible();
+  await context.setOffline(false);
+  await expect.poll(() => writesTo(github)).toBe(++writes);
+  await expect(page.getByRole('link', { name: /^Synced today at [\d:]+$/ })).toBeVisible();
+});
+
+/** The tabs are hidden during a review on a phone. */
+const goToToday = (page: Page): Promise<void> => page.locator('nav a', { hasText: 'Today' }).dispatchEvent('click');
+
+function held(): { readonly promise: Promise<undefined>; readonly resolve: () => void } {
+  let resolve = (): void => {};
+  const promise = new Promise<undefined>((done) => (resolve = () => done(undefined)));
+  return { promise, resolve };
+}
+
+test('missing CORS, a server that is down and an expired token each get their sentence, and a new token mends it', async ({
+  page,
+  github,
+}) => {
+  const { place } = await github.newStorage();
+  const main = page.locator('main');
+  github.hasCors = false;
+  await enterPlace(page, place);
+  await expect(main).toContainText('answers, but does not let this site read the answer');
+  github.hasCors = true;
+  await page.getByRole('button', { name: 'Test and switch on' }).click();
+  await expect(status(page)).toContainText('Synced');
+
+  github.tokens.clear();
+  await syncNow(page);
+  await expect(status(page)).toContainText('does not accept the token, which may be mistyped, expired or revoked');
+  github.tokens.set('a-new-token', 'write');
+  await page.getByRole('button', { name: 'Change token or address' }).click();
+  await page.getByLabel('Token', { exact: true }).fill('a-new-token');
+  await page.getByRole('button', { name: 'Test and save' }).click();
+  await expect(status(page)).toContainText('There was nothing new');
+
+  await github.stop();
+  await syncNow(page);
+  await expect(status(page)).toContainText('does not answer');
+});
+
+test('an uploaded restore cannot be undone, and deleting everything unpairs the device and leaves the storage', async ({
+  page,
+  context,
+  github,
+  code,
+}) => {
+  await join(page, code);
+  await page.getByRole('link', { name: 'Settings' }).click();
+  await page.getByRole('button', { name: 'Restore a backup' }).waitFor();
+  await restoreFile(page);
+  await expect(page.getByRole('dialog')).toContainText('the restore cannot be undone');
+  await page.getByRole('button', { name: 'Restore progress' }).click();
+  await page.getByRole('button', { name: 'Undo this restore' }).waitFor();
+  const { events } = await stored(page);
+  const tab = await context.newPage();
+  await open(tab, 'you/sync/');
+  await expect.poll(() => writesTo(github)).toBe(2);
+  await page.getByRole('button', { name: 'Undo this restore' }).click();
+  await expect(page.locator('main')).toContainText('This restore has already been synced');
+
+  await page.getByRole('button', { name: 'Delete everything…' }).click();
+  await expect(page.getByRole('dialog')).toContainText('The copies in your storage and on your other devices remain');
+  await page.getByRole('button', { name: 'Delete everything', exact: true }).click();
+  await expect(page.locator('main')).toContainText('Sync is off here');
+  await expect(tab.getByRole('heading', { name: 'Join with a code' })).toBeVisible();
+  expect(await page.evaluate(() => Object.keys(localStorage).filter((name) => name.includes('sync')))).toEqual([]);
+  expect((await stored(page)).events).toEqual([]);
+  await join(page, code);
+  expect((await stored(page)).events).toEqual(events);
+});
+
+test('without sync, whoever has carried a file once can send and receive one from Today', async ({ page, site }) => {
+  await restoreStudiedWeeks(page, site.url);
+  await open(page, '');
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Send progress' }).click(),
+  ]);
+  const [chooser] = await Promise.all([
+    page.waitForEvent('filechooser'),
+    page.getByRole('button', { name: 'Receive progress' }).click(),
+  ]);
+  await chooser.setFiles(await download.path());
+  await page.getByRole('button', { name: 'Restore progress' }).click();
+  await expect(page.locator('main')).toContainText('Nothing was added, because all');
+});

@@ -1,0 +1,44 @@
+/** Progress goes from one device to another and back in every engine, through the stand-in for GitHub. */
+import { expect } from '@playwright/test';
+import { codeOf, newKey } from '#services/sync/pairing-code.ts';
+import { startGitHubStandIn } from '#tests/support/sync/github-stand-in.ts';
+import { test } from './engine-test.ts';
+import { logOf } from './learner.ts';
+import type { Screen } from './screen.ts';
+
+async function join(screen: Screen, url: string, code: string): Promise<void> {
+  await screen.open(`${url}you/sync/`);
+  await screen.waitFor('button', 'Join');
+  await screen.evaluate(
+    `Object.assign(document.querySelector('textarea'), { value: '${code}' }).dispatchEvent(new Event('input'))`,
+  );
+  await screen.waitForText('Your progress will be synced with');
+  await screen.tap('button', 'Join');
+}
+
+async function chooseSetting(screen: Screen, url: string, name: string): Promise<void> {
+  await screen.open(`${url}you/settings/`);
+  await screen.waitForText('Saved entries');
+  const before = (await logOf(screen)).length;
+  await screen.tap('radio', name);
+  await expect.poll(() => logOf(screen)).toHaveLength(before + 1);
+}
+
+test('two devices exchange their progress through a repository', async ({ site, newDevice }) => {
+  const github = await startGitHubStandIn();
+  try {
+    const code = codeOf({ place: (await github.newStorage()).place, key: newKey() });
+    const [{ screen: laptop }, { screen: phone }] = [await newDevice(), await newDevice()];
+    await chooseSetting(laptop, site.url, 'Dark');
+    await chooseSetting(phone, site.url, 'Light');
+    await join(laptop, site.url, code);
+    await laptop.waitForText('Sent 1 entry.');
+    await join(phone, site.url, code);
+    await phone.waitForText('Received 1 entry and sent 1.');
+    await laptop.open(site.url);
+    await expect.poll(() => logOf(laptop)).toHaveLength(2);
+    expect(await logOf(laptop)).toEqual(await logOf(phone));
+  } finally {
+    await github.stop();
+  }
+});

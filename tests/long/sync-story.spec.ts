@@ -1,0 +1,95 @@
+/** Three browsers study and write, lose answers and tabs, and end in step, through each of the real servers. */
+import type { Page } from '@playwright/test';
+import { startGitea } from '#tests/support/sync/gitea.ts';
+import { reasonToSkip } from '#tests/support/sync/install-servers.ts';
+import { startSeaweedFs } from '#tests/support/sync/seaweedfs.ts';
+import { expect, open, test } from '../e2e/support/app-test.ts';
+import { gradeCard, openReview } from '../e2e/support/learner.ts';
+import { stored, storedRows } from '../e2e/support/stored.ts';
+import { restoreStudiedWeeks, studiedMorning } from '../e2e/support/studied-weeks.ts';
+import { enterPlace, join, shownCode, status, syncNow } from '../e2e/support/syncing.ts';
+
+// Playwright can only interfere with requests that no service worker handles.
+test.use({ serviceWorkers: 'block' });
+
+async function syncOn(page: Page): Promise<void> {
+  await open(page, 'you/sync/');
+  await syncNow(page);
+}
+
+/** Changes the name of the design review that the learner wrote in the three weeks, and waits until it is saved. */
+async function writeText(page: Page, text: string): Promise<void> {
+  await open(page, 'questions/review/');
+  await page.getByRole('button', { name: /answered/ }).click();
+  await page.getByLabel('Which system?').fill(text);
+  await page.getByLabel('Which system?').blur();
+  await expect.poll(async () => JSON.stringify((await stored(page)).events)).toContain(text);
+}
+
+for (const [name, start] of [
+  ['gitea', () => startGitea()],
+  ['seaweedfs', startSeaweedFs],
+] as const) {
+  test(`three devices stay in step through ${name}`, async ({ page: laptop, context, browser, site }) => {
+    const reason = reasonToSkip(name);
+    if (reason !== null) console.warn(reason);
+    test.skip(reason !== null, reason ?? '');
+    const server = await start(new URL(site.url).origin);
+    const [phones, tablets] = [
+      await browser.newContext({ baseURL: site.url }),
+      await browser.newContext({ baseURL: site.url }),
+    ];
+    try {
+      const storage = await server.newStorage();
+      const isStorage = (url: URL): boolean => url.origin !== new URL(site.url).origin;
+      await restoreStudiedWeeks(laptop, site.url);
+      await enterPlace(laptop, storage.place);
+      await expect(status(laptop)).toContainText(/Sent \d+ entries/);
+      const code = await shownCode(laptop);
+      await phones.clock.setFixedTime(studiedMorning);
+      // The tablet's clock is three days ahead.
+      await tablets.clock.setFixedTime(studiedMorning.getTime() + 3 * 86_400_000);
+      const tablet = await tablets.newPage();
+      let phone = await phones.newPage();
+      for (const page of [phone, tablet]) await join(page, code);
+
+      // Cut off from the storage, all three grade a card and change the same text.
+      for (const [index, page] of [laptop, phone, tablet].entries()) {
+        await page.context().route(isStorage, (route) => route.abort());
+        await openReview(page);
+        await gradeCard(page, 'Good');
+        await writeText(page, `Changed on device ${index + 1}`);
+        await page.goto('about:blank');
+        await page.context().unroute(isStorage);
+      }
+
+      // The laptop's upload arrives, but its answer is lost. The phone is closed while it waits for its answer.
+      const arrived = new Set<Page>();
+      for (const page of [laptop, phone]) {
+        await page.context().route(isStorage, async (route) => {
+          if (!['PUT', 'POST'].includes(route.request().method()) || arrived.has(page)) return route.continue();
+          await route.fetch();
+          arrived.add(page);
+          if (page === laptop) await route.abort();
+        });
+        await open(page, '');
+        await expect.poll(() => arrived.has(page)).toBe(true);
+      }
+      await phone.close();
+      for (const each of [context, phones]) await each.unrouteAll({ behavior: 'ignoreErrors' });
+      phone = await phones.newPage();
+
+      await syncOn(tablet);
+      await storage.empty();
+      for (const page of [laptop, phone, tablet, laptop, phone]) await syncOn(page);
+      const { events, rows } = await stored(laptop);
+      for (const page of [phone, tablet]) expect(await stored(page)).toMatchObject({ events, rows });
+      const texts = (await storedRows(phone, 'designReview')).flatMap(({ versions }) =>
+        versions.map(({ text }) => text),
+      );
+      expect(texts).toEqual(expect.arrayContaining([1, 2, 3].map((number) => `Changed on device ${number}`)));
+    } finally {
+      await Promise.all([phones.close(), tablets.close(), server.stop()]);
+    }
+  });
+}

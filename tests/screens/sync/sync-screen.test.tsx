@@ -1,0 +1,152 @@
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
+import { afterEach, expect, test, vi } from 'vitest';
+import { failed } from '#base/result.ts';
+import { syncScreen } from '#screens/sync/sync-screen.tsx';
+import { codeOf, readCode } from '#services/sync/pairing-code.ts';
+import type { Pairing } from '#sync/pairing.ts';
+import type { Remote, RemoteFault } from '#sync/remote.ts';
+import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
+import { valueOf } from '#tests/support/stores.ts';
+import { fakeSync } from '#tests/support/sync/fake-sync.ts';
+import { memoryRemote } from '#tests/support/sync/memory-remote.ts';
+import { keyOf } from '#tests/support/sync/syncing-device.ts';
+
+vi.stubGlobal('isSecureContext', true);
+afterEach(cleanup);
+
+const place = { kind: 'github', api: 'https://api.github.com', repository: 'you/progress', token: 'good' } as const;
+const pairing: Pairing = { key: keyOf(1), place };
+
+/** A device whose storage is in memory and accepts only the token "good". */
+function device(remote = memoryRemote()) {
+  const base = fakeServices();
+  const storage: { fault: RemoteFault | null; lists: number } = { fault: null, lists: 0 };
+  const sync = fakeSync(base, (at): Remote => ({
+    ...remote,
+    list: async () => {
+      storage.lists++;
+      if (at.kind !== 's3' && at.token !== 'good') return failed({ kind: 'bad-token' });
+      return storage.fault ? failed(storage.fault) : remote.list();
+    },
+  }));
+  const keep = (concept: string) => valueOf(base.progress.record([{ kind: 'conceptKept', concept }], base.clock.now()));
+  const connect = async () => {
+    await valueOf(sync.service.connect(pairing, true));
+    await sync.service.syncChanges();
+  };
+  const show = () => renderScreen(syncScreen, {}, { ...base, sync });
+  return { ...base, sync, remote, storage, keep, connect, show };
+}
+
+const tap = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
+const type = async (label: string, value: string) =>
+  fireEvent.input(await screen.findByLabelText(label), { target: { value } });
+const heard = (words: RegExp) => waitFor(() => expect(screen.getByRole('status').textContent).toMatch(words));
+
+test('the first device is asked to keep its code until it says so, and the saved file joins', async () => {
+  const { show, keep, savedFiles, sync } = device();
+  await keep('lease');
+  await show();
+  await tap('Test and switch on');
+  await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText('Repository')));
+  await type('Repository', 'you/progress');
+  await type('Token', 'good');
+  await tap('Test and switch on');
+  await heard(/^Synced today at 12:00. Sent 1 entry.$/);
+  expect(document.body.innerHTML).not.toContain('QUORUM1');
+  screen.getByText('Keep the code in your password manager.');
+  await tap('Show the code');
+  await tap('Save as a file');
+  expect(readCode(savedFiles[0]?.text ?? '')).toEqual({ ok: true, value: sync.service.state.value.pairing });
+  await tap('I have kept it');
+  await waitFor(() => expect(screen.queryByText('Keep the code in your password manager.')).toBeNull());
+});
+
+test('an old code whose token has expired still brings the progress back', async () => {
+  const lost = device();
+  await lost.keep('lease');
+  await lost.connect();
+  await device(lost.remote).show();
+  await type('Or paste the code', codeOf({ ...pairing, place: { ...place, token: 'expired' } }));
+  await tap('Join');
+  await heard(/does not accept the token/);
+  fireEvent.input(screen.getAllByLabelText('Token')[0] as Element, { target: { value: 'good' } });
+  await tap('Test and save');
+  await heard(/Received 1 entry/);
+});
+
+test('setting up a storage a second time is refused, and leaves sync off', async () => {
+  const first = device();
+  await first.connect();
+  const second = device(first.remote);
+  await second.show();
+  await type('Repository', 'you/progress');
+  await type('Token', 'good');
+  await tap('Test and switch on');
+  await heard(/encrypted with another key. Join with the code/);
+  expect([second.sync.isOn(), first.remote.files.size]).toEqual([false, 1]);
+});
+
+test('a damaged file is named with its remedy', async () => {
+  const { connect, remote, show } = device();
+  await connect();
+  const name = [...remote.files.keys()][0]?.replace(/-\w+-/, '-other-') ?? '';
+  remote.put(name, Uint8Array.of(1, 2, 3));
+  await show();
+  await tap('Sync now');
+  await heard(/A file in the storage is damaged, and everything else was synced/);
+  screen.getByText(`quorum/${name}`);
+});
+
+test('during a rate limit nothing is sent, even on request, and sync goes on afterwards', async () => {
+  const { connect, storage, sync, show, pass } = device();
+  await connect();
+  storage.fault = { kind: 'rate-limit', waitMs: 600_000 };
+  await show();
+  await tap('Sync now');
+  await heard(/asks for a pause of 10 minutes/);
+  Object.assign(storage, { fault: null, lists: 0 });
+  await sync.service.syncNow();
+  expect([storage.lists, ...sync.timers.values()]).toEqual([0, 600_000]);
+  pass({ ms: 600_000 });
+  for (const run of [...sync.timers.keys()]) run();
+  await screen.findByText(/^Synced today at 12:10/);
+});
+
+test('answers are sent together after a pause, and a server that is down is asked less and less often', async () => {
+  const { connect, keep, storage, sync } = device();
+  await connect();
+  for (const concept of ['a', 'b', 'c']) await keep(concept);
+  expect([...sync.timers.values()]).toEqual([45_000]);
+  for (const run of [...sync.timers.keys()]) run();
+  sync.timers.clear();
+  await waitFor(() => expect(sync.service.state.value.worked?.sent).toBe(3));
+  storage.lists = 0;
+  await sync.service.syncChanges();
+  expect(storage.lists).toBe(0);
+  storage.fault = { kind: 'unreachable' };
+  for (const waitMs of [30_000, 60_000, 120_000]) {
+    await sync.service.syncAutomatically();
+    expect([...sync.timers.values()]).toEqual([waitMs]);
+  }
+});
+
+test('a refused token is tried again only when the learner asks', async () => {
+  const { connect, storage, sync } = device();
+  await connect();
+  Object.assign(storage, { fault: { kind: 'bad-token' }, lists: 0 });
+  for (const run of [sync.service.syncAutomatically, sync.service.syncAutomatically, sync.service.syncNow]) await run();
+  expect(storage.lists).toBe(2);
+});
+
+test('switching off forgets the secrets, keeps the progress, and says so', async () => {
+  const { connect, keep, sync, show, progress } = device();
+  await keep('lease');
+  await connect();
+  await show();
+  await tap('Switch sync off…');
+  await tap('Switch off');
+  await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^Sync is off on this device/));
+  expect([sync.kept.size, (await valueOf(progress.summary())).events]).toEqual([0, 1]);
+});

@@ -1,0 +1,50 @@
+import type { Page } from '@playwright/test';
+import { codeOf } from '#services/sync/pairing-code.ts';
+import type { SyncStatus } from '#services/sync/sync-service.ts';
+import { appStarted } from '#tests/support/browser.ts';
+import { asUsual, press, type Scene } from './scene.ts';
+import { now } from './studied-weeks.ts';
+
+const code = codeOf({
+  place: { kind: 'gitea', api: 'http://localhost/api/v1', repository: 'you/quorum-progress', token: '0'.repeat(40) },
+  key: btoa('k'.repeat(32)),
+});
+
+/** After a token was refused, the app sends no request by itself, so these scenes need no storage. */
+const expired: SyncStatus = {
+  worked: { at: now.at - 40_000_000, build: '', received: 0, sent: 24, stored: 0, troubles: [] },
+  failed: { at: now.at, problem: { kind: 'bad-token' } },
+};
+
+async function switchOn(page: Page): Promise<void> {
+  const kept = { 'quorum.sync-code': code, 'quorum.sync-status': JSON.stringify(expired) };
+  await page.evaluate((texts) => void Object.assign(localStorage, texts), kept);
+  await page.reload();
+  await appStarted(page);
+}
+
+export const syncScenes: readonly Scene[] = [
+  { name: 'sync', path: 'you/sync/', shows: 'Create a fine-grained token' },
+  {
+    name: 'sync-bucket',
+    path: 'you/sync/',
+    act: async (page) => {
+      await page.getByRole('radio', { name: 'An S3-compatible bucket' }).check();
+      await page.getByLabel('Bucket address').fill('http://storage.example/my-bucket');
+      await press(page, 'Test and switch on');
+    },
+    shows: /^Quorum syncs only over HTTPS/,
+  },
+  { name: 'sync-expired', path: 'you/sync/', study: asUsual, act: switchOn, shows: /does not accept the token/ },
+  {
+    name: 'sync-code',
+    path: 'you/sync/',
+    study: asUsual,
+    act: async (page) => {
+      await switchOn(page);
+      await press(page, 'Show the code');
+    },
+    shows: /^Scan it in Quorum/,
+  },
+  { name: 'sync-today', path: '', study: asUsual, act: switchOn, shows: /needs a new token$/ },
+];
