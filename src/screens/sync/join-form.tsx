@@ -1,5 +1,5 @@
 import { useId, useState } from 'preact/hooks';
-import { type Outcome, OutcomeNotice } from '#features/backup/outcome-notice.tsx';
+import type { Outcome } from '#features/backup/outcome-notice.tsx';
 import { readCode } from '#services/sync/pairing-code.ts';
 import { webAddressOf } from '#services/sync/place-fields.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -9,6 +9,7 @@ import { announce } from '#ui/layout/live-region.tsx';
 import { CorsSettings } from './instructions.tsx';
 import { PlaceForm } from './place-form.tsx';
 import { codeFaultWords } from './problem-words.ts';
+import { Refusal } from './refusal.tsx';
 import styles from './sync-screen.module.css';
 import { type ConnectingProps, useConnecting } from './use-connecting.ts';
 
@@ -71,7 +72,7 @@ export function JoinForm(props: ConnectingProps) {
         >
           {isBusy ? 'Testing the connection…' : 'Join'}
         </Button>
-        <OutcomeNotice outcome={refusal ?? failure} />
+        <Refusal outcome={refusal ?? failure} />
       </form>
       {failure?.kind === 'no-cors' && <CorsSettings kind={failure.pairing.place.kind} />}
       {failure && outdated.has(failure.kind) && (

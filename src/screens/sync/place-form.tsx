@@ -1,5 +1,4 @@
 import { useId, useState } from 'preact/hooks';
-import { OutcomeNotice } from '#features/backup/outcome-notice.tsx';
 import { newKey } from '#services/sync/pairing-code.ts';
 import { type FieldFault, fieldsOf, type PlaceFields, placeFrom } from '#services/sync/place-fields.ts';
 import type { Pairing, Place } from '#services/sync/sync-service.ts';
@@ -7,6 +6,7 @@ import { OptionList } from '#ui/answers/option-list.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { CorsSettings, Instructions } from './instructions.tsx';
 import { codeFaultWords } from './problem-words.ts';
+import { Refusal } from './refusal.tsx';
 import styles from './sync-screen.module.css';
 import { type ConnectingProps, useConnecting } from './use-connecting.ts';
 
@@ -106,7 +106,7 @@ export function PlaceForm({ earlier, ...props }: ConnectingProps & { readonly ea
       <Button type="submit" variant="go" isOff={isBusy}>
         {isBusy ? 'Testing the connection…' : earlier ? 'Test and save' : 'Test and switch on'}
       </Button>
-      <OutcomeNotice outcome={failure} />
+      <Refusal outcome={failure} />
       {earlier && failure?.kind === 'no-cors' && <CorsSettings kind={kind} />}
     </form>
   );

@@ -21,7 +21,7 @@ export function problemWords(problem: SyncProblem, place: Place): string {
     case 'moved':
       return `The ${storage} has moved or was renamed. Enter its new address${isBucket ? ', with its region' : ''}.`;
     case 'bad-token':
-      return `${host} does not accept the ${token}, which may be mistyped, expired or revoked. Enter a new one.`;
+      return `${host} does not accept the ${token}, which may be mistyped, expired or revoked. Enter a new one on this page.`;
     case 'forbidden':
       return `The ${token} may not read and write this ${storage}. ${permissionRemedies[place.kind]}`;
     case 'not-found':

@@ -45,7 +45,7 @@ function SyncView() {
     <p tabIndex={-1} key={done} ref={done === 'disconnected' ? focusOnce : null}>
       {done === 'disconnected'
         ? 'Sync is off on this device. Your progress is still here, in the storage and on your other devices.'
-        : 'Sync keeps your phone and your laptop in step, through storage that you already have. Your progress is encrypted before it leaves this device, and Quorum still has no account and no server.'}
+        : 'Sync keeps your phone and your laptop in step, through storage that you already have. Your progress is encrypted before it leaves this device.'}
     </p>
   );
   return (

@@ -35,6 +35,8 @@ export interface RunningSync extends SyncService {
   readonly syncAutomatically: () => Promise<void>;
   /** Another tab has changed the kept texts. */
   readonly reread: () => void;
+  /** Ends the running sync, which the next one makes up for. */
+  readonly interrupt: () => void;
 }
 
 /** Each upload is a commit in a repository, so we wait for a pause in studying instead of sending every answer. */
@@ -150,6 +152,7 @@ export function createSync(dependencies: SyncDependencies): RunningSync {
   return {
     state,
     reread,
+    interrupt: () => stop.abort(),
     syncAutomatically,
     syncChanges,
     syncNow: () => request(true),

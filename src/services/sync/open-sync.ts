@@ -36,6 +36,9 @@ export function openSync(
   // A code that was entered in the meantime has started its own sync.
   if (sync.state.value.pairing !== null) whenIdle(onReturn);
   addEventListener('storage', sync.reread);
+  // A page that the browser puts to sleep must not keep the lock from the other tabs.
+  addEventListener('pagehide', sync.interrupt);
+  document.addEventListener('freeze', sync.interrupt);
   addEventListener('online', onReturn);
   addEventListener('focus', () => performance.now() - returnedAt > FOCUS_GAP_MS && onReturn());
   document.addEventListener('visibilitychange', () => (document.hidden ? void sync.syncChanges() : onReturn()));

@@ -1,0 +1,16 @@
+import { useEffect, useRef } from 'preact/hooks';
+import { type Outcome, OutcomeNotice } from '#features/backup/outcome-notice.tsx';
+import { bringIntoView } from '#ui/layout/bring-into-view.ts';
+
+/** Says why a form did not go through. It stands below the button, which may be at the edge of the screen. */
+export function Refusal({ outcome }: { readonly outcome: Outcome | null }) {
+  const element = useRef<HTMLDivElement>(null);
+  useEffect(() => bringIntoView(element.current, 'nearest'), [outcome]);
+  return (
+    outcome && (
+      <div ref={element}>
+        <OutcomeNotice outcome={outcome} />
+      </div>
+    )
+  );
+}
