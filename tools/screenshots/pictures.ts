@@ -20,6 +20,7 @@ import { readingScenes } from './reading-scenes.ts';
 import type { Scene } from './scene.ts';
 import { inScene, type Studio } from './studio.ts';
 import { readCourse } from './studied-weeks.ts';
+import { syncScenes } from './sync-scenes.ts';
 import { tableScenes } from './table-scenes.ts';
 
 const scenes: readonly Scene[] = [
@@ -29,6 +30,7 @@ const scenes: readonly Scene[] = [
   ...learnerScenes,
   ...otherScenes,
   ...backupScenes,
+  ...syncScenes,
 ];
 
 export async function main(root: string): Promise<number> {

@@ -14,6 +14,7 @@ import { readingScenes } from '#tools/screenshots/reading-scenes.ts';
 import type { Scene } from '#tools/screenshots/scene.ts';
 import { inScene, type Studio } from '#tools/screenshots/studio.ts';
 import { readCourse } from '#tools/screenshots/studied-weeks.ts';
+import { syncScenes } from '#tools/screenshots/sync-scenes.ts';
 import { tableScenes } from '#tools/screenshots/table-scenes.ts';
 import { root } from '#tests/support/built-site.ts';
 import { expect, test } from './app-test.ts';
@@ -35,6 +36,7 @@ const scenes = [
   ...learnerScenes,
   ...otherScenes,
   ...backupScenes,
+  ...syncScenes,
 ].filter(({ name }) => name !== 'new-version');
 /** Each screen as learners mostly see it. */
 export const typicalScenes = [
