@@ -9,7 +9,8 @@ interface Run {
   readonly isGap: boolean;
 }
 
-export interface Passage {
+/** A part of a side that is all text, all code within a line, or one block of code. */
+export interface Stretch {
   readonly kind: 'text' | 'code' | 'block';
   readonly runs: readonly Run[];
 }
@@ -19,8 +20,8 @@ export function sidesOf({ id, text }: Pick<OwnCard, 'id' | 'text'>, isShown: boo
   const part = partOfOwnCard(id);
   const [prompt, answer] = part === 'back' ? [text.answer, text.prompt] : [text.prompt, text.answer];
   return {
-    prompt: passagesOf(runsOf(parseClozes(prompt), part, isShown)),
-    answer: passagesOf([{ text: answer, isGap: false }]),
+    prompt: stretchesOf(runsOf(parseClozes(prompt), part, isShown)),
+    answer: stretchesOf([{ text: answer, isGap: false }]),
     hasGap: typeof part === 'number',
   };
 }
@@ -38,11 +39,11 @@ function runsOf(nodes: readonly ClozeNode[], part: CardPart, isShown: boolean): 
 const CODE = /(\n?```[\w+#-]*\n)([^]*?)\n?```\n?|(`)([^`\n]+)`/g;
 
 /** Code may contain gaps and gaps may contain code, so the code is looked for in the text of all runs together. */
-function passagesOf(runs: readonly Run[]): readonly Passage[] {
+function stretchesOf(runs: readonly Run[]): readonly Stretch[] {
   const whole = runs.map(({ text }) => text).join('');
-  const passages: Passage[] = [];
-  const add = (kind: Passage['kind'], from: number, to: number) => {
-    if (to > from) passages.push({ kind, runs: sliceOf(runs, from, to) });
+  const stretches: Stretch[] = [];
+  const add = (kind: Stretch['kind'], from: number, to: number) => {
+    if (to > from) stretches.push({ kind, runs: sliceOf(runs, from, to) });
   };
   let done = 0;
   for (const { 0: all, 1: fence, 2: block, 4: code, index } of whole.matchAll(CODE)) {
@@ -52,7 +53,7 @@ function passagesOf(runs: readonly Run[]): readonly Passage[] {
     done = index + all.length;
   }
   add('text', done, whole.length);
-  return passages;
+  return stretches;
 }
 
 function sliceOf(runs: readonly Run[], from: number, to: number): readonly Run[] {

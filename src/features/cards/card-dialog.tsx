@@ -9,7 +9,7 @@ import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { useServices } from '#services/services.ts';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { draftOfItem, draftOfSelection } from './card-draft.ts';
-import { placeOf, type Reported } from './mistake-text.ts';
+import { reportedPlace, type Reported } from './mistake-text.ts';
 import { OwnCardEditor } from './own-card-editor.tsx';
 import { ReportForm } from './report-form.tsx';
 import { RewordDialog } from './reword-dialog.tsx';
@@ -43,7 +43,7 @@ export function CardDialog({ task, onClose }: CardDialogProps) {
         <p class="quiet">
           Your report names the {task.what} <code>{task.reported.id}</code> and its revision.
         </p>
-        <ReportForm place={placeOf(task.what, task.reported)} />
+        <ReportForm place={reportedPlace(task.what, task.reported)} />
       </Dialog>
     );
   }

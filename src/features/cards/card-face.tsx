@@ -17,7 +17,10 @@ interface CardFaceProps {
 export function CardFace({ card, isShown, takesFocus = false }: CardFaceProps) {
   const spoken = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => {
-    if (takesFocus) spoken.current?.focus({ preventScroll: true });
+    if (!takesFocus) return;
+    spoken.current?.focus({ preventScroll: true });
+    // A long question can push its answer below the window, and leave the page scrolled for the next card.
+    spoken.current?.scrollIntoView({ block: 'nearest' });
   }, [isShown]);
   const answer = isShown && answerOf(card);
   const note = isShown && 'note' in card && card.note;
@@ -42,12 +45,12 @@ export function CardFace({ card, isShown, takesFocus = false }: CardFaceProps) {
 
 /** The question of a card, inline. */
 export function CardPrompt({ card, isShown }: Omit<CardFaceProps, 'takesFocus'>) {
-  if ('text' in card) return <OwnText passages={sidesOf(card, isShown).prompt} isShown={isShown} />;
+  if ('text' in card) return <OwnText stretches={sidesOf(card, isShown).prompt} isShown={isShown} />;
   return isShown ? <Prose text={card.prompt} /> : <Prose text={card.prompt} blank={hiddenBlank} />;
 }
 
 function answerOf(card: CardWords) {
   if (!('text' in card)) return card.answer ? <Prose text={card.answer} /> : null;
   const { answer } = sidesOf(card, true);
-  return answer.length > 0 ? <OwnText passages={answer} isShown /> : null;
+  return answer.length > 0 ? <OwnText stretches={answer} isShown /> : null;
 }

@@ -1,13 +1,13 @@
 import { markupNodes } from '#content/markup.ts';
 import { sidesOf } from '#content/own-card-sides.ts';
 import type { CardRow } from '#progress/rows.ts';
-import { type StudyCard, wordsOf } from '#services/cards/study-card.ts';
+import { type StudyCard, shownWords } from '#services/cards/study-card.ts';
 
 const LONGEST_LINE = 200;
 
 /** The question of a card as plain words for a list, with "…" in its gap and without links. */
 export function CardLine({ card, row }: { readonly card: StudyCard; readonly row: CardRow | undefined }) {
-  const shown = wordsOf(card, row);
+  const shown = shownWords(card, row);
   const pieces =
     'text' in shown
       ? sidesOf(shown, false).prompt.flatMap(({ kind, runs }) => {

@@ -33,7 +33,7 @@ export interface Reported {
 }
 
 /** Names a card or a question so that an author can find it. */
-export const placeOf = (kind: 'card' | 'question', reported: Reported): string =>
+export const reportedPlace = (kind: 'card' | 'question', reported: Reported): string =>
   `${kind} ${reported.id}, revision ${revisionOf(reported)}: “${plainText(reported.prompt)}”`;
 
 /**

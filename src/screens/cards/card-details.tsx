@@ -3,7 +3,7 @@ import { majorOf } from '#content/revision.ts';
 import type { CardHistory } from '#scheduling/card-history.ts';
 import type { CardList, ListedCard } from '#services/cards/card-list.ts';
 import { statusOf } from '#services/cards/card-status.ts';
-import { wordsOf } from '#services/cards/study-card.ts';
+import { shownWords } from '#services/cards/study-card.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
@@ -52,7 +52,7 @@ export function CardDetails({ listed, queue, onApply, onClose }: CardDetailsProp
   return (
     <>
       <Dialog title={isOwn ? 'Your card' : 'Card'} isOpen onClose={onClose}>
-        <CardFace card={wordsOf(card, row)} isShown />
+        <CardFace card={shownWords(card, row)} isShown />
         <p class="quiet">
           {aboutCard(listed, queue)}
           {status.kind === 'learning' && ` · recall now about ${Math.round(status.recall * 100)}\u00a0%`}

@@ -27,7 +27,13 @@ interface CardFiltersProps {
   readonly onChange: (change: Partial<CardFilter>) => void;
 }
 
-export function CardFilters({ modules, list, filter, onChange }: CardFiltersProps) {
+/** The menus have hundreds of options, so a keystroke in the search does not draw them again. */
+export function CardFilters(props: CardFiltersProps) {
+  const { module, concept, tag, from, show } = props.filter;
+  return useMemo(() => <Filters {...props} />, [props.list, module, concept, tag, from, show]);
+}
+
+function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
   const { tags, imports } = useMemo(() => namesIn(list?.own ?? []), [list?.own]);
   const concepts = useMemo(() => conceptOptions(list?.queue.deck.concepts ?? []), [list?.queue.deck]);
   const toggle = (name: keyof typeof filter, value: string, words: string) => (

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
 import { type Cram, doneCount } from '#scheduling/cram.ts';
 import { filterOfQuery, queryOfFilter } from '#services/cards/card-filter.ts';
-import { type StudyCard, wordsOf } from '#services/cards/study-card.ts';
+import { type StudyCard, shownWords } from '#services/cards/study-card.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -69,7 +69,7 @@ function OpenCard({ card, model }: { readonly card: StudyCard; readonly model: C
     <>
       <div class="stack roomy" role="group" aria-label="Card">
         <p class="kicker">{concept ?? (isRetry ? 'Once more' : 'Question')}</p>
-        <CardFace card={wordsOf(card, row)} isShown={isShown} takesFocus />
+        <CardFace card={shownWords(card, row)} isShown={isShown} takesFocus />
       </div>
       <CardOrigin card={card} row={row} isShown={isShown} sources={queue?.deck.sources ?? []} />
       {isShown && (

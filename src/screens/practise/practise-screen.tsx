@@ -88,7 +88,7 @@ function Drills({ drills, module }: { readonly drills: readonly FamilySummary[];
   if (drills.length === 0) return null;
   return (
     <Disclosure summary={`${counted(drills.length, 'drill')} for ${module}`}>
-      <div>
+      <div class="lines">
         {drills.map(({ id, title }) => (
           <LinkRow key={id} href={href(`/practise/drills/${id}/`)}>
             {title}

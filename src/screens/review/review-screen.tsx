@@ -4,7 +4,7 @@ import { majorOf } from '#content/revision.ts';
 import { grades, type Grade } from '#scheduling/memory.ts';
 import type { Session } from '#scheduling/session.ts';
 import { describeDue } from '#scheduling/study-day.ts';
-import { wordsOf } from '#services/cards/study-card.ts';
+import { shownWords } from '#services/cards/study-card.ts';
 import { onTimePassed } from '#services/device/time-passed.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -129,7 +129,7 @@ function OpenCard({ card, model, onSetAside }: CardMenuProps) {
       <div class={`stack roomy ${styles.question}`} role="group" aria-label="Card">
         {/* The name of the concept is often the answer. */}
         <p class="kicker">{isShown ? (concept?.name ?? 'Your card') : 'Question'}</p>
-        <CardFace card={wordsOf(card, row)} isShown={isShown} takesFocus />
+        <CardFace card={shownWords(card, row)} isShown={isShown} takesFocus />
       </div>
       {isRestarted && 'revReason' in card && (
         <p class="quiet">This card has changed, so it starts over: {card.revReason}</p>

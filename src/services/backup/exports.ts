@@ -2,7 +2,7 @@
 import type { DeckCard, QuestionPages } from '#content/compiled.ts';
 import { parseMarkup, type MarkupNode } from '#content/markup.ts';
 import { guidPrefix, keyOfOwnCard, partOfOwnCard } from '#content/own-card-id.ts';
-import { type Passage, sidesOf } from '#content/own-card-sides.ts';
+import { type Stretch, sidesOf } from '#content/own-card-sides.ts';
 import type { OwnCard } from '#content/own-card.ts';
 import { majorOf } from '#content/revision.ts';
 import { isWordingOutdated } from '#progress/card-wording.ts';
@@ -58,14 +58,14 @@ function ownNote(card: OwnCard, isSuspended: boolean): readonly string[] {
   const { prompt, answer, hasGap } = sidesOf(card, true);
   const key = keyOfOwnCard(card.id);
   const guid = guidPrefix + key + (hasGap || card.text.isReversed ? `.${partOfOwnCard(card.id)}` : '');
-  const back = [hasGap ? passagesHtml(prompt, true) : '', passagesHtml(answer, true)].filter((part) => part !== '');
+  const back = [hasGap ? stretchesHtml(prompt, true) : '', stretchesHtml(answer, true)].filter((part) => part !== '');
   const tags = [...card.text.tags, ...(isSuspended ? ['quorum::suspended'] : [])];
-  return [guid, 'Quorum', passagesHtml(sidesOf(card, false).prompt, false), back.join('<br><br>'), tags.join(' ')];
+  return [guid, 'Quorum', stretchesHtml(sidesOf(card, false).prompt, false), back.join('<br><br>'), tags.join(' ')];
 }
 
-function passagesHtml(passages: readonly Passage[], isShown: boolean): string {
+function stretchesHtml(stretches: readonly Stretch[], isShown: boolean): string {
   const gapHtml = (text: string) => (isShown ? `<b>${escaped(text)}</b>` : `[${escaped(text.trim()) || '…'}]`);
-  return passages
+  return stretches
     .map(({ kind, runs }) => {
       const html = runs.map(({ text, isGap }) => (isGap ? gapHtml(text) : escaped(text))).join('');
       return {

@@ -7,7 +7,7 @@ import { isPresent, textOf, type WritingRow } from '#progress/writing.ts';
 import type { Services } from '#services/services.ts';
 import type { StorageFault } from '#services/study/progress-service.ts';
 import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
-import { ownCardsOf, type StudyCard, wordsOf } from './study-card.ts';
+import { ownCardsOf, type StudyCard, shownWords } from './study-card.ts';
 
 export interface ListedCard {
   readonly card: StudyCard;
@@ -41,7 +41,7 @@ export async function readCardList(
   const names = new Map(queue.deck.concepts.map(({ id, name }) => [id, name]));
   const own = knownOwn ?? listOwnCards(writings.value, queue, names);
   const ofCourse = queue.deck.cards.map((card) => {
-    const shown = wordsOf(card, queue.rows.get(card.id));
+    const shown = shownWords(card, queue.rows.get(card.id));
     const texts = 'text' in shown ? [] : [shown.prompt, shown.answer ?? '', shown.note ?? ''].map(plainText);
     const words = searchable([...texts, names.get(card.concept) ?? ''].join('\n'));
     return { card, words, fromImport: '', isDeleted: false };

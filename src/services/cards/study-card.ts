@@ -22,7 +22,7 @@ export type CardWords = Pick<DeckCard, 'prompt' | 'answer' | 'note'> | OwnCard;
  * The text to show. For a card of the course, this is the learner's own wording, unless the course has changed the
  * question since it was written.
  */
-export function wordsOf(card: StudyCard, row: CardRow | undefined): CardWords {
+export function shownWords(card: StudyCard, row: CardRow | undefined): CardWords {
   return row?.reworded && !isWordingOutdated(row, majorOf(card))
     ? { prompt: row.reworded.prompt, answer: row.reworded.answer }
     : card;

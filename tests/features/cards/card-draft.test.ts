@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { draftFault, draftOfItem, draftOfSelection, withGap } from '#features/cards/card-draft.ts';
-import { mistakeReport, placeOf, reportAddress } from '#features/cards/mistake-text.ts';
+import { mistakeReport, reportedPlace, reportAddress } from '#features/cards/mistake-text.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
 test('hidden words get the next number, and colons, braces and spaces stay outside the gap', () => {
@@ -31,7 +31,7 @@ test('every question of a check gives a card that can be saved as it is', async 
 });
 
 test('a report names the card and its revision, and is filled into a mail or a new issue', () => {
-  const place = placeOf('card', { id: 'two-boats', rev: '2.1', prompt: 'How **many**?' });
+  const place = reportedPlace('card', { id: 'two-boats', rev: '2.1', prompt: 'How **many**?' });
   const report = mistakeReport({ place, words: 'A & B?', build: 'b1', origin: 'https://example.org' });
   expect(report).toContain('Where: card two-boats, revision 2.1: “How many?”');
   for (const address of ['mailto:team@example.org', 'https://example.org/team/course/issues/new?labels=card']) {

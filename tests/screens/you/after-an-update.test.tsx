@@ -5,7 +5,7 @@ import { EarlierWording } from '#features/cards/earlier-wording.tsx';
 import type { EventBody, LogEvent } from '#progress/event.ts';
 import { editOf, textsWritten } from '#progress/writing-edits.ts';
 import { youScreen } from '#screens/you/you-screen.tsx';
-import { wordsOf } from '#services/cards/study-card.ts';
+import { shownWords } from '#services/cards/study-card.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { cardRow, eventAfter, gradeOf } from '#tests/support/histories.ts';
@@ -48,14 +48,14 @@ test('an old wording does not hide the new question of a revised card, and stays
     return cardRow(log, card.id);
   };
   rowAfter(gradeOf(log, card.id, 'good', at));
-  expect(wordsOf(card, rowAfter(reworded(card.id)))).toMatchObject({ prompt: 'My question?' });
+  expect(shownWords(card, rowAfter(reworded(card.id)))).toMatchObject({ prompt: 'My question?' });
   const row = rowAfter(gradeOf(log, card.id, 'good', at, { major: 2 }));
-  expect(wordsOf(revised, row)).toMatchObject({ prompt: 'The new question?' });
+  expect(shownWords(revised, row)).toMatchObject({ prompt: 'The new question?' });
   expect(render(<EarlierWording card={revised} row={row} />).container.textContent).toContain('My question? Mine.');
 
   const edits = [editOf(card.id, row?.wording, { prompt: 'My new question?', revision: '2' })];
   const edited = textsWritten('wording', edits, 'v').map(rowAfter).at(-1);
-  expect(wordsOf(revised, edited)).toMatchObject({ prompt: 'My new question?' });
+  expect(shownWords(revised, edited)).toMatchObject({ prompt: 'My new question?' });
 });
 
 test.each([

@@ -1,0 +1,52 @@
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
+import { afterEach, expect, test, vi } from 'vitest';
+import { assert } from '#base/assert.ts';
+import { QuestionActions } from '#features/cards/question-actions.tsx';
+import { cardTextOf } from '#progress/own-card-fields.ts';
+import { ServicesContext } from '#services/services.ts';
+import { fakeServices } from '#tests/support/fake-services.tsx';
+import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { valueOf } from '#tests/support/stores.ts';
+
+afterEach(cleanup);
+
+const press = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
+
+async function show(isMissed: boolean) {
+  const content = fixtureContent();
+  const services = fakeServices({
+    ...content,
+    track: async () => ({ ...(await content.track()), reportTo: 'mailto:team@example.org' }),
+  });
+  const item = (await content.check('9.1'))?.items[0];
+  assert(item !== undefined, 'the check has a question');
+  render(
+    <ServicesContext.Provider value={services}>
+      <QuestionActions item={item} isMissed={isMissed} />
+    </ServicesContext.Provider>,
+  );
+  return { services, item };
+}
+
+test('a missed question becomes a card with its concept and its paragraph', async () => {
+  const { services, item } = await show(true);
+  await press('Make a card');
+  await press('Save');
+  await screen.findByText('Added 1 card to your reviews.');
+  const texts = (await valueOf(services.progress.rows('ownCard'))).map(cardTextOf);
+  expect(texts).toMatchObject([{ concept: item.concept, place: `/learn/9.1/${item.teaches.replace('#', '/#')}` }]);
+});
+
+test('a report goes to the address of the course, with the id and the revision of the question', async () => {
+  const opened = vi.spyOn(window, 'open').mockReturnValue(null);
+  const { item } = await show(false);
+  expect(screen.queryByRole('button', { name: 'Make a card' })).toBeNull();
+  await press('Report a mistake');
+  fireEvent.input(await screen.findByLabelText('What is wrong?'), { target: { value: 'Two are right.' } });
+  await press('Send');
+  const address = new URL(String(opened.mock.calls[0]?.[0]));
+  expect(address.pathname).toBe('team@example.org');
+  expect(address.searchParams.get('body')).toContain(`question ${item.id}, revision 1.0`);
+  opened.mockRestore();
+});
