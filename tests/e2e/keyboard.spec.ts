@@ -44,7 +44,7 @@ test('a learner can answer the first question, read a section and get to its car
   await press(page, link(page, 'Stop here'));
   await expect(page.getByRole('heading', { level: 1, name: 'Today' })).toBeFocused();
   await press(page, link(page, 'Review'));
-  await expect(openCard(page)).toBeFocused();
+  await expect(openCard(page).and(page.locator(':focus-within'))).toBeVisible();
 });
 
 /**
@@ -66,10 +66,9 @@ async function readByKeys(page: Page): Promise<void> {
   await expect(heading(page)).toBeFocused();
   await page.keyboard.press('ArrowRight');
   await atStep(page, steps - 1);
-  await expect(heading(page)).toBeFocused();
   while ((await page.getByText(/^From memory/).count()) > 0) {
     const words = (await page.getByText(/^From memory/).textContent()) ?? '';
-    if (!words.includes('· 1 of')) await expect(openCard(page)).toBeFocused();
+    await expect(openCard(page).and(page.locator(':focus-within'))).toBeVisible();
     await page.keyboard.press('Space');
     await expect(button(page, 'Got it')).toBeVisible();
     await readAnswer(page);

@@ -138,7 +138,8 @@ function useShownStep(model: ReaderModel) {
     const focus = named || document.querySelector<HTMLElement>('main h1, main h2');
     if (!focus) return;
     if (focus.tabIndex < 0) focus.tabIndex = -1;
-    focus.focus({ preventScroll: true });
+    // A recall prompt takes the focus itself, so that its question is spoken.
+    if (model.step.value.kind !== 'recall') focus.focus({ preventScroll: true });
     if (named) named.scrollIntoView({ block: 'center' });
     else window.scrollTo(0, 0);
   }, [at, isLoaded]);

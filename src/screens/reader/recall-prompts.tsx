@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { Card } from '#content/card.ts';
 import { majorOf } from '#content/revision.ts';
 import type { Section } from '#content/section.ts';
@@ -37,9 +37,6 @@ function RecallPrompt({ card, kicker, title, model }: RecallPromptProps) {
   const [askedAtMs] = useState(pageAgeMs);
   const [answerShownAtMs, setAnswerShownAtMs] = useState<number | null>(null);
   const isShown = answerShownAtMs !== null;
-  const question = useRef<HTMLDivElement>(null);
-  // This also runs when the answer appears, because the button that showed it has disappeared.
-  useEffect(() => question.current?.focus(), [isShown]);
 
   const show = () => setAnswerShownAtMs(pageAgeMs());
   const grade = (given: Grade) => {
@@ -56,8 +53,8 @@ function RecallPrompt({ card, kicker, title, model }: RecallPromptProps) {
       <article class="stack loose">
         <p class="kicker">{kicker}</p>
         <h1 class={styles.small}>{title}</h1>
-        <div ref={question} tabIndex={-1} role="group" aria-label="Card">
-          <CardFace card={card} isShown={isShown} />
+        <div role="group" aria-label="Card">
+          <CardFace card={card} isShown={isShown} takesFocus />
         </div>
         <div class="buttons">
           <Button variant="quiet" onClick={model.back}>

@@ -35,7 +35,7 @@ const QUESTION_PX = 36;
 export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
   const { run, until = run.events.length, isOpen = false, selected = null, label, spots = NO_SPOTS } = props;
   const frame = useRef<HTMLDivElement>(null);
-  const width = useWidth(frame);
+  const width = useWidth(frame, run.nodes.length);
   const layout = useMemo(() => layOut(run, width, spots), [run, width, spots]);
   const height = isOpen ? heightOf(layout, until) + QUESTION_PX : layout.height;
   useKeptInView(frame, layout, selected);

@@ -4,24 +4,28 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 /** The width that is assumed until the element has been measured, which is that of a narrow phone. */
 const UNMEASURED_PX = 300;
 const LEAST_PX = 200;
+/** With less room than this for each lane, the labels would cover the arrows. */
+const LEAST_LANE_PX = 75;
 
 /**
  * The width of an element in pixels, divided by how much the reader has enlarged the text. The diagram is then laid out
- * for a narrower space and scaled up to fill the element, so its labels grow with the rest of the text.
+ * for a narrower space and scaled up to fill the element, so its labels grow with the rest of the text, as far as the
+ * number of lanes leaves room for that.
  */
-export function useWidth(element: RefObject<HTMLElement | null>): number {
+export function useWidth(element: RefObject<HTMLElement | null>, lanes: number): number {
   const [width, setWidth] = useState(UNMEASURED_PX);
   useLayoutEffect(() => {
     const target = element.current;
     if (!target) return;
     const measure = () => {
       const enlarged = parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 || 1;
-      if (target.clientWidth > 0) setWidth(Math.max(LEAST_PX, Math.round(target.clientWidth / enlarged)));
+      const roomyPx = Math.min(target.clientWidth, lanes * LEAST_LANE_PX);
+      if (target.clientWidth > 0) setWidth(Math.max(LEAST_PX, roomyPx, Math.round(target.clientWidth / enlarged)));
     };
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(target);
     return () => observer.disconnect();
-  }, []);
+  }, [lanes]);
   return width;
 }

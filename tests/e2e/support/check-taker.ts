@@ -3,9 +3,8 @@ import { expect, type Page } from '@playwright/test';
 import { mark } from '#assessment/mark.ts';
 import type { AnswerForms } from '#assessment/response.ts';
 import type { Item } from '#content/item.ts';
-import { families } from '#drills/catalog.ts';
-import { parseDrillId } from '#drills/drill-head.ts';
-import { sampleDrill } from '#tests/drills/sample-drill.ts';
+import { drillHead, parseDrillId } from '#drills/drill-head.ts';
+import { drillOf } from '#drills/drill-of.ts';
 import { responseTo } from '#tests/support/responses.ts';
 import { checkBank } from './course.ts';
 import { storedRows } from './stored.ts';
@@ -48,13 +47,15 @@ async function putInOrder(page: Page, steps: readonly string[]): Promise<void> {
 /** The items of the open check that are not answered yet, in order, according to the log. */
 export async function itemsLeft(page: Page, module: string): Promise<readonly Item[]> {
   const attempts = (await storedRows(page, 'check')).filter((row) => row.module === module && row.result === null);
-  const { items } = checkBank(module);
+  const { items, drills } = checkBank(module);
   return attempts
     .slice(0, 1)
     .flatMap((attempt) => attempt.items.slice(attempt.answers.length))
     .flatMap((id) => {
-      const drill = parseDrillId(id, families);
-      return drill ? [sampleDrill(drill.family, drill.level, drill.seed)] : items.filter((item) => item.id === id);
+      const drill = parseDrillId(id, drills);
+      return drill
+        ? [drillOf(drillHead(drill.family, drill.level, drill.seed))]
+        : items.filter((item) => item.id === id);
     });
 }
 

@@ -220,10 +220,10 @@ test('recall prompts hide their answers at first, and lead to the end of the sec
   expect(screen.getByRole('group', { name: 'Card' }).textContent).not.toContain('two');
   seeAnswer();
   expect(screen.getByRole('group', { name: 'Card' }).textContent).toContain('two');
-  await waitFor(() => expect(document.activeElement).toBe(screen.getByRole('group', { name: 'Card' })));
+  await waitFor(() => expect(document.activeElement?.matches('[aria-label=Card] p')).toBe(true));
   press('Got it');
   expect(screen.getByText('From memory · 2 of 2')).toBeTruthy();
-  await waitFor(() => expect(document.activeElement).toBe(screen.getByRole('group', { name: 'Card' })));
+  await waitFor(() => expect(document.activeElement?.matches('[aria-label=Card] p')).toBe(true));
   seeAnswer();
   press('Missed it');
   expect(await screen.findByRole('heading', { level: 1, name: 'All of module 9.1 read' })).toBeTruthy();
@@ -249,7 +249,7 @@ test('a double tap on "Show answer" does not grade a recall prompt', async () =>
 test('recall prompts can be answered with the keyboard, and going back from the end does not ask them again', async () => {
   await toRecall();
   for (const grade of ['1', ' ']) {
-    await waitFor(() => expect(document.activeElement).toBe(screen.getByRole('group', { name: 'Card' })));
+    await waitFor(() => expect(document.activeElement?.matches('[aria-label=Card] p')).toBe(true));
     key(' ');
     await screen.findByRole('button', { name: 'Got it' });
     services.pass({ ms: SHORTEST_READING_MS });
