@@ -28,7 +28,7 @@ async function carryBackup(from: Page, to: Page): Promise<void> {
     .first()
     .setInputFiles(await download.path());
   await to.getByRole('button', { name: 'Restore progress' }).click();
-  await expect(to.locator('main').getByText(/^Added \d+ entr/)).toBeVisible();
+  await expect(to.locator('main').getByText(/^Progress restored/)).toBeVisible();
 }
 
 test('edits of different answers both survive an exchange of backups, and edits of one answer wait for a choice', async ({
