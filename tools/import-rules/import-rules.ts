@@ -26,6 +26,7 @@ export const pureFolders: readonly string[] = [
   'drills',
   'lab',
   'text-search',
+  'card-files',
 ];
 
 /** The folders of `src`, and `authoring`. No other folder may import `authoring`, `build`, `tests` or `tools`. */
@@ -72,6 +73,10 @@ export const folders: Readonly<Record<string, Folder>> = {
   },
   'text-search': {
     owns: 'finding and ranking the texts that answer a query',
+    imports: ['content', 'base'],
+  },
+  'card-files': {
+    owns: 'reading cards from Anki’s text files and from spreadsheets, and writing a file to share',
     imports: ['content', 'base'],
   },
   storage: {
@@ -142,5 +147,7 @@ export const packages: Readonly<Record<keyof typeof packageJson.dependencies, re
   // Draws the QR code of the `quorum` command.
   uqr: ['screens'],
   qr: ['screens'],
+  papaparse: ['card-files'],
+  htmlparser2: ['card-files'],
   aws4fetch: ['sync'],
 };

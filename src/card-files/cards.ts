@@ -1,0 +1,124 @@
+/** Makes cards from the rows of a table, and a remark for everything that it leaves out. */
+import { filledIn, parseClozes } from '#content/clozes.ts';
+import { type CardText, emptyCardText, partsOfPrompt, partsOfText } from '#content/own-card.ts';
+import { roleOf } from './column-names.ts';
+import { type Columns, fieldsOf, guidColumnOf, noteTypeOf } from './columns.ts';
+import { columnOf, headerOf } from './headers.ts';
+import { readField } from './html-text.ts';
+import { MOST_CARDS, type Pause } from './limits.ts';
+import type { Remark } from './remark.ts';
+import { filledCells, hasGap, type Row } from './rows.ts';
+import { readSharedTags } from './shared-file.ts';
+import type { Table } from './table.ts';
+
+export interface FileCard {
+  readonly row: Row;
+  /** The guid or, without one, the note type and the question. */
+  readonly identity: string;
+  readonly text: CardText;
+}
+
+export interface FileCards {
+  readonly cards: readonly FileCard[];
+  readonly remarks: readonly Remark[];
+}
+
+/** Only its name tells whether a note type asks in both directions, and Anki translates the names. */
+const REVERSED =
+  /revers|invers|inverti|umgekehrt|gegenrichtung|beide richtungen|omgekeerd|omvän|odwr|obrácen|fordított|käänt|ters kart|обратн|зворот|反転|裏表|反向|翻转|翻轉|正反|역방향|반대/i;
+const OPTIONAL =
+  /optio|opci|opcj|opzion|facultat|facoltat|wahlweise|valfri|volitel|выбор|необ|任意|可选|可選|選用|선택/i;
+const FORMULA = /\\\(.*\\\)|\\\[.*\\\]|\[latex\]|\[\$\$?\]/s;
+
+/** `columnsByType` has the columns of each note type. Resolves to `null` as soon as there are too many cards. */
+export async function readCards(
+  table: Table,
+  columnsByType: ReadonlyMap<string, Columns>,
+  pause: Pause,
+): Promise<FileCards | null> {
+  const [cards, remarks]: [FileCard[], Remark[]] = [[], [...table.remarks]];
+  const read = rowReader(table, (remark) => remarks.push(remark));
+  let count = 0;
+  for (const [index, row] of table.rows.entries()) {
+    if (index % 50 === 0) await pause(index / table.rows.length);
+    const type = noteTypeOf(table, row);
+    const [columns, last] = [columnsByType.get(type), cards.at(-1)];
+    if (last && continuesAnswer(table, row)) {
+      cards[cards.length - 1] = {
+        ...last,
+        text: { ...last.text, answer: `${last.text.answer}\n${row.cells[0]}`.trim() },
+      };
+      remarks.push({ row, kind: 'continued' });
+      continue;
+    }
+    const card = columns && read(row, type, columns);
+    if (!card) continue;
+    cards.push(card);
+    count += partsOfText(card.text).length;
+    if (count > MOST_CARDS) return null;
+  }
+  return { cards, remarks };
+}
+
+/** Quizlet does not quote an answer of several lines. Spreadsheets and Anki put a tab into every row. */
+const continuesAnswer = ({ separator, headers, hasNames }: Table, { cells }: Row): boolean =>
+  separator === '\t' &&
+  !headers.isAnki &&
+  !hasNames &&
+  cells.length === 1 &&
+  !/^#|[?？]\s*$|\{\{c\d/.test(cells[0] ?? '');
+
+function rowReader(table: Table, remark: (remark: Remark) => void) {
+  const [fields, guidColumn] = [fieldsOf(table), guidColumnOf(table)];
+  const commonTags = headerOf(table.headers, 'tags');
+  return (row: Row, type: string, columns: Columns): FileCard | null => {
+    const leaveOut = (kind: Remark['kind'], detail = '') => (remark({ row, kind, detail }), null);
+    if (table.hasNames && row.cells.every((cell, at) => cell.trim() === table.names[at])) return leaveOut('names');
+    if (row.cells.some((cell) => cell.includes('::image-occlusion:'))) return leaveOut('occlusion');
+    const { cells, surplus } = withSurplus(table, row, columns);
+    const field = (column: number) => readField(cells[column] ?? '', table.isHtml);
+    const [front, back, below] = [field(columns.question), field(columns.answer), field(columns.remark)];
+    const media = [...new Set([...front.media, ...back.media, ...below.media])].join(', ');
+    const prompt = front.text;
+    const isCloze = partsOfPrompt(prompt)[0] !== 'front';
+    const answer = filledCells([isCloze ? withoutSentence(back.text, prompt) : back.text, below.text]).join('\n\n');
+    if (prompt === '') return leaveOut(front.media.length > 0 ? 'onlyMedia' : 'noQuestion', media);
+    if (answer === '' && !isCloze) return leaveOut(back.media.length > 0 ? 'onlyMedia' : 'noAnswer', media);
+    if (surplus) remark(surplus);
+    if (media !== '') remark({ row, kind: 'media', detail: media });
+    if ([prompt, answer].some((side) => FORMULA.test(side.slice(0, 2000)))) remark({ row, kind: 'formula' });
+    const isAskedFor = !OPTIONAL.test(type) || (cells[fields[2] ?? -1] ?? '').trim() !== '';
+    const isReversed = REVERSED.test(type) && isAskedFor && answer !== '' && !hasGap(prompt);
+    const guid = cells[guidColumn]?.trim() ?? '';
+    const tags = [...tagsOf(commonTags, false), ...tagsOf(cells[columns.tags] ?? '', isTopic(table, columns.tags))];
+    const text = { ...emptyCardText, prompt, answer, isReversed, ...readSharedTags([...new Set(tags)], guid) };
+    return { row, identity: guid || `${type}\n${prompt}`, text };
+  };
+}
+
+/** A row with more cells than the others has an unquoted comma, most likely in its answer. */
+function withSurplus({ separator, usualWidth, headers }: Table, row: Row, columns: Columns) {
+  const { cells } = row;
+  const rest = filledCells(cells.slice(usualWidth));
+  const isChosen = Object.values(columns).some((column) => column >= usualWidth);
+  if (rest.length === 0 || isChosen || separator === '\t' || columnOf(headers, 'notetype') >= 0) return { cells };
+  const last = usualWidth - 1;
+  if (last !== columns.answer && last !== columns.tags)
+    return { cells, surplus: { row, kind: 'cut', detail: rest.join(separator) } satisfies Remark };
+  const joined = [...cells.slice(0, last), [cells[last], ...rest].join(separator)];
+  return { cells: joined, surplus: { row, kind: 'joined' } satisfies Remark };
+}
+
+/** The back of an exported cloze card repeats the sentence, which our cards show by themselves. */
+function withoutSentence(back: string, prompt: string): string {
+  const sentence = filledIn(parseClozes(prompt));
+  return back === sentence || back.startsWith(`${sentence}\n`) ? back.slice(sentence.length).trim() : back;
+}
+
+const isTopic = ({ names }: Table, column: number): boolean => roleOf(names[column] ?? '') === 'topic';
+
+/** Spaces separate tags, unless commas do or the cell names one topic. Then "load balancing" is one tag. */
+function tagsOf(cell: string, isOneTopic: boolean): readonly string[] {
+  const tags = isOneTopic || /,|; /.test(cell) ? cell.split(/,|; /) : cell.split(/\s/);
+  return filledCells(tags).map((tag) => tag.trim().replaceAll(/\s+/g, '-'));
+}

@@ -1,0 +1,69 @@
+/** Recognises a row of column names. The learner can correct the result, because no list has every language. */
+import { filledCells, hasGap, shareOf } from './rows.ts';
+
+/** The earlier a role stands here, the surer its names are. A `term` is the question only if no column is a `question`. */
+const namesByRole = {
+  question: `question q front prompt frage vorderseite recto pregunta anverso frente pergunta domanda fronte vraag voorkant
+    pytanie przód otázka fråga framsida spørgsmål spørsmål kysymys kérdés întrebare soru ön pertanyaan câu_hỏi вопрос питання
+    ερώτηση سؤال سوال שאלה प्रश्न คำถาม 问题 問題 正面 質問 表面 表 질문 문제 앞면 side_1 side_a`,
+  answer: `answer a back response solution antwort rückseite lösung réponse verso respuesta reverso dorso resposta risposta
+    retro antwoord achterkant odpowiedź tył odpověď odpoveď svar baksida vastaus válasz răspuns cevap yanıt arka jawaban
+    trả_lời câu_trả_lời đáp_án ответ відповідь απάντηση جواب إجابة پاسخ תשובה उत्तर คำตอบ 答案 回答 背面 答え 解答 裏面 裏 답 답변 정답
+    뒷면 side_2 side_b`,
+  term: `term word concept phrase text cloze expression vocabulary acronym command begriff wort terme mot término palabra
+    concepto termo palavra termine parola термин слово 单词 単語 用語 단어`,
+  meaning: `definition meaning translation description bedeutung übersetzung erklärung définition traduction definición
+    significado traducción definição tradução definizione определение перевод 释义 意味 뜻`,
+  remark: `extra back_extra explanation remark`,
+  tags: `tag label schlagwort schlagwörter étiquette etiqueta метки теги 标签 タグ 태그`,
+  topic: `topic category subject deck chapter section thema kategorie thème catégorie tema categoría тема 分类`,
+  guid: `guid`,
+  other: `id no nr # number note comment hint example source author owner date difficulty level type status english german
+    french spanish italian portuguese dutch russian japanese chinese korean deutsch englisch français anglais español inglés
+    kanji kana romaji reading pinyin hanzi`,
+} as const;
+
+export type Role = keyof typeof namesByRole;
+
+const plain = (text: string): string =>
+  text
+    .toLowerCase()
+    .normalize('NFKD')
+    .replaceAll(/[\u0300-\u036f]/g, '');
+
+const roles = new Map(
+  Object.entries(namesByRole).flatMap(([role, names]) =>
+    names.split(/\s+/).map((name) => [plain(name).replaceAll('_', ' '), role as Role] as const),
+  ),
+);
+
+/** "Question", "QUESTIONS:", "front_text", "Correct answer" and "Back (English)" all name their column. */
+export function roleOf(cell: string): Role | undefined {
+  if (cell.length > 40) return undefined;
+  const name = plain(cell)
+    .replaceAll(/\(.*\)|[*:._]/g, ' ')
+    .trim()
+    .replace(/^(?:#|correct|card|the)\s*(?=\S)| +(?:text|side)$/g, '');
+  return roles.get(name) ?? (name.length > 3 ? roles.get(name.replace(/[sn]$/, '')) : undefined);
+}
+
+/** Whether a row names both sides of a card, which is certain enough to believe it below a title too. */
+export function namesBothSides(cells: readonly string[]): boolean {
+  const found = cells.map(roleOf);
+  const has = (...wanted: Role[]) => wanted.some((role) => found.includes(role));
+  return has('question', 'term') && has('answer', 'meaning', 'remark');
+}
+
+/** Whether the first row of a table holds names. In doubt it is a card, because a lost card is worse than a silly one. */
+export function holdsNames(cells: readonly string[], below: readonly (readonly string[])[]): boolean {
+  const filled = filledCells(cells);
+  const known = filled.filter((cell) => cell.trim().length > 1 && roleOf(cell) !== undefined);
+  if (known.length >= 2 || namesBothSides(cells)) return true;
+  if (!filled.every((cell) => /^[\p{L}\p{M}_#]+(?: [\p{L}\p{M}]+)?$/u.test(cell.trim()))) return false;
+  if (known.some((cell) => roleOf(cell) === 'question' || roleOf(cell) === 'answer')) return true;
+  // In a language that we do not know, bare words above a column of questions are still names.
+  const asks = (column: number) => shareOf(below, (row) => isAsking(row[column] ?? '')) >= 0.8;
+  return below.length >= 2 && filled.every((cell) => !cell.trim().includes(' ')) && cells.some((_, at) => asks(at));
+}
+
+export const isAsking = (cell: string): boolean => /[?？؟]\s*$/.test(cell) || hasGap(cell);

@@ -1,0 +1,88 @@
+/** Guesses which columns hold the sides of a card. Each of Anki's note types has fields of its own. */
+import { isAsking, type Role, roleOf } from './column-names.ts';
+import { columnOf, headerOf } from './headers.ts';
+import { filledCells, type Row, shareOf } from './rows.ts';
+import type { Table } from './table.ts';
+
+/** Indexes of columns, or -1 for none. */
+export interface Columns {
+  readonly question: number;
+  readonly answer: number;
+  /** Goes below the answer. */
+  readonly remark: number;
+  readonly tags: number;
+}
+
+const SAMPLE_ROWS = 200;
+
+export const noteTypeOf = ({ headers }: Table, { cells }: Row): string =>
+  cells[columnOf(headers, 'notetype')]?.trim() || headerOf(headers, 'notetype');
+
+export function guidColumnOf({ headers, names }: Table): number {
+  const declared = columnOf(headers, 'guid');
+  return declared >= 0 ? declared : names.findIndex((name) => roleOf(name) === 'guid');
+}
+
+/** The columns that are left when those of the guid, note type, deck and tags are removed. */
+export function fieldsOf(table: Table): readonly number[] {
+  const taken = (['notetype', 'deck', 'tags'] as const).map((role) => columnOf(table.headers, role));
+  taken.push(guidColumnOf(table));
+  return [...table.names.keys()].filter((column) => !taken.includes(column));
+}
+
+/** The first rows of each note type. A file without note types has one, whose name is empty. */
+export function samplesOf(table: Table): ReadonlyMap<string, readonly Row[]> {
+  const samples = new Map<string, Row[]>();
+  for (const row of table.rows) {
+    const type = noteTypeOf(table, row);
+    const sample = samples.get(type) ?? [];
+    if (sample.length < SAMPLE_ROWS) sample.push(row);
+    samples.set(type, sample);
+  }
+  return samples;
+}
+
+export function guessColumns(table: Table, sample: readonly Row[]): Columns {
+  const fields = fieldsOf(table);
+  const cellsOf = (column: number) => filledCells(sample.map(({ cells }) => cells[column]?.slice(-500) ?? ''));
+  const named = (...roles: Role[]) =>
+    roles.flatMap((role) => fields.filter((column) => roleOf(table.names[column] ?? '') === role))[0];
+  const [namedAnswer, namedTags] = [named('answer', 'meaning'), named('tags', 'topic')];
+  const worded = fields.filter((column) => column !== namedTags && cellsOf(column).some(hasWords));
+  const open = worded.filter((column) => column !== namedAnswer);
+  // A column of numbers or of topics often comes before the question.
+  const candidates = namedAnswer === undefined ? open.slice(0, -1) : open;
+  const isFull = (column: number) => cellsOf(column).length >= sample.length / 2;
+  const question =
+    named('question', 'term') ??
+    candidates.find((column) => isFull(column) && shareOf(cellsOf(column), isAsking) > 0.5) ??
+    (worded.length > 2 ? candidates.find((column) => isFull(column) && isVaried(cellsOf(column))) : undefined) ??
+    open[0] ??
+    fields[0] ??
+    -1;
+  const later = open.filter((column) => column > question);
+  const isCloze = shareOf(cellsOf(question), (cell) => cell.includes('{{c')) > 0.5;
+  const next = isCloze ? fields.find((column) => column > question && column !== namedTags) : later.find(isFull);
+  const answer = namedAnswer ?? next ?? later[0] ?? fields.find((column) => column > question) ?? -1;
+  const remark = named('remark') ?? -1;
+  const last = table.separator === '\t' ? table.names.length - 1 : table.usualWidth - 1;
+  const isLastTags = !table.hasNames && last > Math.max(question, answer) && fields.includes(last);
+  const declared = columnOf(table.headers, 'tags');
+  const tags = declared >= 0 ? declared : (namedTags ?? (isLastTags && areTags(cellsOf(last)) ? last : -1));
+  return { question, answer, remark: remark === answer ? -1 : remark, tags };
+}
+
+const hasWords = (cell: string): boolean => cell.replaceAll(/<img[^>]*>|\[sound:[^\]]*\]/g, '').trim() !== '';
+
+/** Neither running numbers nor a few repeated values. */
+const isVaried = (cells: readonly string[]): boolean =>
+  shareOf(cells, (cell) => /^\s*[a-z]{0,3}[-_]?\d+\.?\s*$/i.test(cell)) < 0.9 && new Set(cells).size > cells.length / 2;
+
+/** Tags are not sentences, and either they repeat or they are written like identifiers. */
+function areTags(cells: readonly string[]): boolean {
+  if (cells.length === 0 || shareOf(cells, (cell) => /[<>?!。]|\.\s*$/.test(cell)) > 0.05) return false;
+  const words = cells.flatMap((cell) => cell.trim().split(/[\s,]+/));
+  if (words.every((word) => /^[\d.]+$/.test(word))) return false;
+  const areIdentifiers = words.length <= 3 * cells.length && words.every((word) => /^[a-z\d_-]+$|::/.test(word));
+  return areIdentifiers || new Set(words).size <= words.length / 2;
+}

@@ -1,0 +1,52 @@
+import { commonest, filledCells, hasGap, rowsIn, shareOf } from './rows.ts';
+
+/** By the names that Anki's headers use. Only pasted lists use the dash. */
+export const separators: ReadonlyMap<string, string> = new Map([
+  ['tab', '\t'],
+  ['comma', ','],
+  ['semicolon', ';'],
+  ['pipe', '|'],
+  ['colon', ':'],
+  ['dash', ' - '],
+  ['space', ' '],
+]);
+
+/** How much each counts as evidence. Sentences contain commas, dashes and colons, but they do not contain tabs. */
+const weights = [
+  ['\t', 2],
+  [';', 1.02],
+  [',', 1],
+  ['|', 0.98],
+  [' - ', 0.55],
+  [':', 0.5],
+] as const;
+
+const SAMPLE_LINES = 300;
+const SAMPLE_LINE_CHARACTERS = 5000;
+
+/** Chooses the separator that gives the most regular table, and a tab if none gives a table at all. */
+export function guessSeparator(lines: readonly string[], from: number): string {
+  const sample = lines.slice(from, from + SAMPLE_LINES).map((line) => line.slice(0, SAMPLE_LINE_CHARACTERS));
+  const isClozeList = shareOf(filledCells(sample), hasGap) > 0.5;
+  const scores = weights
+    .filter(([separator]) => !isClozeList || separator !== ':')
+    .map(([separator, weight]) => ({ separator, score: weight * regularity(sample, separator) }))
+    .sort((one, other) => other.score - one.score);
+  const best = scores[0];
+  // A sentence with a gap needs no second cell, so its commas may be nothing but commas.
+  const isQuoted = sample.some((line) => line.startsWith('"'));
+  return best && best.score > (isClozeList && !isQuoted ? 0.55 : 0.1) ? best.separator : '\t';
+}
+
+/** From 0 to 1. */
+function regularity(lines: readonly string[], separator: string): number {
+  const rows = Array.from(rowsIn(lines, separator), ({ cells }) => cells).filter((row) => filledCells(row).length > 0);
+  const width = commonest(rows.map(({ length }) => length).filter((length) => length > 1));
+  const isProse = (cell: string) => ',;:'.includes(separator) && cell.startsWith(' ');
+  const isTorn = (cell: string) => /^"[^"]*$|^[^"]*"$|"[,;\t]"|\{\{c\d+$/.test(cell);
+  const scores = rows.map((cells) => {
+    if (cells.length < 2) return 0;
+    return (cells.length === width ? 1 : 0.7) * (cells.some(isProse) ? 0.5 : 1) * (cells.some(isTorn) ? 0.3 : 1);
+  });
+  return scores.reduce((sum, score) => sum + score, 0) / Math.max(1, rows.length);
+}

@@ -1,0 +1,91 @@
+/**
+ * Turns the text of a file into a table: its rows, the names of its columns, and what its headers declare. This folder
+ * knows neither files nor the log. `columns.ts` chooses the columns, and `cards.ts` makes the cards.
+ */
+import { holdsNames, namesBothSides } from './column-names.ts';
+import { headerOf, type Headers, readHeaders, separatorOf } from './headers.ts';
+import { looksLikeHtml } from './html-text.ts';
+import { MOST_COLUMNS, MOST_ROWS, type Pause } from './limits.ts';
+import type { Remark } from './remark.ts';
+import { commonest, filledCells, hasGap, type Row, rowsIn, shareOf } from './rows.ts';
+import { guessSeparator } from './separator.ts';
+
+/** What the learner may decide instead of our guesses. */
+export interface TableChoices {
+  readonly separator?: string;
+  readonly hasNames?: boolean;
+  readonly isHtml?: boolean;
+}
+
+export interface Table extends Required<TableChoices> {
+  readonly headers: Headers;
+  /** One for each column, and empty where a column has no name. */
+  readonly names: readonly string[];
+  /** The number of cells that a row usually has. */
+  readonly usualWidth: number;
+  readonly rows: readonly Row[];
+  readonly remarks: readonly Remark[];
+}
+
+/** The names of the columns are looked for in this many rows. */
+const MOST_TITLE_ROWS = 10;
+
+/** Resolves to `null` if the text has too many rows. */
+export async function readTable(text: string, choices: TableChoices, pause: Pause): Promise<Table | null> {
+  const lines = text.replace(/^\uFEFF+/, '').split(/\r*\n|\r/);
+  const headers = readHeaders(lines);
+  const separator = choices.separator ?? separatorOf(headers) ?? guessSeparator(lines, headers.lines);
+  const [all, remarks]: [Row[], Remark[]] = [[], []];
+  for (const row of rowsIn(lines, separator, headers.lines, headers.isAnki)) {
+    if (row.number % 100 === 0) await pause(row.line / lines.length);
+    const filled = filledCells(row.cells);
+    // A table in Markdown has a row of dashes below its names.
+    if (filled.length === 0 || (separator === '|' && filled.every((cell) => /^\s*:?-+:?\s*$/.test(cell)))) continue;
+    if (!headers.isAnki || !lines[row.line]?.startsWith('#')) all.push(row);
+    else if (filled.length > 1) remarks.push({ row, kind: 'comment' });
+    if (all.length > MOST_ROWS) return null;
+  }
+  const declared = headers.values.get('columns')?.split(separator);
+  const { first, hasNames } = startOf(all, headers, choices.hasNames);
+  const nameRow = hasNames ? all[first] : undefined;
+  for (const row of all.slice(0, first)) remarks.push({ row, kind: 'title' });
+  const rows = all.slice(hasNames ? first + 1 : first);
+  const named = nameRow?.cells ?? declared ?? [];
+  const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), named.length);
+  const widths = rows.map(({ cells }) => cells.length).filter((length) => length > 1);
+  return {
+    headers,
+    separator,
+    hasNames,
+    isHtml: choices.isHtml ?? guessHtml(rows, headers, separator === '\t' && !hasNames),
+    names: Array.from({ length: Math.min(width, MOST_COLUMNS) }, (_, index) => named[index]?.trim() ?? ''),
+    usualWidth: named.length || (commonest(widths) ?? 1),
+    rows,
+    remarks,
+  };
+}
+
+/** Finds the first row below any title, and whether it holds the names of the columns. */
+function startOf(rows: readonly Row[], headers: Headers, chosen: boolean | undefined) {
+  const top = rows.slice(0, MOST_TITLE_ROWS).map(({ cells }) => cells.slice(0, MOST_COLUMNS));
+  if (headers.isAnki) return { first: 0, hasNames: chosen ?? namesBothSides(top[0] ?? []) };
+  const named = top.findIndex((cells) => namesBothSides(cells));
+  const isCard = (cells: readonly string[]) =>
+    filledCells(cells).length > 1 && cells.some((cell) => /[?？]/.test(cell));
+  if (named >= 0 && chosen !== false && !top.slice(0, named).some(isCard)) return { first: named, hasNames: true };
+  const first = Math.max(
+    0,
+    top.findIndex((cells) => filledCells(cells).length > 1 || cells.some(hasGap)),
+  );
+  const cells = top[first] ?? [];
+  return { first, hasNames: chosen ?? (!cells.some(hasGap) && holdsNames(cells, top.slice(first + 1))) };
+}
+
+/** Old exports of Anki do not declare their HTML. In a spreadsheet, an occasional tag is more likely meant as text. */
+function guessHtml(rows: readonly Row[], headers: Headers, mayBeExport: boolean): boolean {
+  const declared = headerOf(headers, 'html').toLowerCase();
+  if (declared === 'true' || declared === 'false') return declared === 'true';
+  const sample = rows.slice(0, 1000);
+  const share = shareOf(sample, ({ cells }) => cells.some(looksLikeHtml));
+  return headers.isAnki || mayBeExport ? share > 0 : share >= 0.3 && share * sample.length > 2;
+}

@@ -1,0 +1,58 @@
+/** Reads the text of a file of cards, in whichever encoding it was saved, and recognises files that are not text. */
+import { failed, ok, type Result } from '#base/result.ts';
+import { LARGEST_FILE_BYTES } from '#card-files/limits.ts';
+
+export type FileFault = 'ankiPackage' | 'workbook' | 'backup' | 'notTable' | 'tooLarge' | 'unreadable';
+
+export interface FileText {
+  readonly text: string;
+  /** The older encoding that was assumed, because the file is not Unicode. Otherwise empty. */
+  readonly legacyEncoding: string;
+}
+
+export async function readFileText(file: File, legacyEncoding = 'windows-1252'): Promise<Result<FileText, FileFault>> {
+  try {
+    const start = new Uint8Array(await file.slice(0, 4096).arrayBuffer());
+    const wide = utf16Of(start);
+    const fault = faultOf(file.name, new TextDecoder(wide ?? 'utf-8').decode(start));
+    if (fault !== null) return failed(fault);
+    if (file.size > LARGEST_FILE_BYTES) return failed('tooLarge');
+    const bytes = await file.arrayBuffer();
+    const text = new TextDecoder(wide ?? 'utf-8').decode(bytes);
+    if (wide !== null || isUtf8(text)) return ok({ text, legacyEncoding: '' });
+    return ok({ text: new TextDecoder(legacyEncoding).decode(bytes), legacyEncoding });
+  } catch {
+    // The file was moved after it was chosen, or it is in a cloud drive that cannot be reached.
+    return failed('unreadable');
+  }
+}
+
+/** Without a byte order mark, UTF-16 shows by the zero bytes on one side of its separators and Latin letters. */
+function utf16Of(bytes: Uint8Array): string | null {
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
+  if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be';
+  const zeros = (side: number) => bytes.filter((byte, index) => byte === 0 && index % 2 === side).length;
+  const [even, odd] = [zeros(0), zeros(1)];
+  if (Math.max(even, odd) < bytes.length / 50) return null;
+  return odd > 4 * even ? 'utf-16le' : even > 4 * odd ? 'utf-16be' : null;
+}
+
+/** A few damaged bytes among many good characters do not make a file one of another encoding. */
+function isUtf8(text: string): boolean {
+  const at = text.indexOf('\uFFFD');
+  if (at < 0) return true;
+  const near = text.slice(Math.max(0, at - 100_000), at + 100_000);
+  const [foreign, damaged] = [near.replaceAll(/[ -~\s]+/g, '').length, near.split('\uFFFD').length - 1];
+  return foreign > 4 * damaged;
+}
+
+function faultOf(name: string, start: string): FileFault | null {
+  // oxlint-disable-next-line no-control-regex -- these characters tell a binary file from text
+  const isBinary = /[\0-\x06]/.test(start);
+  if (isBinary && (/\.(?:apkg|colpkg|anki2\w*)$/i.test(name) || /collection\.anki2/.test(start))) return 'ankiPackage';
+  if (isBinary && (/\.(?:xls\w?|ods|numbers)$/i.test(name) || /xl\/|\.spreadsheet/.test(start))) return 'workbook';
+  if (/^\{"format":"quorum/.test(start)) return 'backup';
+  return isBinary || /^\s*(?:%PDF|\{\\rtf|<\?xml|<!doctype html>\s*<|<html|\[?\s*\{\s*")/i.test(start)
+    ? 'notTable'
+    : null;
+}
