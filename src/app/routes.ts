@@ -75,6 +75,9 @@ export const routes: readonly Route[] = [
     import('#screens/practise/drill-screen.tsx').then((file) => file.drillScreen),
   ),
   route('/cards/', 'practise', () => import('#screens/cards/cards-screen.tsx').then((file) => file.cardsScreen)),
+  route('/cards/import/', 'practise', () =>
+    import('#screens/card-import/import-screen.tsx').then((file) => file.importScreen),
+  ),
   route('/cards/cram/', 'practise', () => import('#screens/cards/cram-screen.tsx').then((file) => file.cramScreen)),
   route('/review/', 'practise', () => import('#screens/review/review-screen.tsx').then((file) => file.reviewScreen)),
 ];

@@ -1,5 +1,6 @@
 /** Makes cards from the rows of a table, and a remark for everything that it leaves out. */
 import { filledIn, parseClozes } from '#content/clozes.ts';
+import { guidPrefix } from '#content/own-card-id.ts';
 import { type CardText, emptyCardText, partsOfPrompt, partsOfText } from '#content/own-card.ts';
 import { roleOf } from './column-names.ts';
 import { type Columns, fieldsOf, guidColumnOf, noteTypeOf } from './columns.ts';
@@ -70,18 +71,24 @@ const continuesAnswer = ({ separator, headers, hasNames }: Table, { cells }: Row
 
 function rowReader(table: Table, remark: (remark: Remark) => void) {
   const [fields, guidColumn] = [fieldsOf(table), guidColumnOf(table)];
-  const commonTags = headerOf(table.headers, 'tags');
+  const commonTags = headerOf(table.headers, 'tags').match(/[^\s,]+/g) ?? [];
   return (row: Row, type: string, columns: Columns): FileCard | null => {
     const leaveOut = (kind: Remark['kind'], detail = '') => (remark({ row, kind, detail }), null);
     if (table.hasNames && row.cells.every((cell, at) => cell.trim() === table.names[at])) return leaveOut('names');
     if (row.cells.some((cell) => cell.includes('::image-occlusion:'))) return leaveOut('occlusion');
     const { cells, surplus } = withSurplus(table, row, columns);
     const field = (column: number) => readField(cells[column] ?? '', table.isHtml);
-    const [front, back, below] = [field(columns.question), field(columns.answer), field(columns.remark)];
+    const [front, back, below] = [
+      field(columns.question),
+      field(answerColumn(table, cells, columns)),
+      field(columns.remark),
+    ];
     const media = [...new Set([...front.media, ...back.media, ...below.media])].join(', ');
     const prompt = front.text;
     const isCloze = partsOfPrompt(prompt)[0] !== 'front';
-    const answer = filledCells([isCloze ? withoutSentence(back.text, prompt) : back.text, below.text]).join('\n\n');
+    const guid = cells[guidColumn]?.trim() ?? '';
+    const shown = guid.startsWith(guidPrefix) ? back.text : plainAnswer(back.text, isCloze ? prompt : '');
+    const answer = filledCells([shown, below.text]).join('\n\n');
     if (prompt === '') return leaveOut(front.media.length > 0 ? 'onlyMedia' : 'noQuestion', media);
     if (answer === '' && !isCloze) return leaveOut(back.media.length > 0 ? 'onlyMedia' : 'noAnswer', media);
     if (surplus) remark(surplus);
@@ -89,8 +96,7 @@ function rowReader(table: Table, remark: (remark: Remark) => void) {
     if ([prompt, answer].some((side) => FORMULA.test(side.slice(0, 2000)))) remark({ row, kind: 'formula' });
     const isAskedFor = !OPTIONAL.test(type) || (cells[fields[2] ?? -1] ?? '').trim() !== '';
     const isReversed = REVERSED.test(type) && isAskedFor && answer !== '' && !hasGap(prompt);
-    const guid = cells[guidColumn]?.trim() ?? '';
-    const tags = [...tagsOf(commonTags, false), ...tagsOf(cells[columns.tags] ?? '', isTopic(table, columns.tags))];
+    const tags = [...commonTags, ...tagsOf(cells[columns.tags] ?? '', table, columns.tags)];
     const text = { ...emptyCardText, prompt, answer, isReversed, ...readSharedTags([...new Set(tags)], guid) };
     return { row, identity: guid || `${type}\n${prompt}`, text };
   };
@@ -109,16 +115,23 @@ function withSurplus({ separator, usualWidth, headers }: Table, row: Row, column
   return { cells: joined, surplus: { row, kind: 'joined' } satisfies Remark };
 }
 
-/** The back of an exported cloze card repeats the sentence, which our cards show by themselves. */
-function withoutSentence(back: string, prompt: string): string {
-  const sentence = filledIn(parseClozes(prompt));
-  return back === sentence || back.startsWith(`${sentence}\n`) ? back.slice(sentence.length).trim() : back;
+/** The sheet of a quiz answers with a letter, which names the column of the right option. */
+function answerColumn({ names }: Table, cells: readonly string[], { question, answer }: Columns): number {
+  const letter = cells[answer]?.trim().toLowerCase() ?? '';
+  if (!/^[a-f]$/.test(letter)) return answer;
+  const option = names.findIndex((name) => name.toLowerCase().replace(/^(?:option|choice)[ _]?/, '') === letter);
+  return option >= 0 && option !== question ? option : answer;
 }
 
-const isTopic = ({ names }: Table, column: number): boolean => roleOf(names[column] ?? '') === 'topic';
+/** An answer has no gaps. The back of an exported cloze card repeats the sentence, which our cards show by themselves. */
+function plainAnswer(back: string, cloze: string): string {
+  const [answer, sentence] = [filledIn(parseClozes(back)), filledIn(parseClozes(cloze))];
+  return `${answer}\n`.startsWith(`${sentence}\n`) ? answer.slice(sentence.length).trim() : answer;
+}
 
-/** Spaces separate tags, unless commas do or the cell names one topic. Then "load balancing" is one tag. */
-function tagsOf(cell: string, isOneTopic: boolean): readonly string[] {
-  const tags = isOneTopic || /,|; /.test(cell) ? cell.split(/,|; /) : cell.split(/\s/);
-  return filledCells(tags).map((tag) => tag.trim().replaceAll(/\s+/g, '-'));
+/** Spaces separate tags. In a sheet, commas or semicolons may do that instead, and then "load balancing" is one tag. */
+function tagsOf(cell: string, { headers, names }: Table, column: number): readonly string[] {
+  const isTopic = roleOf(names[column] ?? '') === 'topic';
+  const isList = column !== columnOf(headers, 'tags') && (isTopic || /[,;]/.test(cell));
+  return filledCells(cell.split(isList ? /[,;]/ : /[\s,]/)).map((tag) => tag.trim().replaceAll(/\s+/g, '-'));
 }

@@ -45,11 +45,15 @@ export function samplesOf(table: Table): ReadonlyMap<string, readonly Row[]> {
 export function guessColumns(table: Table, sample: readonly Row[]): Columns {
   const fields = fieldsOf(table);
   const cellsOf = (column: number) => filledCells(sample.map(({ cells }) => cells[column]?.slice(-500) ?? ''));
+  // Beside a column called "Answer", one called "A" holds the first option of a quiz.
+  const byName = fields.toSorted(
+    (one, other) => Number(table.names[one]?.length === 1) - Number(table.names[other]?.length === 1),
+  );
   const named = (...roles: Role[]) =>
-    roles.flatMap((role) => fields.filter((column) => roleOf(table.names[column] ?? '') === role))[0];
+    roles.flatMap((role) => byName.filter((column) => roleOf(table.names[column] ?? '') === role))[0];
   const [namedAnswer, namedTags] = [named('answer', 'meaning'), named('tags', 'topic')];
   const worded = fields.filter((column) => column !== namedTags && cellsOf(column).some(hasWords));
-  const open = worded.filter((column) => column !== namedAnswer);
+  const open = (worded.length < 2 ? fields : worded).filter((column) => column !== namedAnswer);
   // A column of numbers or of topics often comes before the question.
   const candidates = namedAnswer === undefined ? open.slice(0, -1) : open;
   const isFull = (column: number) => cellsOf(column).length >= sample.length / 2;
@@ -70,6 +74,17 @@ export function guessColumns(table: Table, sample: readonly Row[]): Columns {
   const declared = columnOf(table.headers, 'tags');
   const tags = declared >= 0 ? declared : (namedTags ?? (isLastTags && areTags(cellsOf(last)) ? last : -1));
   return { question, answer, remark: remark === answer ? -1 : remark, tags };
+}
+
+/** The fields that have text in some row whose note type does not use them. */
+export function unusedColumns(table: Table, columnsByType: ReadonlyMap<string, Columns>): readonly number[] {
+  const isUsed = (row: Row, column: number) =>
+    Object.values(columnsByType.get(noteTypeOf(table, row)) ?? {}).includes(column);
+  // In other files, cells beyond the usual ones get a remark of their own.
+  const isRagged = table.separator === '\t' || columnOf(table.headers, 'notetype') >= 0;
+  return fieldsOf(table)
+    .filter((column) => isRagged || column < table.usualWidth)
+    .filter((column) => table.rows.some((row) => row.cells[column]?.trim() && !isUsed(row, column)));
 }
 
 const hasWords = (cell: string): boolean => cell.replaceAll(/<img[^>]*>|\[sound:[^\]]*\]/g, '').trim() !== '';

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
 import { type CardFilter, filterOfQuery, noFilter, queryOfFilter } from '#services/cards/card-filter.ts';
+import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { EmptyState } from '#ui/layout/empty-state.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
@@ -45,7 +46,15 @@ function CardsView({ data: { modules } }: { readonly data: TrackIndex }) {
   const opened = openId === '' ? undefined : list?.cards.find(({ card }) => card.id === openId);
   return (
     <div class="page" data-hue={modules.find(({ id }) => id === filter.module)?.hue} data-columns>
-      <PageHeader title="Cards" back={{ path: '/practise/', name: 'Practise' }} />
+      <PageHeader
+        title="Cards"
+        back={{ path: '/practise/', name: 'Practise' }}
+        end={
+          <Button variant="quiet" href={href('/cards/import/')}>
+            Import
+          </Button>
+        }
+      />
       <div class={styles.columns}>
         <div class={`stack ${styles.filters}`}>
           <FindField label="Search all cards" value={filter.q} onInput={(q) => change({ q })} />

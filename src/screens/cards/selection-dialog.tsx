@@ -3,6 +3,7 @@ import { counted } from '#features/words/counted.ts';
 import { changesFor } from './card-changes.ts';
 import type { CardsModel } from './cards-model.ts';
 import { ChangeButtons } from './change-buttons.tsx';
+import { ExportButton } from './export-button.tsx';
 
 /** What can be done with the ticked cards. */
 export function SelectionDialog({ model, onClose }: { readonly model: CardsModel; readonly onClose: () => void }) {
@@ -17,6 +18,7 @@ export function SelectionDialog({ model, onClose }: { readonly model: CardsModel
           void model.apply(change);
         }}
       />
+      <ExportButton model={model} onDone={onClose} />
     </Dialog>
   );
 }

@@ -1,6 +1,7 @@
 /** Brings many own cards into the log at once, whole or not at all, and takes them out again. It reads no files. */
 import { checksumOf } from '#base/checksum.ts';
 import { ok, type Result } from '#base/result.ts';
+import type { Pause } from '#card-files/limits.ts';
 import { guidPrefix } from '#content/own-card-id.ts';
 import { type CardText, partsOfText } from '#content/own-card.ts';
 import type { WritingEdit } from '#progress/event.ts';
@@ -12,6 +13,7 @@ import type { Instant } from '#scheduling/study-day.ts';
 import type { Services } from '#services/services.ts';
 import { newVersion } from '#services/study/new-version.ts';
 import type { StorageFault } from '#services/study/progress-service.ts';
+import { pauses } from './pauses.ts';
 
 type Dependencies = Pick<Services, 'progress' | 'clock' | 'newSeed'>;
 
@@ -29,6 +31,8 @@ export interface ImportPlan {
   /** The indexes of incoming cards that are left out, because they repeat an earlier one exactly or do not fit an event. */
   readonly repeated: readonly number[];
   readonly tooLong: readonly number[];
+  /** The indexes of those that are left out because they are one side or gap of a text that the learner has. */
+  readonly known: readonly number[];
   readonly version: string;
   /** Each edit, with the texts that it replaces, which are `null` for a new card. */
   readonly changes: readonly { readonly edit: WritingEdit; readonly before: Texts | null }[];
@@ -39,6 +43,7 @@ export async function planImport(
   services: Dependencies,
   incoming: readonly IncomingCard[],
   name: string,
+  pause: Pause = pauses(),
 ): Promise<Result<ImportPlan, StorageFault>> {
   const rows = await services.progress.rows('ownCard');
   if (!rows.ok) return rows;
@@ -46,8 +51,14 @@ export async function planImport(
   const label = importLabel(name, services.clock.now());
   const counts = { added: 0, updated: 0, unchanged: 0 };
   const [repeated, tooLong, changes]: [number[], number[], ImportPlan['changes'][number][]] = [[], [], []];
+  const known: number[] = [];
   const keyOf = keysInOneFile();
   for (const [index, card] of incoming.entries()) {
+    if (index % 100 === 0) await pause(index / incoming.length);
+    if (isPresent(stored.get(keyOfPart(card.identity)))) {
+      known.push(index);
+      continue;
+    }
     const key = keyOf(card);
     if (key === null) {
       repeated.push(index);
@@ -67,8 +78,12 @@ export async function planImport(
     const replaced = Object.keys(edit.texts ?? {}).map((field) => [field, textOf(row, field)] as const);
     changes.push({ edit, before: isPresent(row) ? Object.fromEntries(replaced) : null });
   }
-  return ok({ ...counts, repeated, tooLong, changes, version: newVersion(services) });
+  return ok({ ...counts, repeated, tooLong, known, changes, version: newVersion(services) });
 }
+
+/** The export of all cards has a row for each side or gap of a text. Returns the key of that text, or ''. */
+const keyOfPart = (guid: string): string =>
+  guid.startsWith(guidPrefix) ? (/^([^.]+)\.(?:front|back|\d+)$/.exec(guid.slice(guidPrefix.length))?.[1] ?? '') : '';
 
 /** Names an import in the list of cards, with the local time: "team.csv, 2026-03-01 09:30". */
 const importLabel = (name: string, { at, offset }: Instant): string =>

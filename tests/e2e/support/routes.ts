@@ -12,6 +12,7 @@ export const addresses = [
   'practise/mixed/',
   'cards/',
   'cards/cram/',
+  'cards/import/',
   'practise/drills/compare-vectors/',
   'puzzles/',
   'puzzles/charged-or-not/',

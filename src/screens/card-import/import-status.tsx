@@ -1,0 +1,50 @@
+import { useEffect, useRef } from 'preact/hooks';
+import { Rail } from '#ui/charts/rail.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { Notice } from '#ui/layout/notice.tsx';
+import type { ImportModel } from './import-model.ts';
+import styles from './import-screen.module.css';
+
+/** The progress of the work that is under way, or why it has failed. */
+export function ImportStatus({ model }: { readonly model: ImportModel }) {
+  const [work, refusal] = [model.work.value, model.refusal.value];
+  const words = useRef<HTMLParagraphElement>(null);
+  // Work that ends at once never reports a fraction, so it shows no bar that would only flicker.
+  const doing = work && (work.fraction > 0 || work.doing !== 'Reading') ? work.doing : null;
+  useEffect(() => words.current?.focus(), [refusal]);
+  useEffect(() => void (doing && announce(`${doing}…`)), [doing]);
+  if (refusal) {
+    return (
+      <Notice tone="bad">
+        <p ref={words} tabIndex={-1}>
+          {refusal.words}
+        </p>
+      </Notice>
+    );
+  }
+  return (
+    doing && (
+      <div class="stack tight">
+        <p class="quiet">{doing}…</p>
+        <Rail value={work?.fraction ?? 0} label={doing} />
+      </div>
+    )
+  );
+}
+
+/** The result of a step. It takes the focus when it appears, and is announced when it changes. */
+export function Spoken({ children }: { readonly children: string }) {
+  const words = useRef<HTMLParagraphElement>(null);
+  const isShown = useRef(false);
+  useEffect(() => {
+    if (isShown.current) return announce(children);
+    isShown.current = true;
+    scrollTo(0, 0);
+    words.current?.focus({ preventScroll: true });
+  }, [children]);
+  return (
+    <p ref={words} tabIndex={-1} class={styles.result}>
+      {children}
+    </p>
+  );
+}

@@ -1,0 +1,77 @@
+import { listed } from '#base/listed.ts';
+import { LARGEST_FILE_MEGABYTES, MOST_CARDS } from '#card-files/limits.ts';
+import type { ChangeKind, LeftOutKind, Remark } from '#card-files/remark.ts';
+import type { FileFault } from '#services/cards/card-file-text.ts';
+import type { ImportPlan } from '#services/cards/card-import.ts';
+import type { StorageFault } from '#services/study/progress-service.ts';
+import { storageFaultWords } from '#features/saving/storage-fault-words.ts';
+import { counted } from '#features/words/counted.ts';
+
+export type ImportFault = StorageFault | FileFault | 'tooMany' | 'empty';
+
+const refusals: Readonly<Record<Exclude<ImportFault, StorageFault>, string>> = {
+  ankiPackage:
+    'This is an Anki package, so in Anki choose File, Export, “Notes in Plain Text”, tick every box, and import that file here.',
+  workbook:
+    'This is a spreadsheet’s own format, so save or download the sheet as CSV, or copy its rows and paste them here.',
+  backup: 'This is a backup of Quorum, which you can restore under You, Settings.',
+  notTable: 'This file does not hold rows of text. Choose a CSV or TSV file, or a text export from Anki.',
+  tooLarge: `This is more than the ${LARGEST_FILE_MEGABYTES} MB that one import can take. Split it, and import the parts one after the other.`,
+  tooMany: `This has more than the ${MOST_CARDS.toLocaleString('en')} cards that one import can take. Split it, and import the parts one after the other.`,
+  unreadable: 'The file could not be read. Save a copy on this device, and choose that.',
+  empty: 'There is nothing to import, because this is empty.',
+};
+
+export function refusalWords(fault: ImportFault): string {
+  if (typeof fault === 'string') return refusals[fault];
+  if (fault.kind === 'quota')
+    return 'Nothing was changed, because this device has no room left. Free some space, then try again.';
+  if (fault.kind === 'lost')
+    return 'Nothing was changed, because the connection to this device’s storage was lost. Try again.';
+  return storageFaultWords(fault);
+}
+
+const leftOut: Readonly<Record<LeftOutKind, string>> = {
+  title: 'looks like a title',
+  names: 'repeats the names of the columns',
+  comment: 'starts with #, which makes it a comment',
+  noQuestion: 'has no question',
+  noAnswer: 'has neither an answer nor a gap',
+  onlyMedia: 'has a side with nothing but a picture or sound',
+  occlusion: 'hides parts of a picture',
+  ofCourse: 'is a card of the course, which you have already',
+  known: 'belongs to a card that you have already',
+  repeated: 'repeats an earlier row',
+  tooLong: 'is too long for a card',
+};
+
+const changes: Readonly<Record<ChangeKind, string>> = {
+  media: 'comes without its picture or sound',
+  formula: 'has a formula, which is shown as it was typed',
+  continued: 'has no tab, so it continues the answer above it',
+  joined: 'has more cells than the other rows, so its last cells were joined',
+  cut: 'has more cells than the other rows, and comes without the rest',
+};
+
+export const isLeftOut = ({ kind }: Remark): boolean => kind in leftOut;
+
+export const remarkWords = ({ row, kind, detail }: Remark): string =>
+  `Row ${row.number} ${{ ...leftOut, ...changes }[kind]}${detail ? ` (${shortened(detail, 200)})` : ''}.`;
+
+export const shortened = (text: string, length: number): string =>
+  text.length > length ? `${text.slice(0, length).replace(/[\ud800-\udbff]$/, '')}…` : text;
+
+export function previewWords({ added, updated, unchanged }: ImportPlan, leftOutRows: number): string {
+  const total = added + updated + unchanged;
+  const rows = leftOutRows === 0 ? '' : ` ${counted(leftOutRows, 'row is', 'rows are')} left out.`;
+  if (total === 0) return `Found no cards to import.${rows}`;
+  if (total === added) return `Found ${counted(added, 'new card')}.${rows}`;
+  const parts = Object.entries({ new: added, changed: updated, unchanged }).filter(([, count]) => count > 0);
+  return `Found ${counted(total, 'card')}: ${listed(parts.map(([word, count]) => `${count} ${word}`))}.${rows}`;
+}
+
+export function importedWords({ added, updated }: ImportPlan): string {
+  const additions = added > 0 ? `Added ${counted(added, 'card')} to your reviews.` : '';
+  const schedules = updated === 1 ? 'its schedule' : 'their schedules';
+  return `${additions} ${updated > 0 ? `Updated ${counted(updated, 'card')} and kept ${schedules}.` : ''}`.trim();
+}

@@ -1,0 +1,125 @@
+import { expect, test } from 'vitest';
+import { partsOfText } from '#content/own-card.ts';
+import { cardsIn } from '#tests/support/card-files.ts';
+
+const sides = async (text: string) => (await cardsIn(text)).cards.map(({ text }) => `${text.prompt} → ${text.answer}`);
+const remarks = async (text: string) =>
+  (await cardsIn(text)).remarks.map(({ row, kind, detail }) => `${row.number} ${kind} ${detail ?? ''}`.trim());
+
+test.each([
+  ['commas', 'Question,Answer\n"Safe, or live?",Safe\nPhases?,"prepare\ncommit"'],
+  ['no names', '"Safe, or live?",Safe\nPhases?,"prepare\ncommit"\n'],
+  ['semicolons', 'Frage;Antwort\r\nSafe, or live?;Safe\r\nPhases?;"prepare\r\ncommit"\r\n'],
+  ['tabs and a BOM', '\uFEFFfront\tback\rSafe, or live?\tSafe\rPhases?\t"prepare\rcommit"'],
+  [
+    'a title and empty rows',
+    'Team cards,\n,\nOwner:,Ana\n\nQuestion,Answer\n,\n"Safe, or live?",Safe\nPhases?,"prepare\ncommit"\n,',
+  ],
+  ['a title and no names', 'Team cards;\nSafe, or live?;Safe\nPhases?;"prepare\ncommit"'],
+  ['the answer first', '答案,问题\nSafe,"Safe, or live?"\n"prepare\ncommit",Phases?'],
+  ['names in a language that we do not know', 'Swali,Jibu\n"Safe, or live?",Safe\nPhases?,"prepare\ncommit"'],
+  ['numbers first', '1,"Safe, or live?",Safe\n2,Phases?,"prepare\ncommit"'],
+  ['an empty column first', ',Question,Answer,\n,"Safe, or live?",Safe,\n,Phases?,"prepare\ncommit",'],
+  ['spaces after the commas', 'Question, Answer\n"Safe, or live?", "Safe"\nPhases?, "prepare\ncommit"'],
+  ['the line for Excel', 'sep=;\nSafe, or live?;Safe\nPhases?;"prepare\ncommit"'],
+  ['the unquoted lines of Quizlet', 'Safe, or live?\tSafe\nPhases?\tprepare\ncommit'],
+  [
+    'the headers of Anki',
+    '#Separator:Pipe\n#HTML:true\nSafe, or live?|<b>Safe</b>\n# "open\nPhases?|prepare<br>commit',
+  ],
+  [
+    'the undeclared HTML of old exports',
+    'Safe, or&nbsp;live?\tSafe\tops\nPhases?\t<div>prepare</div><div>commit</div>',
+  ],
+  ['the letters of a quiz', 'question,a,b,answer\n"Safe, or live?",Live,Safe,b\nPhases?,"prepare\ncommit",none,A'],
+])('a file with %s gives the same cards', async (_, text) => {
+  expect(await sides(text)).toEqual(['Safe, or live? → Safe', 'Phases? → prepare\ncommit']);
+});
+
+test.each([
+  ['Shard?,A slice\nReplica?,A copy', ['Shard? → A slice', 'Replica? → A copy']],
+  ['Term,Epoch\nLease,Lock', ['Term → Epoch', 'Lease → Lock']],
+  ['#include,A directive\nList<T>,a &amp; b', ['#include → A directive', 'List<T> → a &amp; b']],
+  ['What is <b>x</b>?,=1+1\nPath?,C:\\new\\', ['What is <b>x</b>? → =1+1', 'Path? → C:\\new\\']],
+  ['"Exactly once" means?,"a, b"\n"Open,c\n"Next",d', ['"Exactly once" means? → a, b', '"Open → c', 'Next → d']],
+  ['Pipe?,a | b\nTime?,12:30; or so\nThird?,c', ['Pipe? → a | b', 'Time? → 12:30; or so', 'Third? → c']],
+  ['| Term | Definition |\n|---|---|\n| Lease | A lock, timed |', ['Lease → A lock, timed']],
+  ['Lease - A lock, timed\nShard - A slice', ['Lease → A lock, timed', 'Shard → A slice']],
+  [
+    '{{c1::Raft}} elects, then writes\n{{c1::Paxos}} too',
+    ['{{c1::Raft}} elects, then writes → ', '{{c1::Paxos}} too → '],
+  ],
+  ['#notetype column:1\nCloze\t{{c1::Raft}} elects\nBasic\tWAL?\tA log', ['{{c1::Raft}} elects → ', 'WAL? → A log']],
+  ['#html:false\na < b?\t&amp; <br>', ['a < b? → &amp; <br>']],
+  ['#html:true\n&lt;b&gt; &amp;lt; &eacute;\tList<T>, 10<sup>3</sup>', ['<b> &lt; é → List<T>, 10^3']],
+  [
+    '#html:true\n<code>a</code>?\t"<pre>if x:\n  y</pre><ol><li>b<li>c</ol>"',
+    ['`a`? → ```\nif x:\n  y\n```\n1. b\n2. c'],
+  ],
+  ['#html:true\nQ<script>x()</script>\t<style>b{}</style>Q<hr id=answer>A', ['Q → A']],
+  [
+    '#html:true\n"<span class=cloze data-cloze=""a&#x20;b"">[...]</span> wins"\t<span class=cloze>a b</span> wins<br>More',
+    ['{{c1::a b}} wins → More'],
+  ],
+])('%j is read as its author meant it', async (text, cards) => {
+  expect(await sides(text)).toEqual(cards);
+});
+
+test('the guid, the note type and the tags of Anki are understood', async () => {
+  const { cards } = await cardsIn(
+    [
+      '#separator:tab\n#html:true\n#tags:all\n#guid column:1\n#notetype column:2\n#deck column:3\n#tags column:7',
+      '"#a<&amp;,"\tCloze+\tD\t{{c1::a}} {{c1::b}} {{c3::c}} {{c0::d}}\t\t\tx::y z',
+      'b\tEinfach (und die umgekehrte Richtung)\tD\tQ\tA\t\t',
+      'c\tBasic (optional reversed card)\tD\tQ\tA\ty\t',
+      'd\tBasic (optional reversed card)\tD\tQ\tA\t\t',
+    ].join('\n'),
+  );
+  expect(cards.map(({ identity, text }) => [identity, partsOfText(text), text.tags])).toEqual([
+    ['#a<&amp;,', [1, 3], ['all', 'x::y', 'z']],
+    ['b', ['front', 'back'], ['all']],
+    ['c', ['front', 'back'], ['all']],
+    ['d', ['front'], ['all']],
+  ]);
+});
+
+test.each([
+  ['tags:a b\nQ\tA', ['a', 'b']],
+  ['Q\tA\tops raft\nR\tB', ['ops', 'raft']],
+  ['Question,Answer,Tags\nQ,A,"load balancing, ops"', ['load-balancing', 'ops']],
+  ['Topic,Question,Answer\nOn call,Q,A', ['On-call']],
+  ['Q\tA\tA whole sentence.', []],
+])('the tags of %j are found', async (text, tags) => {
+  expect((await cardsIn(text)).cards[0]?.text.tags).toEqual(tags);
+});
+
+test('every row and picture that is left out is named, by the row that a spreadsheet shows', async () => {
+  expect(await remarks('Cards,\nQuestion,Answer\nA?,"b\nc"\n\nAlone?,\n,Lost\nQuestion,Answer\nD?,e, f')).toEqual([
+    '1 title',
+    '5 noAnswer',
+    '6 noQuestion',
+    '7 names',
+    '8 joined',
+  ]);
+  const rows = [
+    '<img src=a.png>\tA',
+    'Q<img src=b.png>\tA[sound:c.mp3]',
+    '{{c1::image-occlusion:rect}}\tx',
+    'R\t\\(x\\)',
+    '#S\tT',
+  ];
+  expect(await remarks(`#html:true\n${rows.join('\n')}`)).toEqual([
+    '6 comment',
+    '2 onlyMedia a.png',
+    '3 media b.png, c.mp3',
+    '4 occlusion',
+    '5 formula',
+  ]);
+  expect(await remarks('#html:true\n<img src=a.png>\tA')).toEqual(['2 onlyMedia a.png']);
+});
+
+test('the limit counts cards, of which a row can give several', async () => {
+  const row = `${Array.from({ length: 100 }, (_, index) => `{{c${index + 1}::x}}`).join('')}\n`;
+  expect((await cardsIn(row.repeat(200))).cards).toHaveLength(200);
+  await expect(cardsIn(`${row.repeat(200)}One\tmore`)).rejects.toThrow('too many cards');
+});

@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { LARGEST_FILE_BYTES } from '#card-files/limits.ts';
+import { readFileText } from '#services/cards/card-file-text.ts';
+
+const text = 'Frage;Antwort\nGröße?;Très grand';
+const read = (bytes: Buffer | string, name = 'cards.csv') => readFileText(new File([Buffer.from(bytes)], name));
+
+test.each([
+  ['UTF-8', Buffer.from(text)],
+  ['UTF-8 with a BOM', Buffer.from(`\uFEFF${text}`)],
+  ['UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le')],
+  ['UTF-16 without a BOM', Buffer.from(text, 'utf16le')],
+  ['big-endian UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
+  ['Windows-1252', Buffer.from(text, 'latin1')],
+])('%s gives the same text', async (_, bytes) => {
+  expect(await read(bytes)).toMatchObject({ value: { text } });
+});
+
+test.each([
+  ['deck.apkg', 'PK\x03\x04\0\0', 'ankiPackage'],
+  ['download', 'PK\x03\x04\0\0collection.anki21', 'ankiPackage'],
+  ['team.xlsx', 'PK\x03\x04\0\0', 'workbook'],
+  ['quorum.txt', '{"format":"quorum-backup"}', 'backup'],
+  ['cards.pdf', '%PDF-1.7', 'notTable'],
+  ['cards.json', '[\n  {"front": "a"}]', 'notTable'],
+])('%s is recognised', async (name, start, fault) => {
+  expect(await read(start, name)).toEqual({ ok: false, fault });
+});
+
+test('a file that is too large is refused', async () => {
+  expect(await read(Buffer.alloc(LARGEST_FILE_BYTES + 1, 'a'))).toEqual({ ok: false, fault: 'tooLarge' });
+});
