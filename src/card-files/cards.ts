@@ -87,7 +87,7 @@ function rowReader(table: Table, remark: (remark: Remark) => void) {
     const prompt = front.text;
     const isCloze = partsOfPrompt(prompt)[0] !== 'front';
     const guid = cells[guidColumn]?.trim() ?? '';
-    const shown = guid.startsWith(guidPrefix) ? back.text : plainAnswer(back.text, isCloze ? prompt : '');
+    const shown = guid.startsWith(guidPrefix) ? back.text : plainAnswer(back.text, prompt, table.isHtml);
     const answer = filledCells([shown, below.text]).join('\n\n');
     if (prompt === '') return leaveOut(front.media.length > 0 ? 'onlyMedia' : 'noQuestion', media);
     if (answer === '' && !isCloze) return leaveOut(back.media.length > 0 ? 'onlyMedia' : 'noAnswer', media);
@@ -123,10 +123,11 @@ function answerColumn({ names }: Table, cells: readonly string[], { question, an
   return option >= 0 && option !== question ? option : answer;
 }
 
-/** An answer has no gaps. The back of an exported cloze card repeats the sentence, which our cards show by themselves. */
-function plainAnswer(back: string, cloze: string): string {
-  const [answer, sentence] = [filledIn(parseClozes(back)), filledIn(parseClozes(cloze))];
-  return `${answer}\n`.startsWith(`${sentence}\n`) ? answer.slice(sentence.length).trim() : answer;
+/** An answer has no gaps. The back of an exported card may repeat its front, which our cards show by themselves. */
+function plainAnswer(back: string, front: string, isHtml: boolean): string {
+  const [answer, question] = [filledIn(parseClozes(back)), filledIn(parseClozes(front))];
+  if (answer === question && hasGap(front)) return '';
+  return isHtml && answer.startsWith(`${question}\n`) ? answer.slice(question.length).trim() : answer;
 }
 
 /** Spaces separate tags. In a sheet, commas or semicolons may do that instead, and then "load balancing" is one tag. */

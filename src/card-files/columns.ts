@@ -53,7 +53,7 @@ export function guessColumns(table: Table, sample: readonly Row[]): Columns {
     roles.flatMap((role) => byName.filter((column) => roleOf(table.names[column] ?? '') === role))[0];
   const [namedAnswer, namedTags] = [named('answer', 'meaning'), named('tags', 'topic')];
   const worded = fields.filter((column) => column !== namedTags && cellsOf(column).some(hasWords));
-  const open = (worded.length < 2 ? fields : worded).filter((column) => column !== namedAnswer);
+  const open = (worded.length < 2 ? fields : worded).filter((column) => column !== namedAnswer && column !== namedTags);
   // A column of numbers or of topics often comes before the question.
   const candidates = namedAnswer === undefined ? open.slice(0, -1) : open;
   const isFull = (column: number) => cellsOf(column).length >= sample.length / 2;

@@ -7,6 +7,9 @@ export interface FieldText {
   readonly media: readonly string[];
 }
 
+/** A field that starts with this keeps every space and empty line. */
+export const VERBATIM = "<span style='white-space:pre-wrap'>";
+
 const BLOCKS = 'div|p|li|ul|ol|dl|dt|dd|tr|table|h[1-6]|hr|pre|blockquote|section|details|summary|center|figure';
 const INLINE = 'a|b|i|u|s|em|strong|span|font|code|kbd|sub|sup|br|img|td|th|tbody|thead|source|link|meta|input|wbr';
 const isBlock = new RegExp(`^(?:${BLOCKS})$`);
@@ -92,7 +95,7 @@ function textOfHtml(html: string, media: string[]): string {
     },
   });
   parser.end(withTextEscaped(html));
-  if (/^<span style='white-space:pre-wrap'>/.test(html)) return text;
+  if (html.startsWith(VERBATIM)) return text;
   return text
     .split('\n')
     .map((line) => line.replaceAll('\u00a0', ' ').trimEnd())

@@ -1,7 +1,7 @@
 /** Writes cards as a text file of Anki, from which Quorum reads exactly the same cards again. */
 import { guidPrefix } from '#content/own-card-id.ts';
 import { type CardText, partsOfPrompt } from '#content/own-card.ts';
-import { readField } from './html-text.ts';
+import { readField, VERBATIM } from './html-text.ts';
 
 /** One row of the file. Its sides are HTML. */
 export interface Note {
@@ -68,8 +68,8 @@ function htmlOf(text: string): string {
     .replaceAll(/\n?```\n([^]*?)\n```\n?/g, '<pre>$1</pre>')
     .replaceAll(/`([^`\n]+)`/g, '<code>$1</code>')
     .replaceAll('\n', '<br>');
-  if (readField(marked, true).text === text) return marked;
-  return `<span style='white-space:pre-wrap'>${escaped.replaceAll('\n', '<br>')}</span>`;
+  if (readField(harmless(marked), true).text === text) return marked;
+  return `${VERBATIM}${escaped.replaceAll('\n', '<br>')}</span>`;
 }
 
 const entityOf = (character: string): string => `&#${character.codePointAt(0)};`;

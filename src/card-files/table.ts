@@ -32,9 +32,9 @@ const MOST_TITLE_ROWS = 10;
 
 /** Resolves to `null` if the text has too many rows. */
 export async function readTable(text: string, choices: TableChoices, pause: Pause): Promise<Table | null> {
-  const lines = text.replace(/^\uFEFF+/, '').split(/\r*\n|\r/);
+  const lines = linesOf(text);
   const headers = readHeaders(lines);
-  const separator = choices.separator ?? separatorOf(headers) ?? guessSeparator(lines, headers.lines);
+  const separator = choices.separator ?? separatorIn(lines, headers);
   const [all, remarks]: [Row[], Remark[]] = [[], []];
   for (const row of rowsIn(lines, separator, headers.lines, headers.isAnki)) {
     if (row.number % 100 === 0) await pause(row.line / lines.length);
@@ -63,6 +63,24 @@ export async function readTable(text: string, choices: TableChoices, pause: Paus
     rows,
     remarks,
   };
+}
+
+/** Rows that were copied from a chat or a README still have the fence of their block around them. */
+function linesOf(text: string): readonly string[] {
+  const lines = text
+    .replace(/^\uFEFF+/, '')
+    .replaceAll('\0', '')
+    .split(/\r?\r?\n|\r/);
+  const ends = [lines.findIndex((line) => line !== ''), lines.findLastIndex((line) => line !== '')];
+  const isFenced = ends.every((index) => /^```\w*$/.test(lines[index] ?? ''));
+  return isFenced ? lines.map((line, index) => (ends.includes(index) ? '' : line)) : lines;
+}
+
+/** A spreadsheet that saves a file again keeps its headers, but may change its separator. */
+function separatorIn(lines: readonly string[], headers: Headers): string {
+  const declared = separatorOf(headers);
+  const isUsed = declared !== undefined && lines.some((line, at) => at >= headers.lines && line.includes(declared));
+  return isUsed ? declared : guessSeparator(lines, headers.lines);
 }
 
 /** Finds the first row below any title, and whether it holds the names of the columns. */

@@ -31,6 +31,11 @@ test.each([
     'the undeclared HTML of old exports',
     'Safe, or&nbsp;live?\tSafe\tops\nPhases?\t<div>prepare</div><div>commit</div>',
   ],
+  [
+    'headers that a spreadsheet has saved again',
+    '#separator:tab;\n#html:false;\nSafe, or live?;Safe\nPhases?;"prepare\ncommit"',
+  ],
+  ['the fence of a chat around it', '```tsv\nSafe, or live?\tSafe\nPhases?\tprepare\ncommit\n```\n'],
   ['the letters of a quiz', 'question,a,b,answer\n"Safe, or live?",Live,Safe,b\nPhases?,"prepare\ncommit",none,A'],
 ])('a file with %s gives the same cards', async (_, text) => {
   expect(await sides(text)).toEqual(['Safe, or live? → Safe', 'Phases? → prepare\ncommit']);
@@ -50,6 +55,7 @@ test.each([
     ['{{c1::Raft}} elects, then writes → ', '{{c1::Paxos}} too → '],
   ],
   ['#notetype column:1\nCloze\t{{c1::Raft}} elects\nBasic\tWAL?\tA log', ['{{c1::Raft}} elects → ', 'WAL? → A log']],
+  ['#html:true\nWhy?\tWhy?<br><br>So', ['Why? → So']],
   ['#html:false\na < b?\t&amp; <br>', ['a < b? → &amp; <br>']],
   ['#html:true\n&lt;b&gt; &amp;lt; &eacute;\tList<T>, 10<sup>3</sup>', ['<b> &lt; é → List<T>, 10^3']],
   [
@@ -84,11 +90,11 @@ test('the guid, the note type and the tags of Anki are understood', async () => 
 });
 
 test.each([
-  ['tags:a b\nQ\tA', ['a', 'b']],
-  ['Q\tA\tops raft\nR\tB', ['ops', 'raft']],
+  ['tags:a b\nWhy?\tSo', ['a', 'b']],
+  ['Why?\tSo\tops raft\nR\tB', ['ops', 'raft']],
   ['Question,Answer,Tags\nQ,A,"load balancing, ops"', ['load-balancing', 'ops']],
   ['Topic,Question,Answer\nOn call,Q,A', ['On-call']],
-  ['Q\tA\tA whole sentence.', []],
+  ['Why?\tSo\tA whole sentence.', []],
 ])('the tags of %j are found', async (text, tags) => {
   expect((await cardsIn(text)).cards[0]?.text.tags).toEqual(tags);
 });

@@ -48,10 +48,10 @@ function isUtf8(text: string): boolean {
 
 function faultOf(name: string, start: string): FileFault | null {
   // oxlint-disable-next-line no-control-regex -- these characters tell a binary file from text
-  const isBinary = /[\0-\x06]/.test(start);
+  const isBinary = start.split(/[\0-\x06]/).length > 3;
   if (isBinary && (/\.(?:apkg|colpkg|anki2\w*)$/i.test(name) || /collection\.anki2/.test(start))) return 'ankiPackage';
   if (isBinary && (/\.(?:xls\w?|ods|numbers)$/i.test(name) || /xl\/|\.spreadsheet/.test(start))) return 'workbook';
-  if (/^\{"format":"quorum/.test(start)) return 'backup';
+  if (start.startsWith('{"format":"quorum')) return 'backup';
   return isBinary || /^\s*(?:%PDF|\{\\rtf|<\?xml|<!doctype html>\s*<|<html|\[?\s*\{\s*")/i.test(start)
     ? 'notTable'
     : null;
