@@ -1,7 +1,6 @@
-/** Writes cards as a text file of Anki, from which Quorum reads exactly the same cards again. */
+/** Writes cards as a text file of Anki, which Quorum can import too and in which a spreadsheet finds no formula. */
 import { guidPrefix } from '#content/own-card-id.ts';
-import { type CardText, partsOfPrompt } from '#content/own-card.ts';
-import { readField, VERBATIM } from './html-text.ts';
+import type { CardText } from '#content/own-card.ts';
 
 /** One row of the file. Its sides are HTML. */
 export interface Note {
@@ -15,7 +14,7 @@ export interface Note {
 export const BASIC = 'Basic';
 /** Marks a card of the course that is in the learner's own words, and so is news to whoever has the course. */
 export const EDITED_TAG = 'quorum::edited';
-const CONCEPT_TAG = 'quorum::concept::';
+export const CONCEPT_TAG = 'quorum::concept::';
 
 /** A spreadsheet takes a cell for a formula if it starts with one of these, and it may split cells at `;`, `,` or `|`. */
 const SIGN = '[=+\\-@＝＋－＠]';
@@ -23,27 +22,27 @@ const formulaInHtml = new RegExp(`(^|[;,|])((?:\\s*${SIGN})+)`, 'g');
 const formulaInTags = new RegExp(`(^|[;|])(?='*"*${SIGN})`, 'g');
 const guardInTags = new RegExp(`(^|[;|])'(?='*"*${SIGN})`, 'g');
 
-/** Anki skips rows whose note type it does not know by its English name, so only a file that needs types names them. */
+/**
+ * Anki translates the names of its note types, and skips a row whose type it cannot find, so only a file that needs
+ * several types has a column for them. If Anki has no type called Basic, it ignores that header and offers its own. The
+ * deck is a column, because older versions create only a deck that is named there.
+ */
 export function sharedFile(notes: readonly Note[]): string {
   const hasTypes = notes.some(({ type }) => type !== BASIC);
-  const head = ['#separator:tab', '#html:true', '#guid column:1', '#deck column:2', '#tags column:5'];
+  const head = [
+    '#separator:tab',
+    '#html:true',
+    hasTypes ? '#notetype column:6' : `#notetype:${BASIC}`,
+    '#guid column:1',
+    '#deck column:2',
+    '#tags column:5',
+  ];
   const rows = notes.map(({ guid, type, front, back, tags }) => {
     const safeTags = tags.map((tag) => tag.replaceAll(formulaInTags, "$1'")).join(' ');
     const cells = [guid, 'Quorum', harmless(front), harmless(back), safeTags, ...(hasTypes ? [type] : [])];
     return cells.map((cell) => (cell.includes('"') ? `"${cell.replaceAll('"', '""')}"` : cell)).join('\t');
   });
-  return [...head, hasTypes ? '#notetype column:6' : `#notetype:${BASIC}`, ...rows, ''].join('\n');
-}
-
-export function noteOf(key: string, { prompt, answer, isReversed, tags, concept }: CardText): Note {
-  const plainType = isReversed ? 'Basic (and reversed card)' : BASIC;
-  return {
-    guid: guidPrefix + key,
-    type: partsOfPrompt(prompt)[0] === 'front' ? plainType : 'Cloze',
-    front: htmlOf(prompt),
-    back: htmlOf(answer),
-    tags: concept === '' ? tags : [...tags, CONCEPT_TAG + concept],
-  };
+  return [...head, ...rows, ''].join('\n');
 }
 
 /** Takes back what Quorum's exports have done to the tags of an own card. */
@@ -57,25 +56,10 @@ export function readSharedTags(tags: readonly string[], guid: string): Pick<Card
   };
 }
 
-/** Marks up code for Anki if that reads back as the same text. Otherwise every character stays as it was typed. */
-function htmlOf(text: string): string {
-  const escaped = text
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;')
-    .replaceAll(/["\t\r]|\[(?=sound:|anki:|\[type:)/g, entityOf);
-  const marked = escaped
-    .replaceAll(/\n?```\n([^]*?)\n```\n?/g, '<pre>$1</pre>')
-    .replaceAll(/`([^`\n]+)`/g, '<code>$1</code>')
-    .replaceAll('\n', '<br>');
-  if (readField(harmless(marked), true).text === text) return marked;
-  return `${VERBATIM}${escaped.replaceAll('\n', '<br>')}</span>`;
-}
-
-const entityOf = (character: string): string => `&#${character.codePointAt(0)};`;
+export const entityOf = (character: string): string => `&#${character.codePointAt(0)};`;
 
 /** An entity shows the same sign in Anki and in Quorum, but starts no formula. */
-const harmless = (html: string): string =>
+export const harmless = (html: string): string =>
   html
     .replaceAll('\t', '&#9;')
     .replaceAll(/\r\n?|\n/g, '<br>')

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { noteOf, sharedFile } from '#card-files/shared-file.ts';
+import { noteOf } from '#card-files/own-note.ts';
+import { sharedFile } from '#card-files/shared-file.ts';
 import { type CardText, emptyCardText } from '#content/own-card.ts';
 import { cardsIn } from '#tests/support/card-files.ts';
 
@@ -42,10 +43,10 @@ test('no cell starts a formula, at whichever separator a spreadsheet splits the 
 
 test('Anki gets code as HTML, and note types only if a card needs one', () => {
   const plain = { ...emptyCardText, prompt: 'Is `a<b`?', answer: '=1\nyes' };
-  expect(fileOf([plain]).split('\n').slice(5)).toEqual([
-    '#notetype:Basic',
+  expect(fileOf([plain]).split('\n').slice(6)).toEqual([
     'quorum-own.key0\tQuorum\tIs <code>a&lt;b</code>?\t&#61;1<br>yes\t',
     '',
   ]);
-  expect(fileOf([{ ...plain, prompt: '{{c1::a}}' }])).toMatch(/#notetype column:6\n.*\tCloze\n$/);
+  expect(fileOf([plain])).toContain('#notetype:Basic\n');
+  expect(fileOf([{ ...plain, prompt: '{{c1::a}}' }])).toMatch(/#notetype column:6\n.*\tCloze\n$/s);
 });

@@ -1,4 +1,5 @@
 /** Exports the learner's data as text for other programs. For backups, see `log-backup.ts`. */
+import { BASIC, EDITED_TAG, type Note, sharedFile } from '#card-files/shared-file.ts';
 import type { DeckCard, QuestionPages } from '#content/compiled.ts';
 import { parseMarkup, type MarkupNode } from '#content/markup.ts';
 import { guidPrefix, keyOfOwnCard, partOfOwnCard } from '#content/own-card-id.ts';
@@ -16,51 +17,46 @@ import { harmlessMarkdown } from './harmless-markdown.ts';
 /**
  * The course's cards, in the learner's wording if there is one, and the learner's own cards, in Anki's text format. Each
  * note has the id of its card, so that a later import updates the notes instead of adding new ones.
- *
- * Anki translates the names of its note types, and skips a row whose type it cannot find. So there is no column for the
- * type, and a card with a blank becomes a question and an answer too. If Anki has no type called Basic, it ignores that
- * line and offers its own. The deck is a column, because older versions create only a deck that is named there.
+ * A card with a blank becomes a question and an answer too, so that the file needs only one note type.
  */
 export function ankiText(cards: readonly DeckCard[], rows: readonly CardRow[], own: readonly OwnCard[] = []): string {
   const rowOf = new Map(rows.map((row) => [row.card, row]));
-  const head = [
-    '#separator:tab',
-    '#html:true',
-    '#notetype:Basic',
-    '#guid column:1',
-    '#deck column:2',
-    '#tags column:5',
-  ];
-  const notes = cards.map((card) => {
-    const { reworded, isSuspended } = rowOf.get(card.id) ?? { reworded: null, isSuspended: false };
-    const words =
-      reworded && !isWordingOutdated({ reworded }, majorOf(card))
-        ? reworded
-        : { prompt: card.prompt, answer: card.answer ?? '' };
-    const front = htmlOf(words.prompt, true);
-    const filledIn = htmlOf(words.prompt);
-    const back = [filledIn === front ? '' : filledIn, htmlOf(words.answer), htmlOf(card.note ?? '')].filter(
-      (part) => part !== '',
-    );
-    const tags = [`quorum::${card.module}`, `quorum::${card.concept}`, ...(isSuspended ? ['quorum::suspended'] : [])];
-    return [`quorum-${card.id}`, 'Quorum', front, back.join('<br><br>'), tags.join(' ')].map(tabField).join('\t');
-  });
-  const ownNotes = own.map((card) =>
-    ownNote(card, rowOf.get(card.id)?.isSuspended === true)
-      .map(tabField)
-      .join('\t'),
-  );
-  return [...head, ...notes, ...ownNotes].map((line) => `${line}\n`).join('');
+  return sharedFile([
+    ...cards.map((card) => courseNote(card, rowOf.get(card.id))),
+    ...own.map((card) => ownNote(card, rowOf.get(card.id)?.isSuspended === true)),
+  ]);
+}
+
+export function courseNote(card: DeckCard, row: CardRow | undefined): Note {
+  const edited = row && !isWordingOutdated(row, majorOf(card)) ? row.reworded : null;
+  const words = edited ?? { prompt: card.prompt, answer: card.answer ?? '' };
+  const front = htmlOf(words.prompt, true);
+  const filledIn = htmlOf(words.prompt);
+  const back = [filledIn === front ? '' : filledIn, htmlOf(words.answer), htmlOf(card.note ?? '')];
+  const marks = [...(row?.isSuspended ? ['quorum::suspended'] : []), ...(edited ? [EDITED_TAG] : [])];
+  return {
+    guid: `quorum-${card.id}`,
+    type: BASIC,
+    front,
+    back: back.filter((part) => part !== '').join('<br><br>'),
+    tags: [`quorum::${card.module}`, `quorum::${card.concept}`, ...marks],
+  };
 }
 
 /** A text that gives one plain card has the guid by which an import into Quorum recognises it. */
-function ownNote(card: OwnCard, isSuspended: boolean): readonly string[] {
+function ownNote(card: OwnCard, isSuspended: boolean): Note {
   const { prompt, answer, hasGap } = sidesOf(card, true);
   const key = keyOfOwnCard(card.id);
   const guid = guidPrefix + key + (hasGap || card.text.isReversed ? `.${partOfOwnCard(card.id)}` : '');
   const back = [hasGap ? stretchesHtml(prompt, true) : '', stretchesHtml(answer, true)].filter((part) => part !== '');
   const tags = [...card.text.tags, ...(isSuspended ? ['quorum::suspended'] : [])];
-  return [guid, 'Quorum', stretchesHtml(sidesOf(card, false).prompt, false), back.join('<br><br>'), tags.join(' ')];
+  return {
+    guid,
+    type: BASIC,
+    front: stretchesHtml(sidesOf(card, false).prompt, false),
+    back: back.join('<br><br>'),
+    tags,
+  };
 }
 
 function stretchesHtml(stretches: readonly Stretch[], isShown: boolean): string {
@@ -159,12 +155,6 @@ function csvField(value: string | number | boolean): string {
   const inside = value.replaceAll(formulaInside, "$1'");
   const safe = formulaAtStart.test(value) ? `'${inside}` : inside;
   return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
-}
-
-/** Anki treats quotes as CSV does. A tab would end the field, so tabs become spaces. */
-function tabField(value: string): string {
-  const line = value.replaceAll('\t', ' ').replaceAll(/\r\n?|\n/g, '<br>');
-  return line.includes('"') || line.startsWith('#') ? `"${line.replaceAll('"', '""')}"` : line;
 }
 
 /** Converts markup to HTML, without citations and the space before them. */

@@ -49,7 +49,7 @@ test('the deck is exported as notes with ids and without note types, so that Ank
     '#tags column:5',
     'quorum-what\tQuorum\tWhat is a <i>lease</i>?\t"A <b>lock</b> that ends by itself when <code>t &lt; now</code>.<br><br>See <a href=""https://example.org/a?b=1&amp;c=2"">more</a>."\tquorum::5.2 quorum::lease',
     'quorum-gap\tQuorum\tA lease is […].\tA lease is <b>a lock that ends</b>.\tquorum::5.2 quorum::lease',
-    'quorum-mine\tQuorum\tMy words\tTwo<br>lines\tquorum::5.2 quorum::lease quorum::suspended',
+    'quorum-mine\tQuorum\tMy&#9;words\tTwo<br>lines\tquorum::5.2 quorum::lease quorum::suspended quorum::edited',
     '',
   ]);
 });

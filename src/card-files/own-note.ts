@@ -1,0 +1,31 @@
+/** Writes an own text as a note, from which an import reads exactly the same text again. */
+import { guidPrefix } from '#content/own-card-id.ts';
+import { type CardText, partsOfPrompt } from '#content/own-card.ts';
+import { readField, VERBATIM } from './html-text.ts';
+import { BASIC, CONCEPT_TAG, entityOf, harmless, type Note } from './shared-file.ts';
+
+export function noteOf(key: string, { prompt, answer, isReversed, tags, concept }: CardText): Note {
+  const plainType = isReversed ? 'Basic (and reversed card)' : BASIC;
+  return {
+    guid: guidPrefix + key,
+    type: partsOfPrompt(prompt)[0] === 'front' ? plainType : 'Cloze',
+    front: htmlOf(prompt),
+    back: htmlOf(answer),
+    tags: concept === '' ? tags : [...tags, CONCEPT_TAG + concept],
+  };
+}
+
+/** Marks up code for Anki if that reads back as the same text. Otherwise every character stays as it was typed. */
+function htmlOf(text: string): string {
+  const escaped = text
+    .replaceAll('&', '&amp;')
+    .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;')
+    .replaceAll(/["\t\r]|\[(?=sound:|anki:|\[type:)/g, entityOf);
+  const marked = escaped
+    .replaceAll(/\n?```\n([^]*?)\n```\n?/g, '<pre>$1</pre>')
+    .replaceAll(/`([^`\n]+)`/g, '<code>$1</code>')
+    .replaceAll('\n', '<br>');
+  if (readField(harmless(marked), true).text === text) return marked;
+  return `${VERBATIM}${escaped.replaceAll('\n', '<br>')}</span>`;
+}
