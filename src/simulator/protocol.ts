@@ -64,7 +64,7 @@ export interface Labels<Durable, Volatile, Message, Timer, Request, Response> {
   /** The label on the diagram, such as "RequestVote(term 2)". Like all labels there, it has room for 22 characters. */
   readonly message: (message: Message) => string;
   /**
-   * The same for learners. `brief` says it in a word or two, such as "vote?", and has room for 12 characters. `noun` follows
+   * The same for learners. `brief` has the value that matters, as in "vote? term 2", in 24 characters. `noun` follows
    * the sender’s name in sentences: "request for a vote in term 2" as in "A’s request for a vote in term 2 reaches B".
    */
   readonly messageWords: (message: Message) => { readonly brief: string; readonly noun: string };

@@ -40,7 +40,7 @@ export interface TableMessage {
   readonly key: string;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** What it says in a word or two, such as "vote?". */
+  /** What it says, with the value that matters, such as "promise 3, accepted x". */
   readonly brief: string;
   /** What it is, as in "A’s request for a vote in term 1". */
   readonly noun: string;

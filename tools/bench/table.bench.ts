@@ -11,7 +11,6 @@ const fullTable = 'lab/#protocol=raft&size=7&seed=1&rounds=50&time=900';
 /** For each thing that is tapped, the milliseconds from every tap until its effect is on the screen. */
 interface TapTimes {
   readonly server: readonly number[];
-  readonly message: readonly number[];
   readonly deliver: readonly number[];
   readonly step: readonly number[];
 }
@@ -29,8 +28,7 @@ export async function benchTable({ patience: { grades } }: Bench): Promise<reado
     });
     return [
       ...rowsOf('a server', times.server),
-      ...rowsOf('a message', times.message),
-      ...rowsOf('Deliver', times.deliver),
+      ...rowsOf('a message, which delivers it,', times.deliver),
       ...rowsOf('Step', times.step),
     ];
   } finally {
@@ -74,20 +72,20 @@ async function tapInPage(count: number): Promise<TapTimes> {
   };
   /** Contains the number of the move that happened last, so every move changes it. */
   const shown = () => document.querySelector('main')?.textContent;
-  const times = { server: [] as number[], message: [] as number[], deliver: [] as number[], step: [] as number[] };
+  const times = { server: [] as number[], deliver: [] as number[], step: [] as number[] };
   while (times.deliver.length < count) {
     const beforeStep = shown();
     times.step.push(await tap(named('Step'), () => shown() !== beforeStep));
-    const servers = buttons('li[data-status] > div > button:first-child');
+    const servers = buttons('[data-opens]');
     const server = servers[times.server.length % servers.length];
     times.server.push(await tap(server, () => chosen() !== null));
-    const messages = buttons('button[data-stuck="false"]');
-    const message = messages[times.message.length % messages.length];
+    await tap(buttons('[data-close]')[0], () => chosen() === null);
+    const messages = buttons('[data-message][data-makes]');
+    const message = messages[times.deliver.length % messages.length];
     // Between two heartbeats of the leader, nothing is on its way.
     if (message === undefined) continue;
-    times.message.push(await tap(message, () => named('Deliver') !== undefined));
     const beforeDelivery = shown();
-    times.deliver.push(await tap(named('Deliver'), () => shown() !== beforeDelivery));
+    times.deliver.push(await tap(message, () => shown() !== beforeDelivery));
   }
   return times;
 }

@@ -12,7 +12,7 @@ const words: readonly (readonly [kind: keyof Budget, one: string, many: string])
   ['fires', 'timeout', 'timeouts'],
 ];
 
-/** What the player can still do a limited number of times, such as "1 crash and 2 links to cut left". Empty if nothing is limited. */
+/** What the player can still do a limited number of times, such as "1 crash, 2 links to cut left". Empty if nothing is limited. */
 export function faultsLeft({ picture }: Board, state: unknown): string {
   if (picture.kind !== 'worlds') return '';
   const { budget } = state as World<AnyProtocol>;
@@ -21,5 +21,5 @@ export function faultsLeft({ picture }: Board, state: unknown): string {
     if (all === 0 || all === Infinity) return [];
     return [`${budget[kind] === 0 ? 'no' : budget[kind]} ${budget[kind] === 1 ? one : many}`];
   });
-  return left.length === 0 ? '' : `${new Intl.ListFormat('en-GB').format(left)} left`;
+  return left.length === 0 ? '' : `${left.join(', ')} left`;
 }

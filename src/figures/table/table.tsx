@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ForbiddenMove, Handle, TableMessage, TableNode, TableState } from '#simulator/table.ts';
-import { choicesOn, forbiddenOn, isOn, linksAt, machineButtons, splitsAt, type Thing } from './choices.ts';
+import { choicesOn, deliveryOf, forbiddenOn, isOn, linksAt, machineButtons, splitsAt, type Thing } from './choices.ts';
 import { DistanceTable } from './distance-table.tsx';
 import { machineRows, machinesIn, type MachineRow } from './machine-rows.ts';
 import { MessageToken } from './message-token.tsx';
@@ -49,8 +49,7 @@ export function Table(props: TableProps) {
   const { tokens, height } = useTokens(state, moves, frame);
   const rows = machineRows(nodes, order);
   const columns = Math.max(...rows.map((row) => machinesIn(row).length));
-  const isInRows =
-    Boolean(state.isInRows ?? state.distances) || frame.width / columns < NARROWEST_MACHINE * frame.scale;
+  const isInRows = state.isInRows === true || frame.width / columns < NARROWEST_MACHINE * frame.scale;
   useLayoutEffect(() => {
     if (shown === undefined) return;
     const [handle] = moves.find(({ index }) => index === shown)?.handles ?? [];
@@ -58,8 +57,12 @@ export function Table(props: TableProps) {
     choose(hasButton ? null : handle?.on === 'message' ? handle.key : handle?.on === 'node' ? handle.node : null);
   }, [shown]);
 
-  // A message that has arrived is gone, and so is its menu.
-  const open = typeof chosen === 'string' && !messages.some(({ key }) => key === chosen) ? null : chosen;
+  // A message that has arrived is gone, and so is its menu. The same holds for a machine with nothing left to do.
+  const hasMenu = (thing: Thing): boolean =>
+    typeof thing === 'string'
+      ? messages.some(({ key }) => key === thing)
+      : choicesOn(moves, thing).length + forbiddenOn(forbidden, thing).length > 0;
+  const open = chosen !== null && hasMenu(chosen) ? chosen : null;
   const links = linksAt(moves, typeof open === 'number' ? open : -1);
   function choose(next: Thing | null): void {
     setLinking(false);
@@ -67,9 +70,9 @@ export function Table(props: TableProps) {
   }
   const toggle = (next: Thing) => choose(next === open ? null : next);
   const act = (index: number) => {
-    // In a row, the menu covers nothing, so it can stay open for the machine's next move.
+    // Without wires, the menu covers nothing, so it can stay open for the machine's next move.
     const isOwn = open !== null && moves.find((move) => move.index === index)?.handles.some((at) => isOn(at, open));
-    choose(isInRows && isOwn && typeof open === 'number' ? open : null);
+    choose((isInRows || state.distances) && isOwn && typeof open === 'number' ? open : null);
     onMove?.(index);
   };
   const controls = {
@@ -94,7 +97,7 @@ export function Table(props: TableProps) {
     ),
   });
   const messagePart = (message: TableMessage): MenuPart => ({
-    title: messageWords(message, state),
+    title: messageWords(message, state, onMove !== undefined && !deliveryOf(moves, message.key)),
     choices: choicesOn(moves, message.key),
     forbidden: forbiddenOn(forbidden, message.key),
   });
@@ -181,12 +184,19 @@ export function Table(props: TableProps) {
 const isLow = (tokens: ReturnType<typeof useTokens>['tokens'], key: string | null, height: number): boolean =>
   tokens.some(({ messages, y }) => y > height / 2 && messages.some((message) => message.key === key));
 
-function messageWords({ noun, from, to, isLost }: TableMessage, { nodes, cuts = [] }: TableState): string {
+function messageWords(
+  { noun, from, to, isLost }: TableMessage,
+  { nodes, cuts = [] }: TableState,
+  isHeld: boolean,
+): string {
   const { name, status } = nodes[to] as TableNode;
   if (isLost) return `${noun} never reached ${name}.`;
   if (status !== 'up') return `${noun} cannot arrive while ${name} is ${status}.`;
   const isCut = cuts.some((cut) => cut.includes(from) && cut.includes(to));
-  return isCut ? `${noun} cannot reach ${name} while the link is cut.` : `${noun} is on its way to ${name}.`;
+  if (isCut) return `${noun} cannot reach ${name} while the link is cut.`;
+  return isHeld
+    ? `The rules of this round keep ${noun} from reaching ${name} now.`
+    : `${noun} is on its way to ${name}.`;
 }
 
 function waitingWords(messages: readonly TableMessage[]): string {

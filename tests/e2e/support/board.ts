@@ -39,7 +39,7 @@ export const flawsOfTable = (page: Page): Promise<readonly string[]> =>
     const texts = document.createTreeWalker(table, NodeFilter.SHOW_TEXT);
     for (let text = texts.nextNode(); text; text = texts.nextNode()) {
       const parent = text.parentElement;
-      if (!parent?.closest('[aria-hidden=true]:not(kbd)')) continue;
+      if (!parent?.closest('[aria-hidden=true]:not(kbd)') || !parent.checkVisibility()) continue;
       const box = parent.closest('button, [data-machine], [data-menu]')?.getBoundingClientRect();
       for (const word of box ? (text.textContent ?? '').matchAll(/[^\s-]+/g) : []) {
         const range = new Range();
@@ -52,7 +52,8 @@ export const flawsOfTable = (page: Page): Promise<readonly string[]> =>
       }
     }
     // A machine's only button answers on the whole machine. An open menu lies above the rest on purpose.
-    const buttons = [...table.querySelectorAll('[aria-hidden=true] button')].map((button) => ({
+    const shown = [...table.querySelectorAll('[aria-hidden=true] button')].filter((each) => each.checkVisibility());
+    const buttons = shown.map((button) => ({
       name: button.textContent,
       layer: button.closest('[data-menu]'),
       box: (

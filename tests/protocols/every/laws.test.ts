@@ -127,7 +127,7 @@ describe.each(unique.map((entry) => [entry.id, entry] as const))(
         checkRuns(one, (world) => {
           for (const { message } of world.network) {
             const { brief, noun } = setup.protocol.labels.messageWords(message);
-            expect(brief).toMatch(/^.{1,12}$/u);
+            expect(brief).toMatch(/^.{1,24}$/u);
             expect(noun).not.toBe('');
           }
           for (const move of moves(setup, world))
