@@ -1,47 +1,46 @@
 import type { CSSProperties } from 'preact';
+import type { TableState } from '#simulator/table.ts';
 import { choicesOn, deliveryOf } from './choices.ts';
+import { isCutBetween } from './message-words.ts';
 import css from './network.module.css';
 import type { TableMove } from './table-move.ts';
 import type { Token } from './tokens.ts';
-
-/** What the tokens need to know about the play. */
-export interface TokenControls {
-  /** False while the table can only be looked at. */
-  readonly isPlayed: boolean;
-  readonly moves: readonly TableMove[];
-  readonly shown: number | undefined;
-  /** The key of a message whose menu is open. */
-  readonly chosen: string | undefined;
-  readonly onMove: (index: number) => void;
-  readonly onChoose: (key: string) => void;
-}
+import type { Controls } from './use-controls.ts';
 
 /** The delivery that a tap on the token makes. A stack, or a message that cannot arrive, opens its menu instead. */
-export const tapOf = ({ messages: [first, second] }: Token, moves: readonly TableMove[]): number | undefined =>
+const tapOf = ({ messages: [first, second] }: Token, moves: readonly TableMove[]): number | undefined =>
   first && !second ? deliveryOf(moves, first.key)?.index : undefined;
 
 /** Whether the token needs a second button, because its message can also be lost or copied. */
 export const hasMore = (token: Token, moves: readonly TableMove[]): boolean =>
   tapOf(token, moves) !== undefined && choicesOn(moves, token.key).length > 1;
 
-interface MessageTokenProps extends TokenControls {
+/** Whether none of the token's messages can arrive now. */
+export const isStuck = ({ to, senders, messages }: Token, state: TableState, { isPlayed, moves }: Controls): boolean =>
+  isPlayed
+    ? messages.every(({ key }) => !deliveryOf(moves, key))
+    : state.nodes[to]?.status !== 'up' || senders.every((from) => isCutBetween(state, from, to));
+
+interface MessageTokenProps {
   readonly token: Token;
-  readonly isStuck: boolean;
+  readonly state: TableState;
+  readonly controls: Controls;
   readonly style?: CSSProperties;
 }
 
-export function MessageToken({ token, isStuck, style, moves, shown, chosen, onMove, onChoose }: MessageTokenProps) {
+export function MessageToken({ token, state, controls, style }: MessageTokenProps) {
+  const { moves, shown, open, makeMove, toggle } = controls;
   const { messages, label, route } = token;
   const delivery = tapOf(token, moves);
-  const choose = () => onChoose(messages[0]?.key ?? '');
+  const choose = () => toggle(messages[0]?.key ?? null);
   return (
     <div
       class={css.token}
       style={style}
-      data-stuck={isStuck}
+      data-stuck={isStuck(token, state, controls)}
       data-lost={messages.every(({ isLost }) => isLost)}
       data-stack={messages.length > 1}
-      data-chosen={messages.some(({ key }) => key === chosen)}
+      data-chosen={messages.some(({ key }) => key === open)}
     >
       <button
         type="button"
@@ -50,7 +49,7 @@ export function MessageToken({ token, isStuck, style, moves, shown, chosen, onMo
         data-message={messages.map(({ key }) => key).join('\n')}
         data-makes={delivery}
         data-shown={delivery !== undefined && delivery === shown}
-        onClick={() => (delivery === undefined ? choose() : onMove(delivery))}
+        onClick={() => (delivery === undefined ? choose() : makeMove(delivery))}
         onContextMenu={(event) => (event.preventDefault(), choose())}
       >
         <b>{label}</b> <small>{route}</small>

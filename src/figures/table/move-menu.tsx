@@ -4,6 +4,7 @@ import type { ForbiddenMove } from '#simulator/table.ts';
 import { Icon } from '#ui/styles/icon.tsx';
 import type { Choice } from './choices.ts';
 import css from './table.module.css';
+import type { Controls } from './use-controls.ts';
 
 /** One machine or message, and what can and cannot be done with it. */
 export interface MenuPart {
@@ -12,21 +13,19 @@ export interface MenuPart {
   readonly forbidden: readonly ForbiddenMove[];
   /** What stands between the title and the buttons. */
   readonly facts?: ComponentChildren;
-  /** A further button. */
-  readonly extra?: ComponentChildren;
+  /** Whether single links of the machine can be cut. */
+  readonly hasLinks?: boolean;
 }
 
 interface MoveMenuProps {
   readonly parts: readonly MenuPart[];
   /** The side of the network from which it opens. */
   readonly side: 'above' | 'below';
-  readonly shown: number | undefined;
-  readonly onMove: (index: number) => void;
-  readonly onClose: () => void;
+  readonly controls: Controls;
 }
 
 /** The moves that have no button of their own on the table. A forbidden move stands there too, with its rule. */
-export function MoveMenu({ parts, side, shown, onMove, onClose }: MoveMenuProps) {
+export function MoveMenu({ parts, side, controls: { shown, makeMove, toggle, beginLinking } }: MoveMenuProps) {
   const menu = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = menu.current;
@@ -40,10 +39,10 @@ export function MoveMenu({ parts, side, shown, onMove, onClose }: MoveMenuProps)
   }, [parts.map(({ title }) => title).join(), side]);
   return (
     <div class={css.menu} ref={menu} data-menu data-side={side} aria-hidden="true">
-      <button type="button" class={css.close} tabIndex={-1} data-close onClick={onClose}>
+      <button type="button" class={css.close} tabIndex={-1} data-close onClick={() => toggle(null)}>
         <Icon name="cross" />
       </button>
-      {parts.map(({ title, choices, forbidden, facts, extra }, part) => (
+      {parts.map(({ title, choices, forbidden, facts, hasLinks }, part) => (
         <div key={part} class={css.part}>
           <p class={css.title}>{title}</p>
           {facts}
@@ -55,12 +54,16 @@ export function MoveMenu({ parts, side, shown, onMove, onClose }: MoveMenuProps)
               tabIndex={-1}
               data-makes={index}
               data-shown={index === shown}
-              onClick={() => onMove(index)}
+              onClick={() => makeMove(index)}
             >
               {verb}
             </button>
           ))}
-          {extra}
+          {hasLinks && (
+            <button type="button" class={css.do} tabIndex={-1} onClick={beginLinking}>
+              Cut one link
+            </button>
+          )}
           {forbidden.map((move, place) => (
             <Forbidden key={place} move={move} />
           ))}

@@ -1,14 +1,15 @@
 /** The network between the two rows of machines: wires, the messages on them, cuts, and the message that has just left. */
 import { useRef } from 'preact/hooks';
 import type { Handle, TableState } from '#simulator/table.ts';
-import { deliveryOf } from './choices.ts';
-import { MessageToken, type TokenControls } from './message-token.tsx';
+import { isStuck, MessageToken } from './message-token.tsx';
+import { isCutBetween } from './message-words.ts';
 import type { Frame, PlacedToken, Point } from './network-layout.ts';
 import css from './network.module.css';
-import type { Token } from './tokens.ts';
+import type { Controls } from './use-controls.ts';
 import { arrowAt, crossAt, cutWires, linkBetween, wiresOf, type Wire } from './wires.ts';
 
-interface NetworkProps extends TokenControls {
+interface NetworkProps {
+  readonly controls: Controls;
   readonly state: TableState;
   readonly before: TableState | undefined;
   readonly lastMove: Handle | undefined;
@@ -16,7 +17,7 @@ interface NetworkProps extends TokenControls {
   readonly tokens: readonly PlacedToken[];
 }
 
-export function Network({ state, before, lastMove, frame, tokens, ...controls }: NetworkProps) {
+export function Network({ state, before, lastMove, frame, tokens, controls }: NetworkProps) {
   const wires = wiresOf(tokens, frame);
   const flight = useFlight(wires, state, before, lastMove);
   /** `away` is where the token comes from or flies to. */
@@ -58,9 +59,9 @@ export function Network({ state, before, lastMove, frame, tokens, ...controls }:
       {tokens.map((token) => (
         <MessageToken
           key={token.key}
-          {...controls}
+          controls={controls}
           token={token}
-          isStuck={isStuck(token, state, controls)}
+          state={state}
           style={box(token, wires.find((wire) => wire.token === token)?.start ?? token)}
         />
       ))}
@@ -77,19 +78,6 @@ export function Network({ state, before, lastMove, frame, tokens, ...controls }:
   );
 }
 
-const isCut = ({ cuts = [] }: TableState, from: number, to: number): boolean =>
-  cuts.some((cut) => cut.includes(from) && cut.includes(to));
-
-/** Whether none of the token's messages can arrive now. */
-export const isStuck = (
-  { to, senders, messages }: Token,
-  state: TableState,
-  { isPlayed, moves }: TokenControls,
-): boolean =>
-  isPlayed
-    ? messages.every(({ key }) => !deliveryOf(moves, key))
-    : state.nodes[to]?.status !== 'up' || senders.every((from) => isCut(state, from, to));
-
 interface WireLineProps {
   readonly wire: Wire;
   readonly state: TableState;
@@ -98,7 +86,7 @@ interface WireLineProps {
 
 function WireLine({ wire, state, isWaiting }: WireLineProps) {
   const { token, from, sent, ahead, end } = wire;
-  const isBroken = token.messages.every(({ isLost }) => isLost) || isCut(state, from, token.to);
+  const isBroken = token.messages.every(({ isLost }) => isLost) || isCutBetween(state, from, token.to);
   return (
     <g class={css.wire} data-broken={isBroken} data-stuck={isWaiting}>
       <path d={sent} />

@@ -68,7 +68,7 @@ const wordsOf = (log: readonly LoggedWrite[]) => logWords(log.map(({ value }) =>
 const valuesOf = (log: readonly LoggedWrite[]): string =>
   log.length === 0 ? 'nothing' : log.map(({ value }) => value).join(' ');
 
-/** The role of a replica that is up already says which epoch it leads or wants to lead. */
+/** The role of a replica that wants to lead already says in which epoch. */
 function replicaSummary(
   { epoch, isPrimary, logEpoch, log }: PrimaryBackupDurable,
   memory: PrimaryBackupVolatile | null,
@@ -76,7 +76,7 @@ function replicaSummary(
 ): NodeSummary {
   const facts: Fact[] = [];
   if (!memory && isPrimary) facts.push({ name: 'primary of', value: `epoch ${epoch}`, isOnDisk: true });
-  else if (!isPrimary && !memory?.shown) facts.push({ name: 'epoch', value: `${epoch}`, isOnDisk: true });
+  else if (!memory?.shown) facts.push({ name: 'epoch', value: `${epoch}`, isOnDisk: true });
   if (logEpoch !== epoch) facts.push({ name: 'log from', value: `epoch ${logEpoch}`, isOnDisk: true });
   if (memory?.shown) facts.push({ name: 'promises', value: `${memory.shown.length} of ${replicas}` });
   return {

@@ -1,0 +1,62 @@
+import type { ComponentChildren } from 'preact';
+import type { TableNode, TableState } from '#simulator/table.ts';
+import { choicesOn, forbiddenOn, linksAt, machineButtons } from './choices.ts';
+import { machinesIn, type MachineRow } from './machine-rows.ts';
+import { waitingWords } from './message-words.ts';
+import { NodeCard } from './node-card.tsx';
+import css from './table.module.css';
+import type { Controls } from './use-controls.ts';
+
+interface MachinesProps {
+  readonly row: MachineRow;
+  readonly state: TableState;
+  readonly before: TableState | undefined;
+  readonly controls: Controls;
+  /** If it is given, the machines stand below each other, and each is followed by what this returns. */
+  readonly below?: (self: number) => ComponentChildren;
+}
+
+/** With more machines than this, there is no height to spare for buttons that stand side by side. */
+const FEW_MACHINES = 4;
+
+/** One row of machines, with a frame around each zone. */
+export function Machines({ row, state, before, controls, below }: MachinesProps) {
+  const { moves, forbidden, shown, open, isLinking, makeMove, toggle } = controls;
+  const columns = below ? 1 : machinesIn(row).length;
+  const room = below ? 0 : state.nodes.length > FEW_MACHINES ? 1 : Math.max(1, 4 - columns);
+  const links = isLinking && typeof open === 'number' ? linksAt(moves, open) : undefined;
+  const card = (self: number) => {
+    const node = state.nodes[self] as TableNode;
+    const hasForbidden = forbiddenOn(forbidden, self).length > 0;
+    const link = links?.get(self);
+    return (
+      <NodeCard
+        key={self}
+        self={self}
+        node={node}
+        before={before?.nodes[self]}
+        waiting={waitingWords(state.messages.filter(({ to }) => to === self))}
+        columns={columns}
+        buttons={machineButtons(node.name, choicesOn(moves, self), room, hasForbidden || linksAt(moves, self).size > 0)}
+        hasForbidden={hasForbidden}
+        shown={shown}
+        isChosen={open === self}
+        link={link && (link.isCut ? 'cut' : 'whole')}
+        onMove={makeMove}
+        onChoose={() => (link ? makeMove(link.index) : toggle(self))}
+      >
+        {below?.(self)}
+      </NodeCard>
+    );
+  };
+  return (
+    <div class={css.machines} data-columns={columns}>
+      {row.map(({ zone, nodes }) => (
+        <div key={zone} class={css.group} data-zone={zone} style={{ flexGrow: nodes.length }}>
+          {zone !== undefined && <p>{zone}</p>}
+          <ul>{nodes.map(card)}</ul>
+        </div>
+      ))}
+    </div>
+  );
+}
