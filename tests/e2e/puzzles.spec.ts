@@ -1,7 +1,7 @@
 /** A puzzle on a phone by touch, and with the keyboard alone. The long tests play all of them. */
 import type { Page } from '@playwright/test';
 import { expect, open, test } from './support/app-test.ts';
-import { tapMachine, tapMessage } from './support/board.ts';
+import { machine, messages, tapMachine, tapMessage } from './support/board.ts';
 import { press, tabTo } from './support/keyboard.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
@@ -68,17 +68,18 @@ test('without a pointer, a learner solves a round through the list of moves, and
   await expect(page.getByRole('heading', { name: 'Solved in 3 moves. No way is shorter.' })).toBeFocused();
 });
 
-test('with five nodes, the goal folds to what is still missing, opens with a tap, and unfolds when there is room', async ({
+test('on a short screen, the goal folds to what is still missing, opens with a tap, and unfolds when there is room', async ({
   page,
 }) => {
+  await page.setViewportSize({ width: 360, height: 570 });
   await open(page, 'puzzles/reading-the-past/');
   await button(page, 'Skip this').tap();
   await button(page, 'Play without a guess').tap();
   const goal = page.getByRole('region', { name: 'The goal' });
   const whole = goal.getByText('Let the write be acknowledged, then start a read that returns the old value.');
-  await tapMachine(page, 'Client 1', / writes /);
-  await tapMachine(page, 'Client 2', / reads /);
-  const opener = goal.getByRole('button', { name: /^Still missing: write acknowledged .*, old value read later/ });
+  await tapMachine(page, 'Client 1', /^Writes /);
+  await tapMachine(page, 'Client 2', /^Reads /);
+  const opener = goal.getByRole('button', { name: /^Still to reach ○ write acknowledged .*○ old value read later/ });
   await expect(whole).toBeHidden();
   await opener.tap();
   await expect(whole).toBeVisible();
@@ -86,4 +87,30 @@ test('with five nodes, the goal folds to what is still missing, opens with a tap
   await button(page, 'Undo').tap();
   await expect(goal.getByRole('button')).toHaveCount(0);
   await expect(whole).toBeVisible();
+});
+
+test('a message that is delivered is seen to travel to its receiver, unless the learner prefers reduced motion', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  // Animations stand still, so that the test can look at any moment of them.
+  const devTools = await page.context().newCDPSession(page);
+  await open(page, 'puzzles/charged-or-not/');
+  await tapMachine(page, 'Customer', 'Pays 20');
+  await messages(page).click({ trial: true });
+  await devTools.send('Animation.setPlaybackRate', { playbackRate: 0 });
+  await messages(page).dispatchEvent('click');
+  const flight = page.locator('[data-flight=arrives]');
+  const middleAt = (ms: number) =>
+    flight.evaluate((element, time) => {
+      for (const animation of element.getAnimations()) animation.currentTime = time;
+      const { top, bottom } = element.getBoundingClientRect();
+      return (top + bottom) / 2;
+    }, ms);
+  const shop = (await machine(page, 'Shop').boundingBox())?.y ?? 0;
+  expect(shop - (await middleAt(0))).toBeGreaterThan(100);
+  await expect(flight).toHaveCSS('opacity', '1');
+  expect(Math.abs(shop - (await middleAt(379)))).toBeLessThan(10);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await expect(flight).toHaveCSS('opacity', '0');
 });

@@ -18,6 +18,8 @@ interface MachinesProps {
 
 /** With more machines than this, there is no height to spare for buttons that stand side by side. */
 const FEW_MACHINES = 4;
+/** With more than this, there is none for the word on a menu's button either. */
+const MANY_MACHINES = 5;
 
 /** One row of machines, with a frame around each zone. */
 export function Machines({ row, state, before, controls, below }: MachinesProps) {
@@ -37,6 +39,7 @@ export function Machines({ row, state, before, controls, below }: MachinesProps)
         before={before?.nodes[self]}
         waiting={waitingWords(state.messages.filter(({ to }) => to === self))}
         columns={columns}
+        isCrowded={!below && state.nodes.length > MANY_MACHINES}
         buttons={machineButtons(node.name, choicesOn(moves, self), room, hasForbidden || linksAt(moves, self).size > 0)}
         hasForbidden={hasForbidden}
         shown={shown}

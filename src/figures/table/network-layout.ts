@@ -63,6 +63,7 @@ export function placeTokens(
 
 /** The height that the network needs. It does not depend on the height that it has. */
 export function leastHeight(state: TableState, frame: Frame, widthOf: WidthOf): number {
+  if (state.messages.length === 0) return frame.tokenHeight;
   const rowsFor = (stacking: Stacking): number => shelves(tokensOf(state, stacking), frame, widthOf).length;
   const rows = Math.max(1, rowsFor('receiver'), Math.min(rowsFor('none'), MOST_ROWS_CLAIMED));
   return rows * (frame.tokenHeight + GAP) - GAP + 2 * MARGIN;

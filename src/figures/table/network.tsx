@@ -6,7 +6,7 @@ import { isCutBetween } from './message-words.ts';
 import type { Frame, PlacedToken, Point } from './network-layout.ts';
 import css from './network.module.css';
 import type { Controls } from './use-controls.ts';
-import { arrowAt, crossAt, cutWires, linkBetween, wiresOf, type Wire } from './wires.ts';
+import { arrowAt, crossAt, cutWires, idleLinks, linkBetween, wiresOf, type Wire } from './wires.ts';
 
 interface NetworkProps {
   readonly controls: Controls;
@@ -31,6 +31,9 @@ export function Network({ state, before, lastMove, frame, tokens, controls }: Ne
   return (
     <>
       <svg class={css.wires}>
+        {tokens.length === 0 && (
+          <path class={css.idle} d={idleLinks(frame, (one, other) => isCutBetween(state, one, other))} />
+        )}
         {[...new Map(state.trails?.map((trail) => [trail.join(), trail])).values()].map(([from, to]) => {
           const { path, end } = linkBetween(frame, from, to);
           return (

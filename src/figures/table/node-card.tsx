@@ -15,6 +15,8 @@ interface NodeCardProps {
   readonly waiting: string;
   /** How many machines share its row. */
   readonly columns: number;
+  /** Whether there are so many machines that each line counts. */
+  readonly isCrowded: boolean;
   readonly buttons: MachineButtons;
   /** Whether its menu holds a move that a rule forbids. */
   readonly hasForbidden: boolean;
@@ -32,11 +34,11 @@ interface NodeCardProps {
  * Screen readers get the same in sentences, because the short phrases and cells would make little sense when read aloud.
  */
 export function NodeCard(props: NodeCardProps) {
-  const { self, node, before, waiting, columns, isChosen, link, children } = props;
+  const { self, node, before, waiting, columns, isCrowded, isChosen, link, children } = props;
   const view = nodeView(node, before);
   const { name, clock, isInCharge, shortRole, troubles, onDisk, inMemory } = view;
   const isDown = node.status === 'down';
-  const most = mostCells(columns);
+  const most = mostCells(columns, isCrowded);
   return (
     <li
       class={styles.card}
@@ -44,6 +46,7 @@ export function NodeCard(props: NodeCardProps) {
       data-status={node.status}
       data-leads={isInCharge}
       data-columns={columns}
+      data-crowded={isCrowded}
       data-chosen={isChosen}
       data-link={link}
     >
@@ -88,8 +91,10 @@ export function NodeCard(props: NodeCardProps) {
   );
 }
 
+const linkVerbs = { whole: 'Cut', cut: 'Repair' } as const;
+
 /** A machine's only button answers on the whole card, so that a thumb cannot miss it. */
-function Buttons({ buttons, hasForbidden, shown, link, onMove, onChoose }: NodeCardProps) {
+function Buttons({ buttons, isCrowded, hasForbidden, shown, link, onMove, onChoose }: NodeCardProps) {
   const direct = link ? [] : buttons.direct;
   if (direct.length === 0 && !buttons.hasMenu) return null;
   return (
@@ -108,7 +113,7 @@ function Buttons({ buttons, hasForbidden, shown, link, onMove, onChoose }: NodeC
       ))}
       {buttons.hasMenu && (
         <button type="button" tabIndex={-1} data-opens onClick={onChoose}>
-          {link ? (link === 'cut' ? 'Repair' : 'Cut') : direct.length > 0 ? 'More' : 'Moves'}
+          {!isCrowded && (link ? linkVerbs[link] : direct.length > 0 ? 'More' : 'Moves')}
           {hasForbidden && <span class={styles.refused}>⊘</span>}
           <Icon name={link ? 'cut' : 'chevron'} />
         </button>
@@ -141,14 +146,14 @@ function Held({ facts, row, most }: Holdings & { readonly most: number }) {
 }
 
 /** Of a long row, a card shows the end, because that is where something happens. The menu shows the rest. */
-const mostCells = (columns: number): number => [8, 6, 3][columns - 1] ?? 1;
+const mostCells = (columns: number, isCrowded: boolean): number => [8, 6, isCrowded ? 2 : 3][columns - 1] ?? 1;
 const MOST_CELLS_IN_A_MENU = 16;
 
 /** The machine's row of cells, if its card may have too little room for all of them. */
 export function WholeRow({ node, columns }: Pick<NodeCardProps, 'node' | 'columns'>) {
   const { onDisk, inMemory } = nodeView(node);
   const row = onDisk.row ?? inMemory.row;
-  return row && row.cells.length > mostCells(columns) ? <Row row={row} most={MOST_CELLS_IN_A_MENU} /> : null;
+  return row && row.cells.length > mostCells(columns, true) ? <Row row={row} most={MOST_CELLS_IN_A_MENU} /> : null;
 }
 
 function Row({ row: { name, cells, goneCount }, most }: { readonly row: RowView; readonly most: number }) {
@@ -156,7 +161,8 @@ function Row({ row: { name, cells, goneCount }, most }: { readonly row: RowView;
   return (
     <span class={styles.row}>
       <span>
-        {name} {cells.length === 0 && <b>empty</b>}
+        {shown.length < cells.length && most < 3 ? '' : `${name} `}
+        {cells.length === 0 && <b>empty</b>}
         {shown.length < cells.length && '…'}
       </span>
       {shown.map((cell, place) => (

@@ -84,6 +84,16 @@ export function linkBetween(frame: Frame, from: number, to: number): Link {
   return { path: start.y === end.y ? sent + ahead : across, middle, end };
 }
 
+/** The working links from one row to the other, as straight lines. They show that an empty network is a network. */
+export function idleLinks(frame: Frame, isCut: (one: number, other: number) => boolean): string {
+  const rowOf = (isAbove: boolean) => frame.edges.flatMap((edge, node) => (edge.isAbove === isAbove ? [node] : []));
+  const line = (one: number, other: number): string =>
+    isCut(one, other) ? '' : `M${text(portOf(frame, one))}L${text(portOf(frame, other))}`;
+  return rowOf(true)
+    .flatMap((one) => rowOf(false).map((other) => line(one, other)))
+    .join('');
+}
+
 /** A machine that has lost all of its several links gets one short stub, because so many lines would hide the rest. */
 export function cutWires(cuts: readonly (readonly [number, number])[], frame: Frame): readonly Link[] {
   const links = frame.edges.length - 1;

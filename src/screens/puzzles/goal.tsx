@@ -32,7 +32,8 @@ export function Goal({ round, parts = [], canFold = false }: GoalProps) {
     >
       {isFolded && (
         <button type="button" class={styles.fold} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-          <span>{isOpen ? 'The goal' : `Still missing: ${missing.join(', ')}`}</span>
+          <span class="hidden-text">{!isOpen && 'Still to reach '}</span>
+          <span>{isOpen ? 'The goal' : missing.map((text) => `○ ${text}`).join(' ')}</span>
           <Icon name="chevron" />
         </button>
       )}

@@ -65,6 +65,7 @@ function show(world: World<Voting>, { before, waiting = '', columns = 2, onChoos
     node: tableOf(setup, world, false).nodes[0]!,
     before: before && tableOf(setup, before, false).nodes[0]!,
     buttons: { direct: [], hasMenu: true },
+    isCrowded: false,
     hasForbidden: false,
     shown: undefined,
     isChosen: false,
