@@ -78,12 +78,12 @@ describe('primary and backups', () => {
 
   it('show who leads which epoch, and whose log has the write', () => {
     expectSummaries({ ...sound.setup, budget: { ...noFaults, crashes: 1, fires: 1 } }, [
-      ['Client 1 asks: write x', 'A: in charge; log [] (on disk)'],
-      ['Deliver Write(x) from Client 1 to A', 'A: in charge; log [x] (on disk)'],
+      ['Client 1 asks: write x', 'A: in charge; epoch 0 (on disk); log [] (on disk)'],
+      ['Deliver Write(x) from Client 1 to A', 'A: in charge; epoch 0 (on disk); log [x] (on disk)'],
       ['Crash A', 'A: primary of epoch 0 (on disk); log [x] (on disk)'],
       ['B’s promote timer fires', 'B: log from epoch 0 (on disk); promises 1 of 3; log [] (on disk)'],
       ['Deliver Propose(epoch 1) from B to C', 'C: epoch 1 (on disk); log from epoch 0 (on disk); log [] (on disk)'],
-      ['Deliver Promise(1: nothing) from C to B', 'B: in charge; log [] (on disk)'],
+      ['Deliver Promise(1: nothing) from C to B', 'B: in charge; epoch 1 (on disk); log [] (on disk)'],
     ]);
   });
 
