@@ -6,8 +6,11 @@ declare module 'papaparse' {
     /** The number of records to read. */
     readonly preview: number;
   }
-  export function parse(
-    text: string,
-    options: Options,
-  ): { readonly data: string[][]; readonly errors: readonly { readonly code: string }[] };
+  interface Parsed {
+    readonly data: string[][];
+    readonly errors: readonly { readonly code: string }[];
+  }
+  const papa: { readonly parse: (text: string, options: Options) => Parsed };
+  // oxlint-disable-next-line no-default-export -- Node finds no named exports in this CommonJS package
+  export default papa;
 }

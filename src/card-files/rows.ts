@@ -1,5 +1,5 @@
 /** Splits lines into rows of cells. It reads one row at a time, so that a stray quotation mark spoils no other row. */
-import { parse } from 'papaparse';
+import papa from 'papaparse';
 
 export interface Row {
   /** Counts from 1, as a spreadsheet does, so a cell with line breaks does not add to it. */
@@ -26,7 +26,7 @@ export function* rowsIn(lines: readonly string[], separator: string, from = 0, h
 function quotedCells(lines: readonly string[], first: number, separator: string): readonly string[] {
   for (let count = 1; count <= MOST_LINES; count *= 2) {
     const text = withoutPadding(lines.slice(first, first + count).join('\n'), separator);
-    const { data, errors } = parse(`${text}\n`, { delimiter: separator, newline: '\n', preview: 1 });
+    const { data, errors } = papa.parse(`${text}\n`, { delimiter: separator, newline: '\n', preview: 1 });
     const cells = data[0] ?? [];
     const isOpen = errors.some(({ code }) => code === 'MissingQuotes');
     // People often forget to double the quotation marks inside a quoted cell.
