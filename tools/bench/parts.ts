@@ -1,6 +1,7 @@
 import type { Part } from './bench-run.ts';
 import { benchBytes } from './bytes.bench.ts';
 import { benchGrading } from './grading.bench.ts';
+import { benchImport } from './import.bench.ts';
 import { benchInBrowser } from './in-browser.bench.ts';
 import { benchLearners } from './learners.bench.ts';
 import { benchOwnCards } from './own-cards.bench.ts';
@@ -22,6 +23,7 @@ export const parts: Readonly<Record<string, Part>> = {
   table: benchTable,
   queue: benchQueue,
   cards: benchOwnCards,
+  import: benchImport,
   learners: benchLearners,
   simulator: benchSimulator,
   replay: benchReplay,

@@ -18,7 +18,32 @@ async function selectAll(page: Page): Promise<void> {
   await press(page, 'All');
 }
 
+const teamSheet = [
+  'On-call cards,,,',
+  'Question,Answer,Tags,Owner',
+  'How long is the lease of our billing job?,"30 seconds, set by `LEASE_TTL`.",billing,Ana',
+  'Our gateway waits {{c1::2 seconds}} and retries {{c2::once}}.,,gateway,Ben',
+  'Who may start a failover?,,on-call,Ana',
+].join('\n');
+
+async function pasteSheet(page: Page): Promise<void> {
+  await page.getByLabel('paste rows').fill(teamSheet);
+  await press(page, 'Preview the rows');
+}
+
 export const cardScenes: readonly Scene[] = [
+  { name: 'cards-import', path: 'cards/import/', study: asUsual, shows: 'Choose a file' },
+  { name: 'cards-import-preview', path: 'cards/import/', study: asUsual, act: pasteSheet, shows: 'Import 3 cards' },
+  {
+    name: 'cards-import-columns',
+    path: 'cards/import/',
+    study: asUsual,
+    act: async (page) => {
+      await pasteSheet(page);
+      await page.getByText('Choose the columns').click();
+    },
+    shows: 'Below the answer',
+  },
   { name: 'cards', path: 'cards/', study: wroteCards, shows: 'Show 100 more' },
   { name: 'cards-selecting', path: 'cards/?module=5.1', study: asUsual, act: selectAll, shows: 'Actions' },
   {

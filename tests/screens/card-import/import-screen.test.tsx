@@ -1,0 +1,81 @@
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, screen, within } from '@testing-library/preact';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { failed } from '#base/result.ts';
+import { importScreen } from '#screens/card-import/import-screen.tsx';
+import { ankiText } from '#services/backup/exports.ts';
+import { exportCards } from '#services/cards/card-export.ts';
+import { readCardList } from '#services/cards/card-list.ts';
+import { type FakeServices, fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
+import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { withManyCards } from '#tests/support/many-cards.ts';
+import { importCards, incoming } from '#tests/support/own-cards.ts';
+import { valueOf } from '#tests/support/stores.ts';
+
+const content = fixtureContent(withManyCards(3));
+let services: FakeServices;
+beforeEach(() => void (services = fakeServices(content)));
+afterEach(cleanup);
+
+const press = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
+const list = () => valueOf(readCardList(services));
+const ownCards = async () =>
+  (await list()).own.flatMap(({ card, isDeleted }) => ('text' in card && !isDeleted ? [card] : []));
+const mine = async () => (await ownCards()).map(({ text }) => `${text.prompt} → ${text.answer}`).sort();
+
+async function paste(value: string): Promise<void> {
+  cleanup();
+  await renderScreen(importScreen, {}, services);
+  fireEvent.input(await screen.findByLabelText(/paste rows/), { target: { value } });
+  await press('Preview the rows');
+}
+
+test('the learner can swap the sides, and take a row of names for a card', async () => {
+  await paste('Term\tDefinition\tOwner\nLease\tA timed lock\tAna');
+  await screen.findByText(/Column “Owner” is not imported/);
+  fireEvent.change(screen.getByLabelText('Question'), { target: { value: '1' } });
+  fireEvent.click(screen.getByLabelText('The first row names the columns'));
+  await press('Import 2 cards');
+  await screen.findByText('Added 2 cards to your reviews.');
+  expect(await mine()).toEqual(['A timed lock → Lease', 'Definition → Term']);
+});
+
+test('undoing an import removes its new cards and brings the earlier answers back', async () => {
+  await paste('Lease?,Old');
+  await press('Import 1 card');
+  await screen.findByText('Added 1 card to your reviews.');
+  await paste('Lease?,New\nShard?,A slice\nShard?,A part\nShard?,A slice');
+  await screen.findByText('Found 3 cards: 2 new and 1 changed. 1 row is left out.');
+  within(screen.getByRole('list', { name: 'Left out' })).getByText('Row 4 repeats an earlier row.');
+  await press('Import 3 cards');
+  await press('Undo the import');
+  await screen.findByText(/^The import is undone/);
+  expect(await mine()).toEqual(['Lease? → Old']);
+});
+
+test('an import that finds no room changes nothing, and can be tried again', async () => {
+  const { record } = services.progress;
+  Object.assign(services.progress, { record: async () => failed({ kind: 'quota' }) });
+  await paste('Lease?,A timed lock');
+  await press('Import 1 card');
+  await screen.findByText(/^Nothing was changed, because this device has no room/);
+  Object.assign(services.progress, { record });
+  await press('Import 1 card');
+  await screen.findByText('Added 1 card to your reviews.');
+});
+
+test('neither of Quorum’s own exports doubles a card, unless the learner asks for copies of the course', async () => {
+  await importCards(services, [incoming({ prompt: '{{c1::a}} {{c2::b}}' }), incoming({ prompt: '=a', answer: '`b`' })]);
+  const { cards, queue } = await list();
+  await paste(ankiText(queue.deck.cards, [], await ownCards()));
+  await screen.findByText('Found 1 card: 1 unchanged. 5 rows are left out.');
+  await paste(
+    exportCards(
+      cards.map(({ card }) => card),
+      queue.rows,
+    ).text,
+  );
+  await screen.findByText('Found 3 cards: 3 unchanged. 3 rows are left out.');
+  fireEvent.click(screen.getByLabelText('Import copies of the course’s cards too'));
+  await screen.findByRole('button', { name: 'Import 3 cards' });
+});
