@@ -9,7 +9,7 @@ import { unseal } from './sealing.ts';
 import { idsIn, type KnownFile, onDevice, type SyncFault, type SyncParts } from './sync-parts.ts';
 
 /** A year of daily use leaves about a hundred files, and a new device should not wait for each of them in turn. */
-const DOWNLOADS_AT_ONCE = 4;
+const DOWNLOADS_AT_ONCE = 8;
 
 interface Downloaded {
   readonly file: KnownFile;

@@ -27,7 +27,7 @@ async function writeText(page: Page, text: string): Promise<void> {
 }
 
 for (const [name, start] of [
-  ['gitea', () => startGitea()],
+  ['gitea', startGitea],
   ['seaweedfs', startSeaweedFs],
 ] as const) {
   test(`three devices stay in step through ${name}`, async ({ page: laptop, context, browser, site }) => {

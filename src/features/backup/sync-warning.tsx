@@ -5,7 +5,7 @@ export function SyncWarning() {
   if (!useServices().sync.isOn()) return null;
   return (
     <p>
-      Sync is on, so what you restore is uploaded within a minute and reaches your other devices. After that, the
+      Sync is on, so what you restore is uploaded at the next sync and reaches your other devices. After that, the
       restore cannot be undone.
     </p>
   );

@@ -3,13 +3,14 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { giteaCorsFor } from '#screens/sync/cors-rule.ts';
 import { installServer } from './install-servers.ts';
 import { freePorts, LOOPBACK, runServer, type StorageServer, succeeded } from './storage-server.ts';
 
 const [USER, PASSWORD] = ['learner', 'only-for-this-test'];
 
 /** The section `[cors]` is the one that the screen tells the learner to add. */
-const settings = (folder: string, port: number): string => `
+const settings = (folder: string, port: number, origin: string): string => `
 RUN_USER = ${userInfo().username}
 WORK_PATH = ${folder}
 I_AM_BEING_UNSAFE_RUNNING_AS_ROOT = true
@@ -30,17 +31,15 @@ ENABLED = false
 ENABLED = false
 [log]
 LEVEL = Warn
-[cors]
-ENABLED = true
-ALLOW_DOMAIN = *
-HEADERS = Authorization,Content-Type
+${giteaCorsFor(origin).join('\n')}
 `;
 
-export async function startGitea(): Promise<StorageServer> {
+/** It allows pages from `origin`, and no others. */
+export async function startGitea(origin = 'https://quorum.example'): Promise<StorageServer> {
   const bin = installServer('gitea');
   const folder = mkdtempSync(join(tmpdir(), 'quorum-gitea-'));
   const [port = 0] = await freePorts(1);
-  writeFileSync(join(folder, 'app.ini'), settings(folder, port));
+  writeFileSync(join(folder, 'app.ini'), settings(folder, port, origin));
   const env = { PATH: `${bin}${delimiter}${process.env['PATH']}`, HOME: folder, USER: userInfo().username };
   const [gitea, config] = [join(bin, 'gitea'), ['--config', join(folder, 'app.ini')]];
   const user = ['--username', USER, '--password', PASSWORD, '--email', 'learner@example.org'];
