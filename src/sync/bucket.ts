@@ -2,7 +2,7 @@
 import { AwsV4Signer } from 'aws4fetch';
 import { failed, ok } from '#base/result.ts';
 import type { Bytes } from './base64.ts';
-import { faultOfStatus, type Network, rateLimit, type Reply, send, textIn } from './http.ts';
+import { faultOfStatus, type SyncNetwork, rateLimit, type Reply, sendRequest, textIn } from './http.ts';
 import { MOST_FILES } from './limits.ts';
 import type { Place } from './pairing.ts';
 import { type Answer, FOLDER, type Remote, type RemoteFault, type RemoteFile } from './remote.ts';
@@ -25,7 +25,7 @@ const faultsByCode = new Map<string, RemoteFault>([
   ['NoSuchKey', { kind: 'busy', status: 404 }],
 ]);
 
-export function openBucket(place: Extract<Place, { kind: 's3' }>, network: Network): Remote {
+export function openBucket(place: Extract<Place, { kind: 's3' }>, network: SyncNetwork): Remote {
   /** How far the server's clock is ahead of ours. S3 refuses a signature whose time is more than 15 minutes off. */
   let skewMs: number | null = null;
 
@@ -40,7 +40,7 @@ export function openBucket(place: Extract<Place, { kind: 's3' }>, network: Netwo
       secretAccessKey: place.secret,
       datetime: new Date(network.nowMs() + (skewMs ?? 0)).toISOString().replace(/[:-]|\.\d+/g, ''),
     }).sign();
-    const reply = await send(network, url, { method, headers, ...(body && { body }) });
+    const reply = await sendRequest(network, url, { method, headers, ...(body && { body }) });
     if (!reply.ok || reply.value.status < 400) return reply;
     const xml = textIn(reply.value);
     const code = elementIn(xml, 'Code') ?? '';

@@ -3,7 +3,7 @@ import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from '#progress/event.ts';
 import { validateEvent } from '#storage/event-schema.ts';
 import { parseFileName } from './file-names.ts';
-import { CHARACTERS_PER_MERGE, LARGEST_FILE_BYTES, OPEN_FILE_CHARACTERS } from './limits.ts';
+import { CHARACTERS_PER_MERGE, LARGEST_DOWNLOAD_BYTES, OPEN_FILE_CHARACTERS } from './limits.ts';
 import type { Answer, RemoteFile } from './remote.ts';
 import { unseal } from './sealing.ts';
 import { idsIn, type KnownFile, onDevice, type SyncFault, type SyncParts } from './sync-parts.ts';
@@ -58,7 +58,7 @@ async function readFile({ remote, key }: SyncParts, device: string, listed: Remo
   const { name } = listed;
   const unreadable = (version: string, trouble: NonNullable<KnownFile['trouble']>) =>
     ok({ file: { name, version, ids: '', trouble }, events: [], characters: 0 });
-  if (listed.bytes > LARGEST_FILE_BYTES) return unreadable(listed.version, 'too-large');
+  if (listed.bytes > LARGEST_DOWNLOAD_BYTES) return unreadable(listed.version, 'too-large');
   const read = await remote.read(listed);
   if (!read.ok) return read;
   const { content, version } = read.value;

@@ -7,7 +7,7 @@ import { readAtMost } from './read-at-most.ts';
 import type { Answer, RemoteFault } from './remote.ts';
 
 /** What sync needs from its environment. */
-export interface Network {
+export interface SyncNetwork {
   readonly fetch: (url: string, init: RequestInit) => Promise<Response>;
   readonly isOnline: () => boolean;
   readonly nowMs: () => number;
@@ -22,7 +22,7 @@ export interface Reply {
   readonly body: Bytes;
 }
 
-export interface Asked {
+export interface Outgoing {
   readonly method: 'GET' | 'PUT' | 'POST';
   readonly headers: HeadersInit;
   readonly body?: Bytes | string;
@@ -39,7 +39,7 @@ const SLOWEST_BYTES_PER_MS = 5;
 const discreet: RequestInit = { cache: 'no-store', credentials: 'omit', referrerPolicy: 'no-referrer' };
 
 /** Resolves with the reply, whatever its status, unless it is a redirect. */
-export async function send(network: Network, url: string, asked: Asked): Answer<Reply> {
+export async function sendRequest(network: SyncNetwork, url: string, asked: Outgoing): Answer<Reply> {
   if (!isPrivateChannel(new URL(url))) return failed({ kind: 'insecure' });
   const abort = new AbortController();
   let timer = setTimeout(() => abort.abort(), SILENCE_MS + (asked.body?.length ?? 0) / SLOWEST_BYTES_PER_MS);
@@ -67,7 +67,7 @@ export async function send(network: Network, url: string, asked: Asked): Answer<
  * A browser gives the same error for a missing CORS rule as for a server that is down. But a request without a token,
  * whose answer we do not ask to read, needs no such rule, so it fails only in the second case.
  */
-const answers = (network: Network, url: string, signal: AbortSignal): Promise<boolean> =>
+const answers = (network: SyncNetwork, url: string, signal: AbortSignal): Promise<boolean> =>
   network.fetch(url, { ...discreet, method: 'HEAD', mode: 'no-cors', signal }).then(
     () => true,
     () => false,

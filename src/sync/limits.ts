@@ -1,7 +1,7 @@
 /** The limits of sync, which docs/formats.md states too. */
 
 /** The largest file that is downloaded. Gitea hands out no more than 10 MB through its API. */
-export const LARGEST_FILE_BYTES = 6_000_000;
+export const LARGEST_DOWNLOAD_BYTES = 6_000_000;
 /** The most that a file may hold once it is decompressed. */
 export const LARGEST_TEXT_BYTES = 12_000_000;
 /** The longest answer that is read. It has room for the largest file in base64. */

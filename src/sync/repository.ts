@@ -5,7 +5,7 @@
 import * as z from 'zod/mini';
 import { failed, ok } from '#base/result.ts';
 import { fromBase64, toBase64 } from './base64.ts';
-import { type Asked, faultOfStatus, type Network, rateLimit, type Reply, send, textIn } from './http.ts';
+import { type Outgoing, faultOfStatus, type SyncNetwork, rateLimit, type Reply, sendRequest, textIn } from './http.ts';
 import { MOST_FILES } from './limits.ts';
 import { addressOf, type Place } from './pairing.ts';
 import { type Answer, FOLDER, type Remote, type RemoteFault, type RemoteFile } from './remote.ts';
@@ -25,18 +25,22 @@ const written = z.object({ content: z.object({ sha: z.string() }) });
 /** GitHub asks for a second between two writes, which also keeps us below its limit of 80 a minute. */
 const GITHUB_WRITE_GAP_MS = 1000;
 
-export function openRepository(place: Extract<Place, { kind: 'github' | 'gitea' }>, network: Network): Remote {
+export function openRepository(place: Extract<Place, { kind: 'github' | 'gitea' }>, network: SyncNetwork): Remote {
   const isGitHub = place.kind === 'github';
   let hasWritten = false;
 
-  async function ask<Value>(path: string, schema: z.ZodMiniType<Value>, sent?: Omit<Asked, 'headers'>): Answer<Value> {
+  async function ask<Value>(
+    path: string,
+    schema: z.ZodMiniType<Value>,
+    sent?: Omit<Outgoing, 'headers'>,
+  ): Answer<Value> {
     // `X-GitHub-Api-Version` is left out, because it has failed GitHub's own CORS check.
     const headers = {
       authorization: `Bearer ${place.token}`,
       accept: isGitHub ? 'application/vnd.github+json' : 'application/json',
       ...(sent && { 'content-type': 'application/json' }),
     };
-    const reply = await send(network, addressOf(place) + path, { method: 'GET', ...sent, headers });
+    const reply = await sendRequest(network, addressOf(place) + path, { method: 'GET', ...sent, headers });
     if (!reply.ok) return reply;
     if (reply.value.status >= 400) return failed(faultOf(reply.value, network.nowMs()));
     const parsed = schema.safeParse(jsonIn(reply.value));
@@ -97,7 +101,7 @@ export function openRepository(place: Extract<Place, { kind: 'github' | 'gitea' 
   };
 }
 
-/** Asked for the tree of an empty repository, GitHub answers 409 and Gitea 400 or 404. */
+/** Outgoing for the tree of an empty repository, GitHub answers 409 and Gitea 400 or 404. */
 const mayBeEmpty = (fault: RemoteFault): boolean =>
   fault.kind === 'not-found' || ('status' in fault && [400, 409, 422].includes(fault.status));
 

@@ -2,7 +2,7 @@
 import type { Result } from '#base/result.ts';
 import type { LogEvent } from '#progress/event.ts';
 import type { ProgressStore, StorageFault } from '#storage/progress-store.ts';
-import type { Network } from './http.ts';
+import type { SyncNetwork } from './http.ts';
 import type { Remote, RemoteFault } from './remote.ts';
 import type { Key, Unreadable } from './sealing.ts';
 
@@ -47,7 +47,7 @@ export interface SyncParts {
   /** The address of the storage. */
   readonly address: string;
   readonly key: Key;
-  readonly network: Pick<Network, 'wait' | 'random'>;
+  readonly network: Pick<SyncNetwork, 'wait' | 'random'>;
   readonly onProgress: (progress: SyncProgress) => void;
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Result } from '#base/result.ts';
 import { browserDependencies } from '#storage/browser-dependencies.ts';
-import type { Network } from '#sync/http.ts';
+import type { SyncNetwork } from '#sync/http.ts';
 import { openKnownFiles } from '#sync/known-files.ts';
 import { openRemote } from '#sync/open-remote.ts';
 import { addressOf, type Pairing } from '#sync/pairing.ts';
@@ -29,7 +29,7 @@ export type SyncReply =
   | { readonly kind: 'progress'; readonly progress: SyncProgress }
   | { readonly kind: 'done'; readonly result: SyncResult };
 
-const network: Network = {
+const network: SyncNetwork = {
   fetch: (url, init) => fetch(url, init),
   isOnline: () => navigator.onLine,
   nowMs: () => Date.now(),

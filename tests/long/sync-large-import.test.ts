@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { editOf, textsWritten } from '#progress/writing-edits.ts';
 import { textOf } from '#progress/writing.ts';
-import { LARGEST_FILE_BYTES } from '#sync/limits.ts';
+import { LARGEST_DOWNLOAD_BYTES } from '#sync/limits.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { memoryRemote } from '#tests/support/sync/memory-remote.ts';
 import { MORNING_MS, syncingDevice } from '#tests/support/sync/syncing-device.ts';
@@ -20,7 +20,7 @@ test('an import of 20,000 cards reaches the other device, and the next answer do
   await valueOf(laptop.store.record(textsWritten('ownCard', edits, 'import'), { at: MORNING_MS, offset: 0 }));
   for (const device of [laptop, phone, laptop]) await valueOf(device.sync());
   expect(remote.files.size).toBeGreaterThan(3);
-  for (const { content } of remote.files.values()) expect(content.length).toBeLessThan(LARGEST_FILE_BYTES);
+  for (const { content } of remote.files.values()) expect(content.length).toBeLessThan(LARGEST_DOWNLOAD_BYTES);
   expect(await valueOf(phone.store.rows('ownCard'))).toHaveLength(CARDS);
   expect(textOf(await valueOf(phone.store.row('ownCard', 'own-19999')), 'prompt')).toBe('Frage 19999: 合意とは何か');
 

@@ -1,6 +1,6 @@
 /** The errors that S3's documentation describes, with answers made up here. No request leaves the process. */
 import { expect, test } from 'vitest';
-import type { Network } from '#sync/http.ts';
+import type { SyncNetwork } from '#sync/http.ts';
 import { openRemote } from '#sync/open-remote.ts';
 import { faultOf, valueOf } from '#tests/support/stores.ts';
 
@@ -8,10 +8,10 @@ const NOW = '2026-03-02T09:00:00Z';
 
 function bucket(
   answer: (url: string, init: RequestInit) => Response,
-  changes: Partial<Network> = {},
+  changes: Partial<SyncNetwork> = {},
   address = 'https://bucket.example',
 ) {
-  const network: Network = {
+  const network: SyncNetwork = {
     fetch: async (url, init) => answer(url, init),
     isOnline: () => true,
     nowMs: () => Date.parse(NOW),

@@ -1,6 +1,6 @@
 /** The differences of GitHub that its documentation describes, against a stand-in on loopback. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Network } from '#sync/http.ts';
+import type { SyncNetwork } from '#sync/http.ts';
 import { openRemote } from '#sync/open-remote.ts';
 import type { RemoteFault } from '#sync/remote.ts';
 import { faultOf, valueOf } from '#tests/support/stores.ts';
@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 afterAll(() => github.stop());
 
-async function remoteWith(interfere: GitHubStandIn['interfere'], network: Partial<Network> = {}) {
+async function remoteWith(interfere: GitHubStandIn['interfere'], network: Partial<SyncNetwork> = {}) {
   github.interfere = interfere;
   return openRemote((await github.newStorage()).place, { ...loopbackNetwork, nowMs: () => NOW_MS, ...network });
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { failed } from '#base/result.ts';
 import type { LogEvent } from '#progress/event.ts';
 import { fileName } from '#sync/file-names.ts';
-import { LARGEST_FILE_BYTES, LARGEST_TEXT_BYTES } from '#sync/limits.ts';
+import { LARGEST_DOWNLOAD_BYTES, LARGEST_TEXT_BYTES } from '#sync/limits.ts';
 import { importKey, seal } from '#sync/sealing.ts';
 import { sync } from '#sync/sync.ts';
 import { faultOf, valueOf } from '#tests/support/stores.ts';
@@ -73,7 +73,7 @@ test('whichever byte of a file is damaged, the others say so and its own device 
 test('a file beyond a limit or of a newer format is named, and everything else is synced', async () => {
   const { remote, phone, laptop, otherFile, putOther } = await pair();
   const troubleOfPhone = async () => (await valueOf(phone.sync())).troubles.map(({ trouble }) => trouble);
-  remote.put(otherFile, new Uint8Array(LARGEST_FILE_BYTES + 1));
+  remote.put(otherFile, new Uint8Array(LARGEST_DOWNLOAD_BYTES + 1));
   expect(await troubleOfPhone()).toEqual(['too-large']);
   expect(remote.calls).toEqual(['list']);
   await putOther('\n'.repeat(LARGEST_TEXT_BYTES + 1));

@@ -1,6 +1,6 @@
 import { useId, useState } from 'preact/hooks';
 import { newKey } from '#services/sync/pairing-code.ts';
-import { type FieldFault, fieldsOf, type PlaceFields, placeFrom } from '#services/sync/place-fields.ts';
+import { type FieldFault, placeFieldsOf, type PlaceFields, placeFrom } from '#services/sync/place-fields.ts';
 import type { Pairing, Place } from '#services/sync/sync-service.ts';
 import { OptionList } from '#ui/answers/option-list.tsx';
 import { Button } from '#ui/controls/button.tsx';
@@ -53,7 +53,7 @@ function faultWords({ field, kind }: FieldFault): string {
 export function PlaceForm({ earlier, ...props }: ConnectingProps & { readonly earlier?: Pairing }) {
   const id = useId();
   const [kind, setKind] = useState<Kind>(earlier?.place.kind ?? 'github');
-  const [fields, setFields] = useState(earlier ? fieldsOf(earlier.place) : blank);
+  const [fields, setFields] = useState(earlier ? placeFieldsOf(earlier.place) : blank);
   const [faults, setFaults] = useState<readonly FieldFault[]>([]);
   // A test whose answer was lost may have left a file, so the next one has to use the same key.
   const [key] = useState(() => earlier?.key ?? newKey());

@@ -30,7 +30,7 @@ export function placeFrom(kind: Place['kind'], fields: PlaceFields): Result<Plac
 }
 
 /** The fields without the secret, which is never shown again. */
-export const fieldsOf = (place: Place): PlaceFields =>
+export const placeFieldsOf = (place: Place): PlaceFields =>
   place.kind === 's3'
     ? { address: place.address, region: place.region, accessKeyId: place.accessKeyId, secret: '' }
     : { address: webAddressOf(place), region: '', accessKeyId: '', secret: '' };

@@ -1,6 +1,6 @@
 /** Does what learners do on the screen for sync. */
 import { expect, type Page } from '@playwright/test';
-import { fieldsOf } from '#services/sync/place-fields.ts';
+import { placeFieldsOf } from '#services/sync/place-fields.ts';
 import type { Place } from '#sync/pairing.ts';
 import { open } from './app-test.ts';
 
@@ -8,7 +8,7 @@ const kinds = { github: 'A repository on GitHub', gitea: 'A repository on Gitea'
 
 /** Fills the form of the first device, and sends it. */
 export async function enterPlace(page: Page, place: Place): Promise<void> {
-  const { address } = fieldsOf(place);
+  const { address } = placeFieldsOf(place);
   await open(page, 'you/sync/');
   await page.getByRole('radio', { name: kinds[place.kind] }).check();
   const typed =

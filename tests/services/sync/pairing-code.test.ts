@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { codeOf, readCode } from '#services/sync/pairing-code.ts';
-import { fieldsOf, type PlaceFields, placeFrom } from '#services/sync/place-fields.ts';
+import { placeFieldsOf, type PlaceFields, placeFrom } from '#services/sync/place-fields.ts';
 import type { Pairing, Place } from '#sync/pairing.ts';
 
 const key = btoa('k'.repeat(32));
@@ -87,7 +87,7 @@ test.each<[Place['kind'], string, object]>([
 ])('%s at %s is understood, and can be edited again', (kind, address, expected) => {
   const place = typed(kind, { address });
   expect(place).toMatchObject({ ok: true, value: expected });
-  if (place.ok) expect(typed(kind, { ...fieldsOf(place.value), secret: 'a_token' })).toEqual(place);
+  if (place.ok) expect(typed(kind, { ...placeFieldsOf(place.value), secret: 'a_token' })).toEqual(place);
 });
 
 test.each<[Place['kind'], Partial<PlaceFields>, string]>([

@@ -1,7 +1,7 @@
 /** What sync relies on in every kind of storage. It runs against the stand-in for GitHub, Gitea and SeaweedFS. */
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { LARGEST_FILE_BYTES } from '#sync/limits.ts';
+import { LARGEST_DOWNLOAD_BYTES } from '#sync/limits.ts';
 import { openRemote } from '#sync/open-remote.ts';
 import type { Place } from '#sync/pairing.ts';
 import type { Remote, RemoteFile } from '#sync/remote.ts';
@@ -46,7 +46,7 @@ export function testRemoteContract(start: () => Promise<StorageServer>): void {
 
   test('the largest file that sync reads comes back whole', async () => {
     const remote = open((await server.newStorage()).place);
-    const content = new Uint8Array(randomBytes(LARGEST_FILE_BYTES));
+    const content = new Uint8Array(randomBytes(LARGEST_DOWNLOAD_BYTES));
     await valueOf(remote.write('large.bin', content, null));
     const read = await valueOf(remote.read(await onlyFileOf(remote)));
     expect(Buffer.compare(read.content, content)).toBe(0);

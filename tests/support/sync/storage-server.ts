@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Network } from '#sync/http.ts';
+import type { SyncNetwork } from '#sync/http.ts';
 import type { Place } from '#sync/pairing.ts';
 
 export interface TestStorage {
@@ -26,7 +26,7 @@ export interface StorageServer {
 export const LOOPBACK = '127.0.0.1';
 
 /** The network of Node, which refuses to send anything beyond this machine. */
-export const loopbackNetwork: Network = {
+export const loopbackNetwork: SyncNetwork = {
   fetch: (url, init) => {
     if (new URL(url).hostname !== LOOPBACK) throw new Error(`A test must not contact ${url}`);
     return fetch(url, init);
