@@ -8,6 +8,7 @@ const root = import.meta.dirname;
 
 /** These stand beside the code that they test, but they search or simulate for many seconds each. */
 const slowTests = [
+  'tests/authoring/prove/figure-searches.test.ts',
   'tests/authoring/prove/move-names.test.ts',
   'tests/docs/how-to.test.ts',
   'tests/protocols/every/liveness.test.ts',

@@ -13,6 +13,7 @@ import { boardFor } from '../loaded-protocols.ts';
 import { moveNameIssues } from '../prove/move-names.ts';
 import { proveRound } from '../prove/prove-round.ts';
 import { roundIssues } from '../prove/puzzle-issues.ts';
+import { settleFigures } from '../prove/settle-figures.ts';
 
 const DEFAULT_LIMIT = 2_000_000;
 
@@ -25,14 +26,20 @@ interface Options {
 
 /**
  * Searches all puzzles, or those that are named, and writes the results into their files. `--path` prints the shortest
- * solutions, and `--limit 5000000` lets each search go on for longer.
+ * solutions, and `--limit 5000000` lets each search go on for longer. `--figures` searches the questions of the figures
+ * instead, as far as their stored results are missing or stale.
  */
 export function main(root: string): number {
   const { values, positionals } = parseArgs({
     args: process.argv.slice(3),
-    options: { path: { type: 'boolean', default: false }, limit: { type: 'string' } },
+    options: {
+      path: { type: 'boolean', default: false },
+      limit: { type: 'string' },
+      figures: { type: 'boolean', default: false },
+    },
     allowPositionals: true,
   });
+  if (values.figures) return settleFigures(root) ? 0 : 1;
   const options = { path: values.path, limit: Number(values.limit ?? DEFAULT_LIMIT) };
   const all = readContent(root).filter(({ path }) => /\/puzzles\/[^/]+\.json$/.test(path));
   const idOf = ({ path }: ContentFile) => /([^/]+)\.json$/.exec(path)?.[1] ?? '';

@@ -1,6 +1,6 @@
 /** A protocol's example, set up as the lab's settings say. */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { CatalogEntry, Example } from '#protocols/kit/catalog-entry.ts';
+import type { Assessment, CatalogEntry, Example } from '#protocols/kit/catalog-entry.ts';
 import { anyFault, faultSaid } from '#simulator/scripted-faults.ts';
 import { exampleOf, variationFaultText, type Variation } from '#protocols/kit/variation.ts';
 import type { Move } from '#simulator/move.ts';
@@ -9,6 +9,7 @@ import type { ScheduleOptions } from '#simulator/schedule-options.ts';
 import { initialWorld } from '#simulator/apply.ts';
 import { nodeName } from '#simulator/node-name.ts';
 import type { Setup, World } from '#simulator/world.ts';
+import { assessmentOf } from './assessment.ts';
 import { limits, type LabFault, type LabSettings } from './settings.ts';
 
 export interface LabSetUp {
@@ -25,6 +26,7 @@ export interface LabSetUp {
   readonly order: readonly number[];
   /** The faults that happen at fixed times. */
   readonly faults: readonly LabFault[];
+  readonly assessment: Assessment | null;
 }
 
 /** How often clients make their requests if the settings do not say it. More would fill the table with old values. */
@@ -33,6 +35,8 @@ const FEW_ROUNDS = 3;
 /** The fault is a sentence. */
 export function labSetUp(entry: CatalogEntry, settings: LabSettings): Result<LabSetUp, string> {
   const { broken, size, options, names, rounds = FEW_ROUNDS } = settings;
+  const assessment = assessmentOf(entry, settings);
+  if (assessment?.kind === 'invalid') return failed(`${entry.name}: ${assessment.text}`);
   const asked = settings.requests as Variation['requests'];
   const variation = { broken, size, options, names, requests: asked };
   const own = exampleOf(entry, variation);
@@ -60,6 +64,7 @@ export function labSetUp(entry: CatalogEntry, settings: LabSettings): Result<Lab
     askers,
     order: [...clients, ...nodes.filter((node) => !clients.includes(node))],
     faults,
+    assessment,
   });
 }
 

@@ -88,5 +88,8 @@ export const limits = {
 /** How many faults a set-up may have. */
 export const MOST_FAULTS = 60;
 
+/** A network that loses and repeats nothing. A link that says neither gets the network of the protocol's example. */
+export const healthyNetwork = { loss: 0, duplication: 0 } as const;
+
 /** Five Raft servers, and a client that keeps writing. */
-export const firstSettings: LabSettings = { protocol: 'raft', size: 5, seed: 1, rounds: 50 };
+export const firstSettings: LabSettings = { protocol: 'raft', size: 5, seed: 1, rounds: 50, ...healthyNetwork };

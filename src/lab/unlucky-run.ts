@@ -6,30 +6,39 @@
 import { randomFrom, type Random } from '#base/random.ts';
 import type { Example } from '#protocols/kit/catalog-entry.ts';
 import { apply, initialWorld } from '#simulator/apply.ts';
-import { brokenInvariant, type Invariant } from '#simulator/checkers/invariants.ts';
+import { brokenInvariant } from '#simulator/checkers/invariants.ts';
 import type { Move } from '#simulator/move.ts';
 import { moves } from '#simulator/moves.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';
-import type { Setup, World } from '#simulator/world.ts';
+import type { World } from '#simulator/world.ts';
 
 type AnyMove = Move<AnyProtocol>;
 type AnyWorld = World<AnyProtocol>;
+type AnyExample = Example<AnyProtocol>;
+type Goal = (world: AnyWorld) => boolean;
 
 /** A short run in which a missing rule does harm. `null` if this seed leads to none. */
-export function harmfulRun({ setup, invariants }: Example<AnyProtocol>, seed: number): readonly AnyMove[] | null {
-  const found = unluckyRun(setup, invariants, randomFrom(seed));
-  return found && shortened(setup, invariants, found);
+export const harmfulRun = (example: AnyExample, seed: number): readonly AnyMove[] | null =>
+  runTo(example, (world) => brokenInvariant(example.invariants, world) !== null, seed);
+
+/** A short run that reaches a goal within the bounds of the example. `null` if this seed leads to none. */
+export function runTo(example: AnyExample, isGoal: Goal, seed: number): readonly AnyMove[] | null {
+  const found = unluckyRun(example, isGoal, randomFrom(seed));
+  return found && shortened(example, isGoal, found);
 }
 
-/** A run that breaks nothing within this many moves is given up. */
+/**
+ * The moves that a search would try in a world. There are none outside the bounds of the example, where even the correct
+ * protocol may break, because the bounds include what it assumes.
+ */
+export const movesWithin = ({ setup, within, withoutIdlePackets }: AnyExample, world: AnyWorld): readonly AnyMove[] =>
+  (within?.(withoutIdlePackets?.(world) ?? world) ?? true) ? moves(setup, world) : [];
+
+/** A run that has not reached its goal within this many moves is given up. */
 const MOST_MOVES = 80;
 
-/** Returns the moves up to the one that breaks an invariant, or `null` if none does. */
-function unluckyRun(
-  setup: Setup<AnyProtocol>,
-  invariants: readonly Invariant<AnyWorld>[],
-  random: Random,
-): readonly AnyMove[] | null {
+/** Returns the moves up to the one that reaches the goal, or `null` if none does. */
+function unluckyRun(example: AnyExample, isGoal: Goal, random: Random): readonly AnyMove[] | null {
   const moods = new Map<string, number>();
   const moodOf = (thing: string): number => {
     const known = moods.get(thing) ?? random() ** 4;
@@ -37,54 +46,46 @@ function unluckyRun(
     return known;
   };
   const made: AnyMove[] = [];
-  let world = initialWorld(setup);
+  let world = initialWorld(example.setup);
   while (made.length < MOST_MOVES) {
-    const possible = moves(setup, world);
+    const possible = movesWithin(example, world);
     const weights = possible.map((move) => moodOf(move.kind) * moodOf(placeOf(move)));
     let left = random() * weights.reduce((sum, weight) => sum + weight, 0);
     const index = weights.findIndex((weight) => (left -= weight) <= 0);
     const move = possible[index];
     if (move === undefined) return null;
     made.push(move);
-    world = apply(setup, world, move);
-    if (brokenInvariant(invariants, world)) return made;
+    world = apply(example.setup, world, move);
+    if (isGoal(world)) return made;
   }
   return null;
 }
 
-/** Leaves out every move without which the run still breaks an invariant, so that only what matters is left to see. */
-function shortened(
-  setup: Setup<AnyProtocol>,
-  invariants: readonly Invariant<AnyWorld>[],
-  run: readonly AnyMove[],
-): readonly AnyMove[] {
+/** Leaves out every move without which the run still reaches the goal, so that only what matters is left to see. */
+function shortened(example: AnyExample, isGoal: Goal, run: readonly AnyMove[]): readonly AnyMove[] {
   for (let place = run.length - 1; place >= 0; place--) {
-    const shorter = harmfulPart(setup, invariants, run.toSpliced(place, 1));
-    if (shorter) return shortened(setup, invariants, shorter);
+    const shorter = partToGoal(example, isGoal, run.toSpliced(place, 1));
+    if (shorter) return shortened(example, isGoal, shorter);
   }
   return run;
 }
 
-/** The moves up to the one that breaks an invariant. `null` if none does, or if not all of them are possible. */
-function harmfulPart(
-  setup: Setup<AnyProtocol>,
-  invariants: readonly Invariant<AnyWorld>[],
-  wanted: readonly AnyMove[],
-): readonly AnyMove[] | null {
+/** The moves up to the one that reaches the goal. `null` if none does, or if not all of them are possible. */
+function partToGoal(example: AnyExample, isGoal: Goal, wanted: readonly AnyMove[]): readonly AnyMove[] | null {
   const made: AnyMove[] = [];
-  let world = initialWorld(setup);
+  let world = initialWorld(example.setup);
   for (const each of wanted) {
-    const move = moves(setup, world).find((possible) => isSame(possible, each));
+    const move = movesWithin(example, world).find((possible) => isSameMove(possible, each));
     if (move === undefined) return null;
     made.push(move);
-    world = apply(setup, world, move);
-    if (brokenInvariant(invariants, world)) return made;
+    world = apply(example.setup, world, move);
+    if (isGoal(world)) return made;
   }
   return null;
 }
 
 /** Packets are made anew in each run, and have equal keys if they say the same. */
-const isSame = (one: AnyMove, other: AnyMove): boolean =>
+export const isSameMove = (one: AnyMove, other: AnyMove): boolean =>
   one.kind === other.kind &&
   placeOf(one) === placeOf(other) &&
   ('packet' in one && 'packet' in other ? one.packet.key === other.packet.key : true) &&

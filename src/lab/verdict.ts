@@ -40,7 +40,8 @@ export function violationIn(
 ): Violation | null {
   const broken = brokenInvariant(invariants, world);
   if (broken === null) return null;
-  return { ...broken, at, step, history: broken.invariant === OF_HISTORY ? historyViolation(world) : null };
+  const history = broken.invariant === OF_HISTORY ? historyViolation(world) : null;
+  return { ...broken, at, step, history, ...(history && { why: `The clients’ history has ${broken.why}` }) };
 }
 
 function historyViolation(world: AnyWorld): HistoryViolation | null {

@@ -2,18 +2,14 @@
  * Tries everything that can happen in a protocol's cluster, in every order, and puts the result into words. It works in
  * slices, and knows nothing about threads or clocks.
  */
-import { assert } from '#base/assert.ts';
-import { boundsOf } from '#protocols/kit/bounds.ts';
 import type { Example } from '#protocols/kit/catalog-entry.ts';
 import { catalog } from '#protocols/catalog.ts';
+import { answerOf, type SettledAnswer } from '#protocols/kit/search-answer.ts';
+import { withShownFaults } from '#protocols/kit/shown-faults.ts';
 import { exampleOf, variationFaultText, type Variation } from '#protocols/kit/variation.ts';
-import { apply, initialWorld } from '#simulator/apply.ts';
 import { brokenInvariant } from '#simulator/checkers/invariants.ts';
-import type { Move } from '#simulator/move.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';
-import { searchInSlices, type SearchProgress, type SearchResult } from '#simulator/search.ts';
-import { scriptLine } from '#simulator/script-line.ts';
-import { moveSentence } from '#simulator/sentence.ts';
+import { searchInSlices, type SearchProgress } from '#simulator/search.ts';
 import { systemOf } from '#simulator/system.ts';
 import {
   findingWay,
@@ -24,7 +20,6 @@ import {
   type WayAnswer,
   type WayQuestion,
 } from './prover.ts';
-import { withShownFaults } from './shown-faults.ts';
 
 export interface SearchQuestion extends Variation {
   /** The id of a protocol in the catalog. */
@@ -38,33 +33,7 @@ export interface SearchQuestion extends Variation {
   readonly shown?: readonly string[];
 }
 
-export type SearchAnswer =
-  | {
-      readonly kind: 'found';
-      /** The invariant that was broken. `why` says how. */
-      readonly invariant: string;
-      readonly why: string;
-      /** The moves of the shortest run that breaks it, as sentences, and as the lab takes them. */
-      readonly moves: readonly string[];
-      readonly script: readonly string[];
-      /** What is missing without the rule that was removed from the protocol, if one was. */
-      readonly missing?: string;
-      readonly states: number;
-    }
-  | {
-      readonly kind: 'holds';
-      /**
-       * Whether the search allowed fewer faults than the run that the learner has just seen. With all of those faults,
-       * there would be too many worlds.
-       */
-      readonly hasFewerFaults: boolean;
-      readonly invariants: readonly string[];
-      readonly states: number;
-      readonly depth: number;
-      readonly digest: string;
-      readonly bounds: readonly string[];
-    }
-  | Unanswered;
+export type SearchAnswer = SettledAnswer | Unanswered;
 
 /**
  * What the search worker can be asked: whether a cluster keeps its invariants, whether a puzzle's goal can be reached, or
@@ -124,7 +93,7 @@ async function* searchingExample(
       ...(slice !== undefined && { slice }),
     },
   );
-  return answerOf(example, result, limit);
+  return result.kind === 'unknown' ? { kind: 'unknown', states: result.states, limit } : answerOf(example, result);
 }
 
 /** Chooses the search that can answer the question, and starts it. */
@@ -141,28 +110,4 @@ export function createSearcher(reply: (message: SearchReply) => void): (question
     for (; !step.done; step = await steps.next()) reply({ kind: 'progress', progress: step.value });
     reply({ kind: 'answer', answer: step.value });
   };
-}
-
-function answerOf(example: Example<AnyProtocol>, result: SearchResult<Move<AnyProtocol>>, limit: number): SearchAnswer {
-  const { states } = result;
-  if (result.kind === 'unknown') return { kind: 'unknown', states, limit };
-  if (result.kind === 'found') return { kind: 'found', ...counterexampleOf(example, result.path), states };
-  const { depth, digest = '' } = result;
-  const invariants = example.invariants.map(({ name }) => name);
-  return { kind: 'holds', hasFewerFaults: false, invariants, states, depth, digest, bounds: boundsOf(example) };
-}
-
-/** The moves of a path as sentences, and the invariant that is broken at its end. */
-function counterexampleOf({ setup, invariants }: Example<AnyProtocol>, path: readonly Move<AnyProtocol>[]) {
-  let world = initialWorld(setup);
-  const moves: string[] = [];
-  const script: string[] = [];
-  for (const move of path) {
-    moves.push(moveSentence(setup, world, move));
-    script.push(scriptLine(setup, world, move));
-    world = apply(setup, world, move);
-  }
-  const fault = brokenInvariant(invariants, world);
-  assert(fault !== null, 'the path of a search ends in a fault');
-  return { ...fault, moves, script };
 }

@@ -1,56 +1,49 @@
+/** These tests replay the stored results of the figures' searches. `prove/figure-searches.test.ts` repeats the searches. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readContent } from '#authoring/parse/read-content.ts';
-import { simulation, type Simulation } from '#content/simulation.ts';
+import { figureClaims } from '#authoring/prove/figure-claims.ts';
+import { readResults, resultFaults, storedAnswers } from '#authoring/prove/settle-figures.ts';
 import { proofQuestion } from '#figures/proof/proof-questions.ts';
-import { searching, type SearchQuestion } from '#workers/searcher.ts';
+import { storedAnswer } from '#figures/proof/stored-answer.ts';
 
-/** Every simulation in a file, wherever it stands. */
-function simulationsIn(json: unknown): readonly Simulation[] {
-  if (typeof json !== 'object' || json === null) return [];
-  return Object.entries(json).flatMap(([key, value]) =>
-    key === 'simulation' ? [simulation.parse(value)] : simulationsIn(value),
-  );
-}
-
-const runs = readContent(join(import.meta.dirname, '../..'))
-  .filter(({ path }) => path.includes('/sections/'))
-  .flatMap(({ path, text }) =>
-    simulationsIn(JSON.parse(text)).map((run) => ({ section: path.split('/').at(-1), run })),
-  );
-
-async function answerAfter({ moves = [], timed, ...cluster }: Simulation, limit: number) {
-  const shown = [...moves, ...(timed?.faults ?? []).map(({ move }) => move)];
-  const steps = searching({ ...cluster, shown, limit } as SearchQuestion);
-  for (;;) {
-    const step = await steps.next();
-    if (step.done) return step.value;
-  }
-}
+const root = join(import.meta.dirname, '../..');
+const claims = figureClaims(root);
+const results = readResults(root);
+const ADVICE = 'Run `npm run prove -- --figures`.';
 
 test('every protocol that a figure runs has a question of its own for its search', () => {
   const general = proofQuestion('');
-  expect(runs.filter(({ run }) => proofQuestion(run.protocol) === general)).toEqual([]);
+  expect(claims.filter(({ simulation }) => proofQuestion(simulation.protocol) === general)).toEqual([]);
 });
 
-/**
- * The clocks in these figures make so many worlds that the search gives up before it finds the way. The lock with a lease
- * would need 40,000 worlds.
- */
-const TOO_LARGE = new Set(['lease-lock', 'busy-server']);
-const breaking = runs.filter(({ run }) => run.breaks !== undefined);
+test('the question of every figure is settled, and no proof is empty or denies what the reader has just seen', () => {
+  const faults = claims.flatMap((claim) =>
+    resultFaults(claim, results[claim.key]).map((fault) => `${claim.section}: ${fault}`),
+  );
+  expect(faults, ADVICE).toEqual([]);
+  expect(Object.keys(results), ADVICE).toEqual([...new Set(claims.map(({ key }) => key))]);
+});
 
-/** The app searches 50,000 worlds. The longest way to a broken invariant is in a run of Paxos, after 26,000 of them. */
-test.each(breaking.filter(({ run }) => !TOO_LARGE.has(run.protocol)))(
-  'a search never denies what the reader has just seen in $section ($run.breaks)',
-  async ({ run }) => {
-    expect(await answerAfter(run, 30_000)).toMatchObject({ kind: 'found', invariant: run.breaks });
-  },
-);
+test('the answers that the app ships are those of the stored results', () => {
+  const expected = storedAnswers(claims, results);
+  for (const { key, simulation } of claims) expect(storedAnswer(simulation), ADVICE).toEqual(expected[key]);
+});
 
-test.each(breaking.filter(({ run }) => TOO_LARGE.has(run.protocol)))(
-  'a search that is too large says that it does not know in $section ($run.breaks)',
-  async ({ run }) => {
-    expect(await answerAfter(run, 12_000)).toMatchObject({ kind: 'unknown' });
-  },
-);
+const proven = claims.find(({ key, entry }) => entry.id === 'raft' && results[key]?.kind === 'holds')!;
+
+test('a result is stale once the bounds or the protocol have changed', () => {
+  const { example, entry } = proven;
+  const { protocol } = entry.example('votesAreNotSaved').setup;
+  for (const changed of [
+    { ...example, within: () => true },
+    { ...example, setup: { ...example.setup, protocol } },
+  ])
+    expect(resultFaults({ ...proven, example: changed }, results[proven.key])).toEqual([
+      'the figure or its protocol has changed since the search',
+    ]);
+});
+
+test('a figure that has been edited does not get the answer to its old question', () => {
+  expect(storedAnswer(proven.simulation)).toBeDefined();
+  expect(storedAnswer({ ...proven.simulation, size: 5 })).toBeUndefined();
+});

@@ -85,3 +85,28 @@ test('without a pointer, the learner finds every move in a list of sentences', a
   await expect(page.locator('li > p', { hasText: /^E is .*cut off/ })).toBeAttached();
   await expect(page.locator('li > p', { hasText: /^D is .*cut off/ })).toBeAttached();
 });
+
+test('the set-up refuses an impossible quorum, and offers the run that breaks an unsafe one', async ({ page }) => {
+  await open(page, 'lab/');
+  await expect(page.locator('main header').first()).toContainText('Raft');
+  await expect(page.getByRole('list', { name: 'What is wrong now' })).toHaveCount(0);
+  await button(page, 'Set-up').tap();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('combobox', { name: /^Protocol/ }).selectOption('quorum-register');
+  const type = async (label: RegExp, value: string) => {
+    await dialog.getByRole('textbox', { name: label }).fill(value);
+    await page.keyboard.press('Enter');
+  };
+  await type(/^R:/, '4');
+  await expect(dialog.getByText(/^R = 4 is more than N = 3/)).toBeVisible();
+  expect(page.url()).not.toContain('options');
+  await dialog.getByRole('combobox', { name: /^N:/ }).selectOption('5');
+  await expect(dialog.getByText(/every read sees the latest finished write/)).toBeVisible();
+  await type(/^R:/, '2');
+  await dialog.getByRole('button', { name: 'Show the run that breaks it' }).tap();
+  await expect(page.locator('main header').first()).toContainText('Quorum register');
+  await expect(page.getByText(/^Unsafe: R \+ W = 5 is not more than N = 5.* Run it/)).toBeVisible();
+  const broken = page.getByRole('region', { name: 'What is checked' }).getByText(/That breaks the rule/);
+  while ((await broken.count()) === 0) await button(page, 'Step').tap();
+  await expect(broken).toContainText('Linearizability');
+});

@@ -87,9 +87,9 @@ test('a node is cut off by cutting all its links, and faults of missing nodes ar
 
 test('if the protocol does not support a setting, the lab explains that in a sentence', async () => {
   const entry = await catalog['raft']!();
-  expect(labSetUp(entry, { protocol: 'raft', seed: 1, size: 4 })).toEqual({
+  expect(labSetUp(entry, { protocol: 'raft', seed: 1, size: 8 })).toEqual({
     ok: false,
-    fault: expect.stringMatching(/^Raft: there is no cluster of 4; .*\.$/),
+    fault: expect.stringMatching(/^Raft: there is no cluster of 8; .*\.$/),
   });
 });
 

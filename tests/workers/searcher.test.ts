@@ -27,12 +27,7 @@ test('if a rule is missing, the answer is the shortest way to break an invariant
       'Customer’s request times out',
       'Customer’s request to pay 20 (try 2) reaches Shop',
     ],
-    script: [
-      'Customer asks: pay 20',
-      'Deliver Pay(20, try 1) from Customer to Shop',
-      'Customer’s retry timer fires',
-      'Deliver Pay(20, try 2) from Customer to Shop',
-    ],
+    path: ['request', 'deliver', 'fire', 'deliver'].map((kind) => expect.objectContaining({ kind })),
   });
 });
 
@@ -56,7 +51,7 @@ test('a fault that the reader has just seen may also happen in the search, even 
   expect(await answerTo({ ...watch, shown: ['Pause B', 'Resume B'] })).toMatchObject({
     kind: 'found',
     invariant: 'Strong Accuracy',
-    script: expect.arrayContaining(['Pause B']),
+    path: expect.arrayContaining([{ kind: 'pause', node: 1 }]),
   });
   const crashed = await answerTo({ ...soundPayment, shown: ['Crash Customer'] });
   expect(crashed?.kind === 'holds' && crashed.bounds.join()).not.toContain('never fails');

@@ -6,13 +6,12 @@ import { Button } from '#ui/controls/button.tsx';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { StepList } from '#ui/space-time/step-list.tsx';
 import { classNames } from '#ui/styles/class-names.ts';
+import { DEVICE_LIMIT, shownIn } from './figure-question.ts';
 import css from './proof-panel.module.css';
 import { proofQuestion } from './proof-questions.ts';
 import { formattedCount, verdict } from './proof-words.ts';
+import { storedAnswer, type StoredAnswer } from './stored-answer.ts';
 import { useProof } from './use-proof.ts';
-
-/** A phone can search this many states within seconds, and has enough memory for them. */
-const LIMIT = 50_000;
 
 interface ProofPanelProps {
   /** The cluster that the figure runs. It must not change while the panel is shown. */
@@ -21,21 +20,25 @@ interface ProofPanelProps {
 
 /**
  * Asks a question about every possible order of events, and answers it by trying them all. The panel appears after the
- * outcome of a figure, and loads the search only when the learner starts it.
+ * outcome of a figure, and loads the search only when the learner starts it. If a phone cannot finish the search, the
+ * answer has been found ahead of time.
  */
 export function ProofPanel({ question }: ProofPanelProps) {
   const { searches } = useServices();
-  const { protocol, moves = [], timed } = question;
-  const shown = [...moves, ...(timed?.faults ?? []).map(({ move }) => move)];
-  const { proof, start, stop } = useProof<SearchOutcome>(
-    (options) => searches.run({ ...question, shown, limit: LIMIT }, options),
+  const { protocol } = question;
+  const stored = storedAnswer(question);
+  const { proof, start, stop } = useProof<SearchOutcome | StoredAnswer>(
+    async (options) => stored ?? searches.run({ ...question, shown: shownIn(question), limit: DEVICE_LIMIT }, options),
     verdict,
   );
   const startButton = useRef<HTMLElement>(null);
   const isRunning = proof.kind === 'running';
   return (
     <div class={css.proof} role="group" aria-label="Every order" aria-busy={isRunning}>
-      <p class={css.note}>This was one order of events. Your device can try all of them.</p>
+      <p class={css.note}>
+        This was one order of events.{' '}
+        {stored ? 'A search has tried the others ahead of time.' : 'Your device can try all of them.'}
+      </p>
       <div class={classNames('buttons', css.buttons)}>
         <Button isOff={isRunning} onClick={() => void start()} elementRef={startButton}>
           {proofQuestion(protocol)}
@@ -49,7 +52,7 @@ export function ProofPanel({ question }: ProofPanelProps) {
             : `Searching: ${formattedCount(proof.states, 'world')} so far, ${formattedCount(proof.depth, 'move')} deep.`}
         </p>
       )}
-      {proof.kind === 'ended' && <Outcome outcome={proof.outcome} />}
+      {proof.kind === 'ended' && <Outcome outcome={proof.outcome} firings={firingsIn(question)} />}
     </div>
   );
 }
@@ -75,7 +78,15 @@ export function StopButton({ onClick, next }: StopButtonProps) {
   );
 }
 
-function Outcome({ outcome }: { readonly outcome: SearchOutcome }) {
+const firingsIn = ({ moves = [] }: Simulation): number => moves.filter((move) => move.endsWith(' fires')).length;
+
+interface OutcomeProps {
+  readonly outcome: SearchOutcome | StoredAnswer;
+  /** How often a timer fires in the figure. */
+  readonly firings: number;
+}
+
+function Outcome({ outcome, firings }: OutcomeProps) {
   return (
     <>
       <p class={css.verdict}>{verdict(outcome)}</p>
@@ -94,9 +105,18 @@ function Outcome({ outcome }: { readonly outcome: SearchOutcome }) {
             The search covered all {formattedCount(outcome.states, 'world')} that can be reached, up to{' '}
             {formattedCount(outcome.depth, 'move')} deep. It allowed: {outcome.bounds.join(', ')}.
           </p>
+          {'notes' in outcome && outcome.notes.map((note) => <p key={note}>{note}</p>)}
+          {firings > (outcome.firings ?? Infinity) && (
+            <p>Timers fire {firings} times in the run above, which is more than the search allowed.</p>
+          )}
           <p>
-            These rules hold in all of them: {outcome.invariants.map((name) => `“${name}”`).join(', ')}. The digest of
-            the search is <code>{outcome.digest}</code>.
+            These rules hold in all of them: {outcome.invariants.map((name) => `“${name}”`).join(', ')}.
+            {outcome.digest && (
+              <>
+                {' '}
+                The digest of the search is <code>{outcome.digest}</code>.
+              </>
+            )}
           </p>
         </Disclosure>
       )}

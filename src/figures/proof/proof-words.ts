@@ -1,5 +1,6 @@
 /** Words for the result of a search. */
 import type { SearchOutcome } from '#services/simulation/search-service.ts';
+import type { StoredAnswer } from './stored-answer.ts';
 
 const formatted = new Intl.NumberFormat('en-GB');
 
@@ -7,9 +8,11 @@ export const formattedCount = (number: number, noun: string): string =>
   `${formatted.format(number)} ${noun}${number === 1 ? '' : 's'}`;
 
 /** Answers the figure's question in one sentence. `ProofPanel` explains separately how the search found the answer. */
-export function verdict(outcome: SearchOutcome): string {
+export function verdict(outcome: SearchOutcome | StoredAnswer): string {
   switch (outcome.kind) {
     case 'holds':
+      if ('isNarrower' in outcome && outcome.isNarrower)
+        return 'No, not in any of the orders that were tried, although the search had tighter limits than this run.';
       return outcome.hasFewerFaults
         ? 'Not settled: it never happens with fewer faults than in this run, but with all of them there are too many orders to try here.'
         : 'No, not in any of the orders that were tried.';

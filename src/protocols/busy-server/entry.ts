@@ -24,6 +24,11 @@ export const busyServerEntry: CatalogEntry<BusyServer> = {
   source: 'gRPC documentation, Deadlines',
   brokenRules: { ignoresDeadlines: 'The shop works on every request, however long ago it came.' },
   options,
+  optionFields: {
+    work: { label: 'Seconds of work for a request' },
+    patience: { label: 'Seconds that a customer waits' },
+    retries: { label: 'Retries of a customer' },
+  },
   observations: {
     customersServed: (world) => answersOf(world, 'served'),
     customersWhoGaveUp: (world) => answersOf(world, 'gave up'),

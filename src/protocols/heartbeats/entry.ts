@@ -79,6 +79,7 @@ export const heartbeatsEntry: CatalogEntry<Heartbeats> = {
     suspicionIsForever: 'A suspicion is not taken back when the suspect is heard from.',
   },
   options,
+  optionFields: { timeout: { label: 'Silence before a node is suspected' } },
   observations: {
     /** How often a node is suspected although it is not down. */
     wrongSuspicions: (world) => wrongSuspicions(world).length,

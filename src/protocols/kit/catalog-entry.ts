@@ -1,4 +1,5 @@
 import type { Invariant } from '#simulator/checkers/invariants.ts';
+import type { Move } from '#simulator/move.ts';
 import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
 import type { ScheduleOptions } from '#simulator/schedule-options.ts';
 import type { Renaming } from '#simulator/symmetry.ts';
@@ -38,6 +39,32 @@ export interface Example<P extends AnyProtocol> {
   readonly hasSettled: (world: World<P>) => boolean;
 }
 
+/** What a reader has chosen in the lab. `options` has a value for every option. */
+export interface ChosenSetUp {
+  readonly size: number;
+  readonly options: ExampleOptions;
+  readonly latency: readonly [least: number, most: number];
+}
+
+/**
+ * What a set-up leads to, in a sentence or two. An `invalid` one cannot even be run, and an `impossible` one runs but
+ * makes no sense. One that `stalls` is safe, but may make no progress.
+ */
+export type Assessment<P extends AnyProtocol = AnyProtocol> =
+  | { readonly kind: 'sound' | 'stalls' | 'impossible' | 'invalid'; readonly text: string }
+  | {
+      readonly kind: 'unsafe';
+      readonly text: string;
+      /** Moves that break an invariant, when the clients make the requests of the example. */
+      readonly breakingRun: (setup: Setup<P>) => readonly Move<P>[];
+    };
+
+/** How the lab asks for an option. A number is a whole one, from 0 to 20 unless `range` says otherwise. */
+interface OptionField {
+  readonly label: string;
+  readonly range?: readonly [least: number, most: number];
+}
+
 /** One entry of the catalog. docs/how-to/add-a-protocol.md shows how to write one. */
 export interface CatalogEntry<P extends AnyProtocol = AnyProtocol> {
   readonly id: string;
@@ -64,8 +91,16 @@ export interface CatalogEntry<P extends AnyProtocol = AnyProtocol> {
    * no choice.
    */
   readonly sizes?: readonly number[];
+  /** What the lab calls the size, if not "Servers". */
+  readonly sizeLabel?: string;
   /** Further options of the example by name, with their default values, such as `retries: 2`. */
   readonly options?: ExampleOptions;
+  /** The default values that depend on the size, such as a majority. */
+  readonly optionsFor?: (size: number) => ExampleOptions;
+  /** The options that the lab offers, which are numbers or yes and no. */
+  readonly optionFields?: Readonly<Record<string, OptionField>>;
+  /** Judges a set-up in which no rule is switched off. */
+  readonly assess?: (chosen: ChosenSetUp) => Assessment<P>;
   /** What can be observed about its worlds, in addition to what every world shows. */
   readonly observations?: Observations<World<P>>;
   /**

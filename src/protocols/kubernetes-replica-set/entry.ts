@@ -54,6 +54,7 @@ export const replicaSetEntry: CatalogEntry<ReplicaSet> = {
   brokenRules,
   /** `pods` is how many pods exist at the start. */
   options: { pods: 2 },
+  optionFields: { pods: { label: 'Pods at the start' } },
   observations: {
     pods: podCount,
     missingPods: (world) => Math.max(0, wanted - podCount(world)),

@@ -81,6 +81,7 @@ export const leaseLockEntry: CatalogEntry<LeaseLock> = {
   source: 'Kleppmann 2016, How to do distributed locking',
   brokenRules: { noFencingToken: 'The store takes every write, also one whose token is older than one it has seen.' },
   options,
+  optionFields: { duration: { label: 'Length of a lease' } },
   observations: {
     /** How many clients believe they hold the lock. */
     believedHolders: (world) => believedHolders(world).length,

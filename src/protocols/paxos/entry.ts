@@ -91,6 +91,7 @@ export const paxosEntry: CatalogEntry<Paxos> = {
   },
   sizes: [3, 5],
   options,
+  optionFields: { hasLeader: { label: 'Only A proposes, on behalf of all nodes' } },
   observations: {
     /** How many different values were ever chosen. */
     valuesChosen: (world) => chosenValues(world).length,

@@ -6,6 +6,7 @@ import type { Invariant } from '#simulator/checkers/invariants.ts';
 import type { NodeId, OperationId } from '#simulator/protocol.ts';
 import type { Renaming } from '#simulator/symmetry.ts';
 import { noFaults, type Setup, type World } from '#simulator/world.ts';
+import { assessQuorums } from './assess.ts';
 import { isNewer, type OpenOperation, type QuorumRegister } from './messages.ts';
 import { quorumRegister } from './protocol.ts';
 
@@ -49,8 +50,10 @@ const linearizability: Invariant<World<QuorumRegister>> = {
   violation: linearizabilityViolation,
 };
 
-/** How many replicas the example has. They are the first nodes. */
-const replicas = 3;
+/** How many replicas the example has unless a size is given. They are the first nodes. */
+const USUAL_REPLICAS = 3;
+
+const majorities = (replicas: number) => ({ r: Math.floor(replicas / 2) + 1, w: Math.floor(replicas / 2) + 1 });
 
 /** The default options. Most of the rules are switched off by choosing other options. */
 const options = { r: 2, w: 2, writesBack: true, asksVersion: false, standIns: 0 };
@@ -72,33 +75,44 @@ export const quorumRegisterEntry: CatalogEntry<QuorumRegister> = {
     sloppyQuorum: 'Stand-ins count towards W: a quorum may hold none of the replicas that are read.',
     versionIsNotAsked: 'A writer among several counts its own versions, and does not ask for the largest.',
   },
+  sizes: [USUAL_REPLICAS, 1, 2, 4, 5, 6, 7],
+  sizeLabel: 'N: replicas',
   options,
+  optionsFor: majorities,
+  optionFields: {
+    r: { label: 'R: answers that a read needs' },
+    w: { label: 'W: answers that a write needs' },
+    standIns: { label: 'Spare nodes that take writes for silent replicas', range: [0, 2] },
+    writesBack: { label: 'A read writes its value back before it returns' },
+    asksVersion: { label: 'A write first asks R replicas for the latest version' },
+  },
+  assess: assessQuorums,
   observations: {
     ...observationsOfRegister,
-    /** Replicas that hold an older value than another replica. */
+    /** Replicas that hold an older value than another replica, in a cluster of the usual size. */
     replicasBehind: ({ nodes }) => {
-      const held = nodes.slice(0, replicas).map(({ durable }) => durable.held);
+      const held = nodes.slice(0, USUAL_REPLICAS).map(({ durable }) => durable.held);
       return held.filter((one) => held.some((other) => isNewer(other, one))).length;
     },
     /** How many values stand-ins are still keeping for other replicas. */
     hintsKept: ({ nodes }) => nodes.reduce((sum, { durable }) => sum + durable.hints.length, 0),
   },
-  example: (broken, _size, overrides) => {
+  example: (broken, replicas = USUAL_REPLICAS, overrides) => {
     const isSloppy = broken === 'sloppyQuorum';
     const hasTwoWriters = broken === 'versionIsNotAsked';
-    const chosen = { ...options, ...optionsOfRule[broken ?? ''], ...overrides };
+    const chosen = { ...options, ...majorities(replicas), ...optionsOfRule[broken ?? ''], ...overrides };
     const { standIns } = chosen;
     const read = { kind: 'read' } as const;
     const setup: Setup<QuorumRegister> = {
       protocol: quorumRegister({ replicas, ...chosen }),
-      size: 5 + standIns,
+      size: replicas + standIns + 2,
       budget: { ...noFaults, fires: standIns > 0 ? 1 : 0 },
       requests: [
-        ...Array.from({ length: 3 + standIns }, () => []),
+        ...Array.from({ length: replicas + standIns }, () => []),
         hasTwoWriters ? [{ kind: 'write', value: 'x' }, read] : [{ kind: 'write', value: 'x' }],
         hasTwoWriters ? [{ kind: 'write', value: 'y' }] : isSloppy ? [read] : [read, read],
       ],
-      sheltered: [3 + standIns, 4 + standIns],
+      sheltered: [replicas + standIns, replicas + standIns + 1],
       comparesHistory: true,
     };
     return {
@@ -107,7 +121,7 @@ export const quorumRegisterEntry: CatalogEntry<QuorumRegister> = {
       // keeps the search short.
       ...((isSloppy || hasTwoWriters) && { within: isOneAtATime, bounds: ['one operation at a time'] }),
       // With stand-ins, the replicas are not interchangeable, because each stand-in stands in for a particular replica.
-      ...(standIns === 0 && { symmetry: { groups: [[0, 1, 2]], renaming } }),
+      ...(standIns === 0 && { symmetry: { groups: [Array.from({ length: replicas }, (_, node) => node)], renaming } }),
       withoutIdlePackets,
       timed: { link: { latency: [2, 10], loss: 0.2, duplication: 0.1 }, thinkTime: [0, 20] },
       invariants: [linearizability],

@@ -3,6 +3,7 @@ import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
 import { filterPackets } from '#protocols/kit/families/filter-packets.ts';
 import type { Move } from '#simulator/move.ts';
 import { noFaults, type Budget, type Setup, type World } from '#simulator/world.ts';
+import { assessRaft } from './assess.ts';
 import { causeInRaft } from './cause.ts';
 import { movesOfFigure8 } from './figure-8.ts';
 import { committedEntryInvariants, raftInvariants } from './invariants.ts';
@@ -51,31 +52,37 @@ function withoutIdlePackets(world: World<Raft>): World<Raft> {
   });
 }
 
-/** The requests of each client when no rule is switched off. */
-const options: { readonly clients: readonly (readonly string[])[] } = { clients: [['x']] };
+const options = {
+  /** The requests of each client when no rule is switched off. */
+  clients: [['x']] as readonly (readonly string[])[],
+  shortestTimeout: 150,
+  longestTimeout: 300,
+};
+
+/**
+ * How many messages a search lets be in flight. A leader has to be able to send to every follower while each of them
+ * still has a message under way. With fewer, a large cluster could commit nothing, and would seem safe without any rule.
+ */
+const mostInFlight = (servers: number): number => Math.max(4, 2 * (servers - 1));
 
 /**
  * For each rule, a setup that is just large enough to show what goes wrong without it. Two timer firings allow two
  * elections, or an election and a heartbeat.
  */
-function setupWithout(
-  broken: RaftBrokenRule | undefined,
-  servers: number,
-  asked: typeof options.clients | undefined,
-): Setup<Raft> {
+function setupWithout(chosen: RaftOptions, asked: typeof options.clients | undefined): Setup<Raft> {
   // Elections go wrong without a client too, and the search is shorter then.
   const clients = asked ?? [];
-  switch (broken) {
+  switch (chosen.broken) {
     case 'quorumIsHalf':
-      return raftSetup({ servers: 4, broken }, { fires: 2 }, ...clients);
+      return raftSetup({ ...chosen, servers: 4 }, { fires: 2 }, ...clients);
     case 'votesAreNotSaved':
-      return raftSetup({ servers, broken }, { fires: 2, crashes: 1 }, ...clients);
+      return raftSetup(chosen, { fires: 2, crashes: 1 }, ...clients);
     case 'acksOfOtherTermsCount':
-      return raftSetup({ servers, broken }, { fires: 3 }, ...clients);
+      return raftSetup(chosen, { fires: 3 }, ...clients);
     case 'commitsOldTerms':
-      return raftSetup({ servers: 5, broken }, { fires: 5 }, ['x'], ['y']);
+      return raftSetup({ ...chosen, servers: 5 }, { fires: 5 }, ['x'], ['y']);
     default:
-      return raftSetup({ servers, broken }, { fires: 2 }, ...(asked ?? options.clients));
+      return raftSetup(chosen, { fires: 2 }, ...(asked ?? options.clients));
   }
 }
 
@@ -119,7 +126,7 @@ export const raftEntry: CatalogEntry<Raft> = {
     acksOfOtherTermsCount: 'Votes and acknowledgements of an earlier term are counted in this one.',
     commitsOldTerms: 'A leader calls an entry of an earlier term committed as soon as a majority holds it.',
   },
-  sizes: [3, 5, 7],
+  sizes: [3, 2, 4, 5, 6, 7],
   observations: {
     leaders: (world) => leadersOf(world).length,
     /** The largest number of servers that lead the same term. */
@@ -149,19 +156,27 @@ export const raftEntry: CatalogEntry<Raft> = {
     committedEntryLost: (world) => committedEntryInvariants.some(({ violation }) => violation(world)),
   },
   options,
+  optionFields: {
+    shortestTimeout: { label: 'Shortest election timeout', range: [1, 100_000] },
+    longestTimeout: { label: 'Longest election timeout', range: [1, 100_000] },
+  },
+  assess: assessRaft,
   cause: causeInRaft,
   harmfulRuns: { commitsOldTerms: movesOfFigure8 },
   example: (broken, size = 3, overrides) => {
     const rule = broken as RaftBrokenRule | undefined;
-    const setup = setupWithout(rule, size, overrides?.['clients'] as typeof options.clients | undefined);
+    const { shortestTimeout, longestTimeout } = { ...options, ...overrides };
+    const chosen = { servers: size, broken: rule, electionTimeout: () => [shortestTimeout, longestTimeout] as const };
+    const most = mostInFlight(size);
+    const setup = setupWithout(chosen, overrides?.['clients'] as typeof options.clients | undefined);
     return {
       setup,
-      // With all rules in place, the search covers everything that two timer firings can cause, as long as no more than
-      // four messages are in flight at once. Without a rule, it finds a violation long before it has seen that many
+      // With all rules in place, the search covers everything that two timer firings can cause, as long as only a
+      // few messages are in flight at once. Without a rule, it finds a violation long before it has seen that many
       // states.
       ...(!rule && {
-        within: ({ network }) => network.length <= 4,
-        bounds: ['at most four messages under way at once'],
+        within: ({ network }) => network.length <= most,
+        bounds: [`at most ${most === 4 ? 'four' : most} messages under way at once`],
       }),
       ...(rule !== 'acksOfOtherTermsCount' && { withoutIdlePackets }),
       timed: { link: { latency: [5, 15], loss: 0.02, duplication: 0.02 }, faults: crashAndCut, thinkTime: [100, 300] },

@@ -16,7 +16,7 @@ import {
 } from './server.ts';
 
 /** The time between two heartbeats. It must be far below the election timeout. */
-const HEARTBEAT_MS = 50;
+export const HEARTBEAT_MS = 50;
 
 /**
  * Sends every follower the entries that it may be missing, which are often none. If a message is lost, the next

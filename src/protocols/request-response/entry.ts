@@ -61,6 +61,10 @@ export const requestResponseEntry: CatalogEntry<RequestResponse> = {
     keyNotSavedWithWork: 'The key is saved in a second step, after the charge: a crash between loses it.',
   },
   options,
+  optionFields: {
+    retries: { label: 'Retries of the customer' },
+    answersLater: { label: 'The shop charges and answers in two steps' },
+  },
   observations: {
     /** How often the shop has charged somebody. */
     charges: ({ nodes }) => nodes[server]?.durable.charges.length ?? 0,

@@ -45,6 +45,7 @@ export const zooKeeperEntry: CatalogEntry<ZooKeeper> = {
   brokenRules,
   /** `holder` is the client that holds the lock at the start, or 0 for none. */
   options: { holder: 0 },
+  optionFields: { holder: { label: 'Client that starts with the lock (0 for none)', range: [0, 3] } },
   observations: {
     /**
      * The largest number of clients woken by a single deletion, counting only those whose notice is still in flight.

@@ -13,7 +13,9 @@ interface FaultsPartProps {
 /** Everything that is wrong with the cluster at the moment. A tap on a fault repairs it. Above the faults stands what they lead to. */
 export function FaultsPart({ model, progress: { setUp, run } }: FaultsPartProps) {
   const world = run.kept()[model.cursor.value]?.world ?? run.before();
-  const faults = activeFaults(setUp, world, model.pastHere());
+  // A question needs the room. It explains its answer itself, and the odd lost message plays no part in it.
+  const isAsked = model.asked.value !== null;
+  const faults = activeFaults(setUp, world, model.pastHere()).filter(({ ends }) => !isAsked || ends === undefined);
   if (faults.length === 0) return null;
   const repair = (fault: ActiveFault) => {
     model.act(fault);
@@ -21,9 +23,7 @@ export function FaultsPart({ model, progress: { setUp, run } }: FaultsPartProps)
   };
   const { entry, settings } = setUp;
   const [usual = 0] = entry.sizes ?? [];
-  // The answer to a question must not be given away before the reader has guessed.
-  const isOpen = model.asked.value?.isAnswered === false;
-  const cause = isOpen || settings.broken ? null : entry.cause?.(world, settings.size ?? usual);
+  const cause = isAsked || settings.broken ? null : entry.cause?.(world, settings.size ?? usual);
   return (
     <>
       {cause && <p class={styles.cause}>{cause}</p>}

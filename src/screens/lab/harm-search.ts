@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals';
+import { healthyNetwork } from '#lab/settings.ts';
 import { harmfulRun } from '#lab/unlucky-run.ts';
 import type { Move } from '#simulator/move.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';
@@ -7,7 +8,7 @@ import type { LabState } from './lab-state.ts';
 /** A phone tries this many in some ten seconds. */
 const SEEDS_TRIED = 20_000;
 
-/** Finds and shows runs in which the rule that is switched off does harm. */
+/** Finds and shows runs in which the rule that is switched off, or an unsafe set-up, does harm. */
 export function createHarmSearch({ entries, settings, fault, progress, looked, begin, show }: LabState) {
   /** Whether seeds are being tried. */
   const isSearching = signal(false);
@@ -15,10 +16,24 @@ export function createHarmSearch({ entries, settings, fault, progress, looked, b
   /** Shows a run from its beginning. */
   const showHarm = (script: readonly string[], made: readonly Move<AnyProtocol>[] = [], seed?: number): void => {
     const { protocol, broken, seed: own } = settings.peek();
-    begin({ protocol, broken, seed: seed ?? own, rounds: 1, script });
+    begin({ protocol, broken, seed: seed ?? own, rounds: 1, script, ...healthyNetwork });
+    showFromStart(made);
+  };
+
+  const showFromStart = (made: readonly Move<AnyProtocol>[]): void => {
     for (const move of made) progress.peek()?.run.make(move);
     show();
     looked.value = -1;
+  };
+
+  /** Shows the run that breaks an unsafe set-up, in the reader's own cluster. */
+  const showUnsafeRun = (): void => {
+    const assessment = progress.peek()?.setUp.assessment;
+    if (assessment?.kind !== 'unsafe') return;
+    const { protocol, size, options, seed } = settings.peek();
+    begin({ protocol, size, options, seed, rounds: 1, ...healthyNetwork });
+    const setup = progress.peek()?.setUp.setup;
+    if (setup) showFromStart(assessment.breakingRun(setup));
   };
 
   /** Looks for another run. If the reader changes the settings in the meantime, the search ends without a word. */
@@ -46,5 +61,5 @@ export function createHarmSearch({ entries, settings, fault, progress, looked, b
     else fault.value = 'None of the other runs that were tried breaks it. It takes an unlucky order of events.';
   };
 
-  return { isSearching, showHarm, findHarm };
+  return { isSearching, showHarm, showUnsafeRun, findHarm };
 }

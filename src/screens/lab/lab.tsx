@@ -8,8 +8,13 @@ import { createLabModel, type LabModel } from './lab-model.ts';
 import { settingsIn } from './settings-link.ts';
 import { linkText } from '#lab/settings-text.ts';
 
+interface LabProps {
+  /** Tells the page which protocol is on the table, by its name. */
+  readonly onProtocol: (name: string | undefined) => void;
+}
+
 /** The lab itself, once all protocols have been loaded. */
-export function Lab() {
+export function Lab({ onProtocol }: LabProps) {
   const { content } = useServices();
   const [loaded, setLoaded] = useState<{ readonly model: LabModel; readonly whatIfs: readonly WhatIf[] } | null>(null);
   const [isUnavailable, setUnavailable] = useState(false);
@@ -31,6 +36,8 @@ export function Lab() {
     load().catch(() => setUnavailable(true));
   }, []);
   useAddress(loaded?.model);
+  const protocol = loaded?.model.settings.value.protocol;
+  useEffect(() => onProtocol(loaded?.model.entries.find(({ id }) => id === protocol)?.name), [protocol]);
   if (isUnavailable) return <p>The protocols are not on this device, and there is no network to fetch them.</p>;
   return loaded && <Bench {...loaded} hasMotion={hasMotion} />;
 }

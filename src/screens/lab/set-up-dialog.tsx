@@ -3,6 +3,7 @@ import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { ReferenceLinks } from '#features/reading/reference-links.tsx';
+import { ClusterOptions } from './cluster-options.tsx';
 import { KeepPart } from './keep-part.tsx';
 import type { LabModel } from './lab-model.ts';
 import type { RunProgress } from './lab-state.ts';
@@ -10,7 +11,7 @@ import { labSetUp } from '#lab/lab-set-up.ts';
 import { LabNumber } from './lab-number.tsx';
 import styles from './lab-screen.module.css';
 import { LabSelect } from './lab-select.tsx';
-import { firstSettings, limits, type LabSettings } from '#lab/settings.ts';
+import { firstSettings, healthyNetwork, limits, type LabSettings } from '#lab/settings.ts';
 import { SurroundingsPart } from './surroundings-part.tsx';
 
 interface SetUpDialogProps {
@@ -33,7 +34,7 @@ export function SetUpDialog({ model, progress, isOpen, onClose }: SetUpDialogPro
         </Button>
       }
     >
-      <Cluster model={model} />
+      <Cluster model={model} onClose={onClose} />
       <SurroundingsPart model={model} setUp={progress.setUp} />
       <KeepPart model={model} progress={progress} />
     </Dialog>
@@ -43,11 +44,10 @@ export function SetUpDialog({ model, progress, isOpen, onClose }: SetUpDialogPro
 const SOUND = '';
 
 /** The protocol, the rule that it lacks, how many nodes it has, and the seed that decides all chance. */
-function Cluster({ model }: Pick<SetUpDialogProps, 'model'>) {
+function Cluster({ model, onClose }: Pick<SetUpDialogProps, 'model' | 'onClose'>) {
   const { newSeed } = useServices();
   const settings = model.settings.value;
   const entry = model.entries.find(({ id }) => id === settings.protocol);
-  const { sizes } = entry ?? {};
   return (
     <>
       <LabSelect
@@ -57,15 +57,10 @@ function Cluster({ model }: Pick<SetUpDialogProps, 'model'>) {
         onChange={(protocol) => model.change(firstOf(protocol))}
       />
       {entry && Object.keys(entry.brokenRules).length > 0 && <Rules model={model} entry={entry} />}
+      {entry && settings.broken === undefined && (
+        <ClusterOptions key={entry.id} model={model} entry={entry} onRunShown={onClose} />
+      )}
       <div class={styles.fields}>
-        {sizes && sizes.length > 1 && settings.broken === undefined && (
-          <LabSelect
-            label="Servers"
-            options={sizes.map((size) => [String(size), String(size)])}
-            value={String(settings.size ?? sizes[0])}
-            onChange={(size) => model.change({ ...settings, size: Number(size) })}
-          />
-        )}
         <LabNumber
           label="Seed"
           value={settings.seed}
@@ -76,7 +71,6 @@ function Cluster({ model }: Pick<SetUpDialogProps, 'model'>) {
         <Button onClick={() => model.change({ ...settings, seed: newSeed() % 100_000 })}>Another seed</Button>
       </div>
       <p class="quiet">The seed decides everything that happens by chance. The same seed always gives the same run.</p>
-      {entry && settings.broken === undefined && <Options model={model} entry={entry} />}
       {entry && <p class="quiet">Described in: {entry.source}</p>}
       <ReferenceLinks of={{ protocol: settings.protocol }} />
     </>
@@ -91,7 +85,7 @@ function Rules({ model, entry }: { readonly model: LabModel; readonly entry: Cat
       <LabSelect
         label="Rules"
         options={[
-          [SOUND, 'All of them hold'],
+          [SOUND, 'None is switched off'],
           ...Object.entries(entry.brokenRules).map(([rule, words]) => [rule, `Broken: ${words}`] as const),
         ]}
         value={settings.broken ?? SOUND}
@@ -104,10 +98,10 @@ function Rules({ model, entry }: { readonly model: LabModel; readonly entry: Cat
 
 /** A rule that is missing shows best in the cluster of the example, so that is the one to begin with. */
 const withRule = ({ protocol, seed }: LabSettings, rule: string): LabSettings =>
-  rule === SOUND ? { ...firstOf(protocol), seed } : { protocol, seed, broken: rule };
+  rule === SOUND ? { ...firstOf(protocol), seed } : { protocol, seed, broken: rule, ...healthyNetwork };
 
 const firstOf = (protocol: string): LabSettings =>
-  protocol === firstSettings.protocol ? firstSettings : { protocol, seed: 1 };
+  protocol === firstSettings.protocol ? firstSettings : { protocol, seed: 1, ...healthyNetwork };
 
 /** The nodes, if they are others than with all rules, because a cluster that shrinks by itself looks like a mistake. */
 function otherNodes(entry: CatalogEntry, settings: LabSettings): string | null {
@@ -117,43 +111,3 @@ function otherNodes(entry: CatalogEntry, settings: LabSettings): string | null {
   });
   return now === usual || now === undefined ? null : now;
 }
-
-/** The sound protocol's own options, as far as they are numbers or yes and no: a rule that is missing has its own. */
-function Options({ model, entry }: { readonly model: LabModel; readonly entry: CatalogEntry }) {
-  const settings = model.settings.value;
-  const options = Object.entries(entry.options ?? {}).filter(([, own]) => typeof own !== 'string');
-  const set = (name: string, value: unknown) =>
-    model.change({ ...settings, options: { ...settings.options, [name]: value } });
-  if (options.length === 0) return null;
-  return (
-    <div class={styles.fields}>
-      {options.map(([name, own]) => {
-        const value = settings.options?.[name] ?? own;
-        if (typeof value === 'boolean')
-          return (
-            <label key={name} class={styles.tick}>
-              <input type="checkbox" checked={value} onChange={() => set(name, !value)} />
-              <span>{optionWords(name)}</span>
-            </label>
-          );
-        if (typeof value === 'number')
-          return (
-            <LabNumber
-              key={name}
-              label={optionWords(name)}
-              value={value}
-              range={[0, 20]}
-              onChange={(next) => set(name, next)}
-            />
-          );
-        return null;
-      })}
-    </div>
-  );
-}
-
-/** "writesBack" is "Writes back". */
-const optionWords = (name: string): string => {
-  const words = name.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
-  return words.charAt(0).toUpperCase() + words.slice(1);
-};

@@ -1,6 +1,7 @@
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
 import type { LabModel } from './lab-model.ts';
 import type { RunProgress } from './lab-state.ts';
 import styles from './lab-screen.module.css';
@@ -16,9 +17,12 @@ interface VerdictPartProps {
   readonly progress: RunProgress;
 }
 
-/** What went wrong, if something did. If a rule is missing, it also offers a run in which that does harm. */
+/** What went wrong, if something did. If a rule is missing or the set-up is unsafe, it also offers a run in which that does harm. */
 export function VerdictPart({ model, progress: { setUp, run } }: VerdictPartProps) {
   const { searches } = useServices();
+  const words = useRef<HTMLParagraphElement>(null);
+  /** A button that has put a run on the table disappears, so the focus goes to the sentence about that run. */
+  const focusWords = () => void setTimeout(() => words.current?.focus({ preventScroll: true }));
   const violation = run.violation();
   const { protocol, broken } = setUp.settings;
   const missing = setUp.entry.brokenRules[broken ?? ''];
@@ -34,14 +38,16 @@ export function VerdictPart({ model, progress: { setUp, run } }: VerdictPartProp
     const question = { protocol, broken, limit: MOST_WORLDS };
     void searches.run(question, { signal: search.signal, onProgress: () => undefined }).then((outcome) => {
       if (outcome.kind === 'found' && model.progress.peek()?.run === run && run.count() === 0)
-        model.showHarm(outcome.script);
+        model.showHarm([], outcome.path);
     });
     return () => search.abort();
   }, [protocol, broken]);
   // A verdict would first give away the answer to a question, and then repeat it and cover the table on a phone.
   const asked = model.asked.value;
   const isInQuestion = asked !== null && (!asked.isAnswered || run.now() <= asked.whatIf.until);
-  if (isInQuestion || (!isSeen && missing === undefined)) return null;
+  const { assessment } = setUp;
+  const warning = assessment?.kind === 'sound' || asked !== null ? null : assessment;
+  if (isInQuestion || (!isSeen && missing === undefined && warning === null)) return null;
   return (
     <section class={styles.verdict} data-tone={isSeen ? 'bad' : 'plain'} aria-label="What is checked">
       {isSeen ? (
@@ -50,23 +56,27 @@ export function VerdictPart({ model, progress: { setUp, run } }: VerdictPartProp
             <b>{violation.why.replace(/\.$/, '')}.</b> That breaks the rule “{violation.invariant}”.
           </p>
           {violation.history && (
-            <>
+            <Disclosure summary="What the clients saw">
               <p>{violation.history.words}</p>
               <History violation={violation.history} names={setUp.names} />
-            </>
+            </Disclosure>
           )}
           {place >= 0 && model.cursor.value > place && (
             <Button onClick={() => model.seek(place)}>Show the moment</Button>
           )}
         </>
       ) : (
-        <p>
-          A rule is broken: {missing}{' '}
-          {violation ? 'Run it to see what that leads to.' : 'So far, this has done no harm.'}
+        <p ref={words} tabIndex={-1}>
+          {warning ? `${warning.kind === 'unsafe' ? 'Unsafe: ' : ''}${warning.text}` : `A rule is broken: ${missing}`}
+          {violation ? ' Run it to see what that leads to.' : !warning && ' So far, this has done no harm.'}
         </p>
       )}
-      {missing !== undefined && !model.isPlaying.value && (
-        <Button isOff={model.isSearching.value} onClick={() => void findAnother(model)}>
+      {warning?.kind === 'unsafe' && !violation && (
+        <Button onClick={() => (model.showUnsafeRun(), focusWords())}>Show the run that breaks it</Button>
+      )}
+      {/* While a run that breaks it is being watched, the table needs the room. */}
+      {missing !== undefined && !model.isPlaying.value && (isSeen || !violation) && (
+        <Button isOff={model.isSearching.value} onClick={() => void findAnother(model).then(focusWords)}>
           {model.isSearching.value ? 'Trying other runs' : 'Find another run that breaks it'}
         </Button>
       )}

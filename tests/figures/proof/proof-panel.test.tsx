@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { figureClaims } from '#authoring/prove/figure-claims.ts';
 import { ProofPanel } from '#figures/proof/proof-panel.tsx';
 import type { SearchOutcome } from '#services/simulation/search-service.ts';
 import { ServicesContext } from '#services/services.ts';
@@ -39,7 +40,7 @@ const found: SearchOutcome = {
   invariant: 'Charged at most once',
   why: 'a payment of 20 was charged more than once',
   moves: ['Customer pays 20', 'Customer’s request times out'],
-  script: ['Customer asks: pay 20', 'Customer’s retry timer fires'],
+  path: [],
   states: 23,
 };
 const holds: SearchOutcome = {
@@ -156,4 +157,19 @@ test('if the code of the search cannot be loaded, the panel says so, and the rea
   await press('Can the customer be charged twice?');
   await end(holds);
   expect(text()).toContain('No, not in any');
+});
+
+test('a stored answer needs no search, and says where its limits were tighter than those of the figure', async () => {
+  const { simulation } = figureClaims(process.cwd()).find(({ section }) => section === 'raft-elects-a-leader')!;
+  const services = fakeServices();
+  render(
+    <ServicesContext.Provider value={services}>
+      <ProofPanel question={simulation} />
+    </ServicesContext.Provider>,
+  );
+  await press('Can a committed entry be lost?');
+  await waitFor(() => expect(text()).toContain('although the search had tighter limits than this run.'));
+  expect(text()).toContain('it does not cover runs that lose many of them');
+  expect(text()).toContain('Timers fire 3 times in the run above, which is more than the search allowed.');
+  expect(services.searches.asked).toEqual([]);
 });

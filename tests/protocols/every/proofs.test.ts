@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { evidenceFaults, findEvidence } from '#authoring/prove/evidence.ts';
 import { catalog } from '#protocols/catalog.ts';
 import type { Example } from '#protocols/kit/catalog-entry.ts';
 import { apply, initialWorld } from '#simulator/apply.ts';
@@ -33,12 +34,18 @@ function harmfulRun(example: Example<AnyProtocol>): string {
 }
 
 describe.each(Object.entries(catalog))('%s', async (id, load) => {
-  const { example, brokenRules } = await load();
+  const entry = await load();
+  const { example, brokenRules } = entry;
   const { rulesNotSearched = [] } = expectationsOf(id);
   const searched = Object.keys(brokenRules).filter((rule) => !rulesNotSearched.includes(rule));
 
   it('keeps its invariants in an example that is small enough for a phone to prove it', () => {
     expect(harmfulRun(example())).toBe('');
+  });
+
+  it('can do its job within the bounds of that proof, and breaks within them if it is weakened', () => {
+    const claim = { entry, variation: {}, example: example() };
+    expect(evidenceFaults(claim, findEvidence(claim))).toEqual([]);
   });
 
   it.each(searched)('can break an invariant if a rule is missing: %s', (rule) => {

@@ -251,7 +251,13 @@ test('another protocol, another rule or another seed starts a new run, and chang
   choose('Protocol', 'quorum-register');
   choose('Rules', 'noWriteBack');
   fireEvent.click(button('Another seed'));
-  expect(settingsIn(location.hash)).toEqual({ protocol: 'quorum-register', broken: 'noWriteBack', seed: 1 });
+  expect(settingsIn(location.hash)).toEqual({
+    protocol: 'quorum-register',
+    broken: 'noWriteBack',
+    seed: 1,
+    loss: 0,
+    duplication: 0,
+  });
   expect(moment()).toBe('Time 0.00 · move 0');
 });
 

@@ -88,6 +88,9 @@ async function searched(question: SearchQuestion) {
 for (const [protocol, broken, name] of [
   ['request-response', 'noIdempotencyKey', 'Charged at most once'],
   ['lease-lock', 'noFencingToken', 'Mutual exclusion at the store'],
+  // In these two runs, two messages that are under way have the same sentence.
+  ['quorum-register', 'noWriteBack', 'Linearizability'],
+  ['session-reads', 'tokenIgnoresReads', 'Monotonic reads'],
   ['pn-counter', 'oneNumberGoesBothWays', 'Replicas that saw the same updates agree'],
 ] as const) {
   test(`whoever takes a rule away sees the shortest run that breaks “${name}”, from its beginning to its last move`, async () => {
@@ -98,7 +101,7 @@ for (const [protocol, broken, name] of [
     const outcome = await searched(search!.question);
     if (outcome.kind !== 'found') throw new Error(`The search of ${protocol} ended as ${outcome.kind}.`);
     search!.end(outcome);
-    await waitFor(() => expect(progressOf(model).run.past().made.length).toBe(outcome.script.length));
+    await waitFor(() => expect(progressOf(model).run.past().made.length).toBe(outcome.path.length));
     const { run } = progressOf(model);
     expect(model.fault.value).toBeNull();
     expect(model.cursor.value).toBe(-1);
@@ -131,5 +134,7 @@ test('another run that breaks the rule is found on request', async () => {
   fireEvent.click(screen.getByRole('button', { name: 'Find another run that breaks it' }));
   await waitFor(() => expect(progressOf(model).run.violation()?.invariant).toBe('Mutual exclusion at the store'));
   expect(model.settings.value.seed).toBeGreaterThan(1);
+  await waitFor(() => expect(document.activeElement?.textContent).toContain('Run it to see what that leads to.'));
+  model.seek(Infinity);
   await screen.findByRole('button', { name: 'Find another run that breaks it' });
 });

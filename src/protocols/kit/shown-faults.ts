@@ -2,7 +2,7 @@
  * Makes a search allow the faults that the learner has just seen in a figure. Otherwise, the search could call
  * something impossible that the figure has shown.
  */
-import type { Example } from '#protocols/kit/catalog-entry.ts';
+import type { Example } from './catalog-entry.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';
 import { scriptLine } from '#simulator/script-line.ts';
 import type { Budget } from '#simulator/world.ts';

@@ -1,0 +1,96 @@
+/**
+ * Answers the questions of the figures ahead of time. What the searches found is kept in `figure-results.json`, so that
+ * tests only have to replay it. The app gets the answers that a phone could not find itself.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { DEVICE_LIMIT } from '#figures/proof/figure-question.ts';
+import type { StoredAnswer } from '#figures/proof/stored-answer.ts';
+import { answerOf } from '#protocols/kit/search-answer.ts';
+import { evidenceFaults, findEvidence, isHarmful, replayed, runText, searchFor, type Evidence } from './evidence.ts';
+import { figureClaims, fingerprintOf, type FigureClaim } from './figure-claims.ts';
+
+const RESULTS = 'authoring/prove/figure-results.json';
+const ANSWERS = 'src/figures/proof/stored-answers.json';
+const MOST_WORLDS = 400_000;
+
+export type FigureResult = { readonly fingerprint: string; readonly states: number } & (
+  | { readonly kind: 'found'; readonly run: string }
+  | ({ readonly kind: 'holds'; readonly depth: number } & Evidence)
+  | { readonly kind: 'unknown' }
+);
+type Results = Readonly<Record<string, FigureResult>>;
+
+export const readResults = (root: string): Results => JSON.parse(readFileSync(join(root, RESULTS), 'utf8')) as Results;
+
+function resultOf(claim: FigureClaim): FigureResult {
+  const { example } = claim;
+  const result = searchFor(example, isHarmful(example), MOST_WORLDS);
+  const found = { fingerprint: fingerprintOf(claim), states: result.states };
+  if (result.kind === 'unknown') return { kind: 'unknown', ...found };
+  if (result.kind === 'found') return { kind: 'found', ...found, run: runText(example, result.path) };
+  return { kind: 'holds', ...found, depth: result.depth, ...findEvidence(claim) };
+}
+
+/** What is wrong with the stored result of a figure. This replays runs, and does not search. */
+export function resultFaults(claim: FigureClaim, result: FigureResult | undefined): readonly string[] {
+  if (result?.fingerprint !== fingerprintOf(claim)) return ['the figure or its protocol has changed since the search'];
+  if (result.kind === 'unknown') return ['the search gave up, so ask a smaller question'];
+  if (result.kind === 'holds')
+    return claim.simulation.breaks === undefined
+      ? evidenceFaults(claim, result)
+      : ['the search denies what the figure shows'];
+  const end = replayed(claim.example, result.run);
+  return end && isHarmful(claim.example)(end.world) ? [] : ['the stored run breaks nothing'];
+}
+
+/** The answers to those questions that differ from what a phone would ask, or that are too large for it. */
+export function storedAnswers(
+  claims: readonly FigureClaim[],
+  results: Results,
+): Readonly<Record<string, StoredAnswer>> {
+  return Object.fromEntries(
+    claims.flatMap((claim) => {
+      const result = results[claim.key];
+      if (!result || result.kind === 'unknown') return [];
+      if (claim.notes.length === 0 && result.states < DEVICE_LIMIT) return [];
+      const { example, entry, variation, notes, isNarrower } = claim;
+      const { states } = result;
+      const searched =
+        result.kind === 'found'
+          ? ({ kind: 'found', states, path: replayed(example, result.run)?.path ?? [] } as const)
+          : ({ kind: 'impossible', states, depth: result.depth, edges: 0 } as const);
+      const answer = answerOf(example, searched);
+      if (answer.kind === 'holds') return [[claim.key, { ...answer, notes, isNarrower }] as const];
+      const missing = entry.brokenRules[variation.broken ?? ''];
+      const { path: _, ...found } = answer;
+      return [[claim.key, { ...found, ...(missing !== undefined && { missing }) }] as [string, StoredAnswer]];
+    }),
+  );
+}
+
+/** Searches the figures whose results are missing or stale. Returns whether all are settled. */
+export function settleFigures(root: string): boolean {
+  const claims = figureClaims(root);
+  const before = readResults(root);
+  const results: Record<string, FigureResult> = {};
+  const write = (file: string, json: unknown) => writeFileSync(join(root, file), `${JSON.stringify(json, null, 2)}\n`);
+  let isSettled = true;
+  for (const claim of claims) {
+    // Several figures may ask the same question.
+    const known = [...Object.values(results), ...Object.values(before)];
+    const fingerprint = fingerprintOf(claim);
+    const kept = known.find((each) => each.fingerprint === fingerprint && resultFaults(claim, each).length === 0);
+    const result = (results[claim.key] = kept ?? resultOf(claim));
+    if (kept) continue;
+    const faults = resultFaults(claim, result);
+    console.log(`${claim.section} (${claim.key}): ${result.kind}, ${result.states.toLocaleString('en')} states`);
+    for (const fault of faults) console.error(`  ${fault}`);
+    isSettled &&= faults.length === 0;
+    // The searches take minutes, so a run that is interrupted keeps what it has found.
+    write(RESULTS, { ...before, ...results });
+  }
+  write(RESULTS, results);
+  write(ANSWERS, storedAnswers(claims, results));
+  return isSettled;
+}

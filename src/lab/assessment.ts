@@ -1,0 +1,31 @@
+/** What a protocol says about the size, options and network that the reader has chosen. */
+import type { Assessment, CatalogEntry, ExampleOptions } from '#protocols/kit/catalog-entry.ts';
+import { variationFault } from '#protocols/kit/variation.ts';
+import type { LabSettings } from './settings.ts';
+
+export const sizeOf = (entry: CatalogEntry, settings: LabSettings): number => settings.size ?? entry.sizes?.[0] ?? 0;
+
+/** All options of the protocol, with the reader's values in place of the defaults. */
+export const optionsOf = (entry: CatalogEntry, settings: LabSettings): ExampleOptions => ({
+  ...entry.options,
+  ...entry.optionsFor?.(sizeOf(entry, settings)),
+  ...settings.options,
+});
+
+/** `null` if the protocol has nothing to say, or if the settings name a size or an option that it does not have. */
+export function assessmentOf(entry: CatalogEntry, settings: LabSettings): Assessment | null {
+  if (entry.assess === undefined || variationFault(entry, settings)) return null;
+  const assessment = entry.assess({
+    size: sizeOf(entry, settings),
+    options: optionsOf(entry, settings),
+    latency: settings.latency ?? entry.example().timed.link.latency,
+  });
+  // A rule that is switched off has a cluster and an explanation of its own.
+  return settings.broken === undefined || assessment.kind === 'invalid' ? assessment : null;
+}
+
+/** Why the set-up does not take these settings, or `null` if it does. */
+export function refusalOf(entry: CatalogEntry, settings: LabSettings): string | null {
+  const assessment = assessmentOf(entry, settings);
+  return assessment?.kind === 'invalid' || assessment?.kind === 'impossible' ? assessment.text : null;
+}

@@ -1,0 +1,72 @@
+import { useState } from 'preact/hooks';
+import { assessmentOf, optionsOf, refusalOf, sizeOf } from '#lab/assessment.ts';
+import type { LabSettings } from '#lab/settings.ts';
+import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
+import { Button } from '#ui/controls/button.tsx';
+import type { LabModel } from './lab-model.ts';
+import { LabNumber } from './lab-number.tsx';
+import styles from './lab-screen.module.css';
+import { LabSelect } from './lab-select.tsx';
+
+interface ClusterOptionsProps {
+  readonly model: LabModel;
+  readonly entry: CatalogEntry;
+  /** Called when a run has been put on the table for the reader to watch. */
+  readonly onRunShown: () => void;
+}
+
+/**
+ * The size of the cluster and the protocol's own options, with what they lead to. Values that are refused stay in their
+ * fields, because a change of another field may make them right, as when the reader raises R first and N second.
+ */
+export function ClusterOptions({ model, entry, onRunShown }: ClusterOptionsProps) {
+  const [refused, setRefused] = useState<Pick<LabSettings, 'size' | 'options'> | null>(null);
+  const settings = { ...model.settings.value, ...refused };
+  const change = (part: Pick<LabSettings, 'size' | 'options'>): void => {
+    const next = { ...settings, ...part };
+    const isRefused = refusalOf(entry, next) !== null;
+    setRefused(isRefused ? { size: next.size, options: next.options } : null);
+    if (!isRefused) model.change(next);
+  };
+  const set = (name: string, value: unknown) => change({ options: { ...settings.options, [name]: value } });
+  const values = optionsOf(entry, settings);
+  const assessment = assessmentOf(entry, settings);
+  const { sizes = [], optionFields = {}, sizeLabel = 'Servers' } = entry;
+  return (
+    <>
+      <div class={styles.fields}>
+        {sizes.length > 1 && (
+          <LabSelect
+            label={sizeLabel}
+            options={sizes.toSorted((one, other) => one - other).map((size) => [String(size), String(size)])}
+            value={String(sizeOf(entry, settings))}
+            onChange={(size) => change({ size: Number(size) })}
+          />
+        )}
+        {Object.entries(optionFields).map(([name, { label, range = [0, 20] }]) => {
+          const value = values[name];
+          return typeof value === 'number' ? (
+            <LabNumber key={name} label={label} value={value} range={range} isWhole onChange={(to) => set(name, to)} />
+          ) : (
+            <label key={name} class={styles.tick}>
+              <input type="checkbox" checked={value === true} onChange={() => set(name, !value)} />
+              <span>{label}</span>
+            </label>
+          );
+        })}
+      </div>
+      {assessment && (
+        <div class={styles.verdict} data-tone={assessment.kind === 'sound' ? 'plain' : 'bad'}>
+          <p aria-live="polite">
+            {assessment.kind === 'unsafe' && <b>Unsafe: </b>}
+            {assessment.text}
+            {refused && ' The lab keeps the last set-up that worked.'}
+          </p>
+          {assessment.kind === 'unsafe' && (
+            <Button onClick={() => (model.showUnsafeRun(), onRunShown())}>Show the run that breaks it</Button>
+          )}
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,40 @@
+/** Repeats the search of every figure, as the reader's device does it or as `npm run prove` did. */
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { isHarmful, searchFor } from '#authoring/prove/evidence.ts';
+import { figureClaims, fingerprintOf, type FigureClaim } from '#authoring/prove/figure-claims.ts';
+import { readResults } from '#authoring/prove/settle-figures.ts';
+import { DEVICE_LIMIT, shownIn } from '#figures/proof/figure-question.ts';
+import { storedAnswer } from '#figures/proof/stored-answer.ts';
+import { searching, type SearchQuestion } from '#workers/searcher.ts';
+
+const root = join(import.meta.dirname, '../../..');
+const results = readResults(root);
+const claims = figureClaims(root);
+const isStored = ({ simulation }: FigureClaim): boolean => storedAnswer(simulation) !== undefined;
+const distinct = (some: readonly FigureClaim[]) => [
+  ...new Map(some.map((each) => [fingerprintOf(each), each])).values(),
+];
+
+test.each(distinct(claims.filter(isStored)))('the stored answer in $section is what a search finds ($key)', (claim) => {
+  const { kind, states } = results[claim.key]!;
+  expect(searchFor(claim.example, isHarmful(claim.example), states + 1)).toMatchObject({
+    kind: kind === 'holds' ? 'impossible' : 'found',
+    states,
+  });
+});
+
+test.each(distinct(claims.filter((claim) => !isStored(claim))))(
+  'a phone settles the question in $section by itself ($key)',
+  async ({ key, simulation }) => {
+    const steps = searching({ ...simulation, shown: shownIn(simulation), limit: DEVICE_LIMIT } as SearchQuestion);
+    let step = await steps.next();
+    while (!step.done) step = await steps.next();
+    const { kind, states } = results[key]!;
+    expect(step.value).toMatchObject(
+      kind === 'holds'
+        ? { kind, states, hasFewerFaults: false }
+        : { kind, ...(simulation.breaks !== undefined && { invariant: simulation.breaks }) },
+    );
+  },
+);
