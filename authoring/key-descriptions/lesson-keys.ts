@@ -53,12 +53,18 @@ export const lessonKeys = {
     nodes: 'The columns of the diagram, from left to right.',
     events: 'What happens, in order of time.',
     simulation: 'Lets the simulator make the nodes and events.',
+    timeAxis: 'Draws a time axis beside the diagram. Give one wherever the text names times.',
     shownBefore: 'How many events or steps learners see before the question.',
     prediction: 'The question that learners answer before they see the result.',
     outcome: 'What the run has shown, in two or three sentences.',
     grid: 'A table of what some servers hold, with a row for each of them.',
   },
+  timeAxis: {
+    unit: 'The unit in which the times are written.',
+    perStep: 'How many of these units make one unit of the figure’s own scale.',
+  },
   events: {
+    isInCharge: 'For the bar of a role, whether the node leads the others in it.',
     at: 'When it happens or begins, in whole units of the figure’s own scale.',
     until: 'When it ends.',
     arrives: 'When the message arrives, or is lost.',

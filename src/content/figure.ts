@@ -39,7 +39,16 @@ export const runEvent = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('restart'), at: time, node: slug, ...says }),
   z.strictObject({ kind: z.literal('pause'), at: time, node: slug, ...says }),
   z.strictObject({ kind: z.literal('resume'), at: time, node: slug, ...says }),
-  z.strictObject({ kind: z.literal('span'), at: time, until: time, node: slug, label: z.string(), ...says }),
+  z.strictObject({
+    kind: z.literal('span'),
+    at: time,
+    until: time,
+    node: slug,
+    label: z.string(),
+    /** Set if the bar shows a role: whether the node leads the others in it. */
+    isInCharge: z.boolean().optional(),
+    ...says,
+  }),
   z.strictObject({ kind: z.literal('cut'), at: time, until: time, between: z.tuple([slug, slug]), ...says }),
   z.strictObject({ kind: z.literal('clock'), at: time, node: slug, shows: z.string(), ...says }),
 ]);
@@ -55,6 +64,8 @@ export const run = z.strictObject({
     .max(5),
   events: z.array(runEvent).min(2),
   simulation: simulation.optional(),
+  /** Draws a time axis. `perStep` is how many of its units make one unit of the figure's own scale. */
+  timeAxis: z.strictObject({ unit: z.enum(['ms', 's']), perStep: z.number().min(0.001).max(1000) }).optional(),
 });
 
 export const prediction = z.strictObject({

@@ -115,3 +115,27 @@ test('the device can search every order of events offline, and either finds what
   await expect(panel.getByText(/^Yes, and the shortest way takes \d+ steps\.$/)).toBeVisible();
   expect(await violationsOn(page, { resultTypes: ['violations'] })).toEqual([]);
 });
+
+test('on a phone, the controls of a tall figure stay above the bar, and its large question has its answer ready', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const paxos = experimentsOf('5.2').find(({ path }) => path.includes('paxos-in-two-phases'));
+  if (paxos === undefined) throw new Error('the section on Paxos has no experiment');
+  await open(page, paxos.path);
+  const shown = page.getByRole('complementary', { name: 'Figure' }).getByRole('figure').first();
+  await touch.choose(page, shown.getByRole('radio'));
+  await page.getByRole('button', { name: 'Run it' }).tap();
+  const bottomOf = async (locator: Locator) => locator.evaluate((each) => each.getBoundingClientRect().bottom);
+  const bar = await page.getByRole('button', { name: 'Continue', exact: true }).boundingBox();
+  await expect.poll(() => bottomOf(shown.getByRole('button', { name: 'Next step' }))).toBeLessThan((bar?.y ?? 0) - 10);
+  await page.getByRole('button', { name: 'Continue', exact: true }).tap();
+  await page.getByRole('button', { name: 'Play the second run' }).tap();
+  await page.getByRole('button', { name: 'Continue', exact: true }).tap();
+  await page.getByRole('button', { name: 'Watch the first run again' }).tap();
+  const panel = page.getByRole('group', { name: 'Every order' });
+  await expect(panel).toContainText('ahead of time');
+  await panel.getByRole('button', { name: 'Can two different values be chosen?' }).tap();
+  await expect(panel.getByText('No, not in any of the orders that were tried.')).toBeVisible();
+});

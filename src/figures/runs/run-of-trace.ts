@@ -8,6 +8,7 @@ import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
 import type { Happening } from '#simulator/schedule.ts';
 import { nodeName } from '#simulator/node-name.ts';
 import type { NodeState, Packet, Setup, World } from '#simulator/world.ts';
+import { drawnCells } from './drawn-cells.ts';
 
 export interface TraceOptions {
   /** How many of the diagram's units of time correspond to one unit of simulated time. */
@@ -22,6 +23,13 @@ export interface TraceOptions {
   readonly hides?: readonly ('roles' | 'operations' | 'changes' | 'underWay')[];
 }
 
+interface OpenBar {
+  readonly node: NodeId;
+  readonly label: string;
+  readonly at: number;
+  readonly isInCharge?: boolean;
+}
+
 interface Drawing<P extends AnyProtocol> {
   readonly setup: Setup<P>;
   readonly options: TraceOptions;
@@ -29,7 +37,7 @@ interface Drawing<P extends AnyProtocol> {
   /** When each packet under way was sent. */
   readonly sentAt: Map<string, number>;
   /** Bars that have begun and not ended yet. The key says what the bar shows, for example `role 2`. */
-  readonly open: Map<string, { readonly node: NodeId; readonly label: string; readonly at: number }>;
+  readonly open: Map<string, OpenBar>;
   readonly cutAt: Map<string, number>;
 }
 
@@ -164,10 +172,7 @@ function followRow<P extends AnyProtocol>(
 ): void {
   if (!options.showsRows || is.status === 'down') return;
   const cellsOf = ({ durable, volatile, clock }: NodeState<P>): readonly DrawnCell[] =>
-    setup.protocol.labels.summary(durable, volatile, self, clock).row?.cells.map(({ text, tag, mark }) => ({
-      text: tag === undefined ? text : `${tag}·${text}`,
-      ...(mark === 'committed' && { isCommitted: true }),
-    })) ?? [];
+    drawnCells(setup.protocol.labels.summary(durable, volatile, self, clock));
   const cells = cellsOf(is);
   if (cells.length === 0 || JSON.stringify(cells) === JSON.stringify(cellsOf(was))) return;
   const label = cells.map(({ text, isCommitted }) => (isCommitted ? `${text} committed` : text)).join(', ');
@@ -229,13 +234,15 @@ function followRole<P extends AnyProtocol>(
   was: NodeState<P> | null,
   is: NodeState<P>,
 ): void {
-  const { role } = drawing.setup.protocol.labels;
+  const { role, summary } = drawing.setup.protocol.labels;
   const roleOf = (node: NodeState<P> | null) =>
     node === null || node.status === 'down' ? null : role(node.durable, node.volatile, self);
   const label = roleOf(is);
   if (label === roleOf(was)) return;
   closeBar(drawing, `role ${self}`, at);
-  if (label !== null && !isHidden(drawing, 'roles')) drawing.open.set(`role ${self}`, { node: self, label, at });
+  if (label === null || isHidden(drawing, 'roles')) return;
+  const { isInCharge } = summary(is.durable, is.volatile, self, is.clock);
+  drawing.open.set(`role ${self}`, { node: self, label, at, ...(isInCharge !== undefined && { isInCharge }) });
 }
 
 /** Draws each client's operation as a bar that lasts from its call to its return. */
@@ -261,13 +268,14 @@ function closeBar<P extends AnyProtocol>(drawing: Drawing<P>, key: string, until
   const bar = drawing.open.get(key);
   if (bar === undefined) return;
   drawing.open.delete(key);
-  const { node, label, at } = bar;
+  const { node, label, at, isInCharge } = bar;
   drawing.events.push({
     kind: 'span',
     at,
     until: Math.max(until, at + 1),
     node: nodeId(node),
     label,
+    ...(isInCharge !== undefined && { isInCharge }),
     text: `${nameOf(drawing, node)}: ${label}.`,
   });
 }

@@ -10,6 +10,7 @@ import type { Happening } from '#simulator/schedule.ts';
 import { scriptLine } from '#simulator/script-line.ts';
 import type { Setup, World } from '#simulator/world.ts';
 import { UNITS_A_MOVE } from '#figures/runs/diagram-time.ts';
+import { drawnCells } from '#figures/runs/drawn-cells.ts';
 import { runOfTrace } from '#figures/runs/run-of-trace.ts';
 import type { TableMove } from './table-move.ts';
 
@@ -68,10 +69,20 @@ function runOfSteps(
     // If a step also sends a message to this node, the change is drawn when the message arrives.
     const isAnEffect = (event: DrawnEvent): boolean =>
       event.kind === 'local' && drawn.some((cause) => cause.kind === 'message' && cause.to === event.node);
-    return drawn.map((event) => eventOf(event, isAnEffect(event) ? sentAt + UNITS_A_MESSAGE : sentAt, text));
+    const [was, is] = [rowsOf(board, before), rowsOf(board, after)];
+    return drawn.map((event): RunEvent => {
+      const plain = eventOf(event, isAnEffect(event) ? sentAt + UNITS_A_MESSAGE : sentAt, text);
+      if (event.kind !== 'local' || plain.kind !== 'local') return plain;
+      // A log that has changed is drawn whole, so that one sees an entry being replaced.
+      const cells = is[event.node] ?? [];
+      const hasChanged = cells.length > 0 && JSON.stringify(cells) !== JSON.stringify(was[event.node]);
+      return hasChanged ? { ...plain, cells } : plain;
+    });
   });
   return { nodes: board.names.map((name, node) => ({ id: `n${node}`, name })), events };
 }
+
+const rowsOf = (board: Board, state: unknown) => board.table(state).nodes.map(({ summary }) => drawnCells(summary));
 
 function eventOf(event: DrawnEvent, at: number, text: string): RunEvent {
   const { kind, label } = event;

@@ -32,6 +32,19 @@ export function crosses({ x1, y1, x2, y2 }: Line, { x, y, width, height }: Box):
   return Math.max(0, entersX, entersY) < Math.min(1, leavesX, leavesY);
 }
 
+/** What remains of a line if the part that runs through a box is left out, with a little room on both sides. */
+export function partsOutside(line: Line, box: Box): Line[] {
+  if (!crosses(line, box)) return [line];
+  const { x1, y1, x2, y2 } = line;
+  const [entersX, leavesX] = partWithin(x1, x2 - x1, box.x - 1, box.width + 2);
+  const [entersY, leavesY] = partWithin(y1, y2 - y1, box.y - 1, box.height + 2);
+  const [enters, leaves] = [Math.max(entersX, entersY), Math.min(leavesX, leavesY)];
+  return [
+    ...(enters > 0 ? [{ x1, y1, x2: x1 + (x2 - x1) * enters, y2: y1 + (y2 - y1) * enters }] : []),
+    ...(leaves < 1 ? [{ x1: x1 + (x2 - x1) * leaves, y1: y1 + (y2 - y1) * leaves, x2, y2 }] : []),
+  ];
+}
+
 /**
  * Looks at one axis of a line that begins at `from` and covers the distance `along`. Returns where the line enters and
  * leaves the range, as fractions of its length. They may lie outside 0 to 1, because the line is treated as endless.

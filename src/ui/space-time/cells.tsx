@@ -1,6 +1,6 @@
 import type { DrawnCell } from '#content/figure.ts';
 import { classNames } from '#ui/styles/class-names.ts';
-import { lettersOf } from './lay-out.ts';
+import { lettersOf } from './event-labels.ts';
 import { LABEL_LINE_PX, type Label } from './place-labels.ts';
 import css from './space-time-diagram.module.css';
 

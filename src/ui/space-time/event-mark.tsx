@@ -1,7 +1,7 @@
 import { classNames } from '#ui/styles/class-names.ts';
 import type { Line } from './box.ts';
 import { Cells } from './cells.tsx';
-import type { EventMark } from './lay-out.ts';
+import type { EventMark } from './mark.ts';
 import css from './space-time-diagram.module.css';
 import { LABEL_LINE_PX, type Label } from './place-labels.ts';
 
@@ -32,11 +32,11 @@ function Shape({ mark }: EventMarkProps) {
   const { x, y, line, cut } = mark;
   switch (mark.kind) {
     case 'message':
-      return line ? <Arrow line={line} isLost={mark.isLost} /> : null;
+      return line ? <Arrow line={line} strokes={mark.strokes ?? [line]} isLost={mark.isLost} /> : null;
     case 'local':
       return <circle class={classNames(css.dot, css[mark.tone])} cx={x} cy={y} r="5" />;
     case 'span':
-      return line ? <Bar line={line} isBeside={line.x1 !== x} /> : null;
+      return line ? <Bar line={line} isBeside={line.x1 !== x} rank={mark.rank} /> : null;
     case 'cut':
       return cut ? <Cut {...cut} /> : null;
     case 'clock':
@@ -51,13 +51,20 @@ function Shape({ mark }: EventMarkProps) {
   }
 }
 
+interface ArrowProps {
+  readonly line: Line;
+  readonly strokes: readonly Line[];
+  readonly isLost: boolean;
+}
+
+const pathOf = ({ x1, y1, x2, y2 }: Line): string => `M${round(x1)} ${round(y1)}L${round(x2)} ${round(y2)}`;
+
 /** Draws a wide, invisible line under the arrow, because the arrow itself is too thin to tap. */
-function Arrow({ line, isLost }: { readonly line: Line; readonly isLost: boolean }) {
-  const path = `M${line.x1} ${line.y1}L${round(line.x2)} ${round(line.y2)}`;
+function Arrow({ line, strokes, isLost }: ArrowProps) {
   return (
     <>
-      <path class={css.reach} d={path} />
-      <path class={classNames(css.message, isLost && css.lost)} d={path} />
+      <path class={css.reach} d={pathOf(line)} />
+      <path class={classNames(css.message, isLost && css.lost)} d={strokes.map(pathOf).join('')} />
       {isLost ? (
         <path class={css.crash} d={crossAt(line.x2 + 7 * Math.sign(line.x2 - line.x1), line.y2 + 1, 4)} />
       ) : (
@@ -77,10 +84,27 @@ function Pause({ x, y }: { readonly x: number; readonly y: number }) {
   );
 }
 
-/** Ends a little before the node's next bar begins, so that two consecutive roles look like two bars. */
-function Bar({ line: { x1, y1, y2 }, isBeside }: { readonly line: Line; readonly isBeside: boolean }) {
+interface BarProps {
+  readonly line: Line;
+  readonly isBeside: boolean;
+  readonly rank: EventMark['rank'];
+}
+
+/**
+ * Ends a little before the node's next bar begins, so that two consecutive roles look like two bars. A leader's bar is
+ * wide and begins with a crown, and those of the other roles are thin.
+ */
+function Bar({ line: { x1, y1, y2 }, isBeside, rank }: BarProps) {
   const [top, bottom] = isBeside ? [y1 + 1, y2 - 2] : [y1 + 3, y2 - 5];
-  return <path class={isBeside ? css.spanBeside : css.span} d={`M${x1} ${top}V${Math.max(top, bottom)}`} />;
+  const look = classNames(isBeside ? css.spanBeside : css.span, rank && css[rank]);
+  return (
+    <>
+      <path class={look} d={`M${x1} ${top}V${Math.max(top, bottom)}`} />
+      {rank === 'leads' && (
+        <path class={css.crown} d={`M${x1 - 7} ${round(y1 + 17)}l-1 -11 4.5 4 3.5 -6 3.5 6 4.5 -4 -1 11z`} />
+      )}
+    </>
+  );
 }
 
 function Cut({ kind, x1, x2, y1, y2 }: NonNullable<EventMark['cut']>) {
@@ -95,7 +119,10 @@ function LabelText({ label, mark }: { readonly label: Label; readonly mark: Even
   const x = anchor === 'start' ? box.x : anchor === 'end' ? box.x + box.width : box.x + box.width / 2;
   const tone = mark.isLost || mark.kind === 'crash' || mark.kind === 'cut' ? 'bad' : mark.tone;
   return (
-    <text class={classNames(css.label, label.isMono && css.mono, css[tone])} text-anchor={anchor}>
+    <text
+      class={classNames(css.label, label.isMono && css.mono, css[tone], mark.rank === 'leads' && css.leader)}
+      text-anchor={anchor}
+    >
       {label.lines.map((line, index) => (
         <tspan key={index} x={round(x)} y={round(box.y + index * LABEL_LINE_PX + 10.5)}>
           {line}

@@ -1,11 +1,12 @@
 /**
- * The layers of the diagram, from the bottom up: lifelines, events that last for some time, nodes that are down or
+ * The layers of the diagram, from the bottom up: the time axis, lifelines, events that last for some time, nodes that are down or
  * paused, all other events, and the labels on top.
  */
 import type { Key } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { EventLabel, EventShape, isGround } from './event-mark.tsx';
-import { marksWithin, type DiagramLayout, type EventMark } from './lay-out.ts';
+import { marksWithin, type DiagramLayout } from './lay-out.ts';
+import type { EventMark } from './mark.ts';
 import css from './space-time-diagram.module.css';
 import type { Nearby } from './use-nearby.ts';
 
@@ -14,6 +15,21 @@ export function Lifelines({ layout }: { readonly layout: DiagramLayout }) {
     <>
       {layout.columns.map(({ node, x }) => (
         <path key={node} class={css.life} d={`M${x} 0V${layout.height}`} />
+      ))}
+    </>
+  );
+}
+
+export function TimeAxis({ layout: { ticks, axisWidth, width } }: { readonly layout: DiagramLayout }) {
+  return (
+    <>
+      {ticks.map(({ y, text }) => (
+        <g key={text} class={css.time}>
+          <path d={`M3 ${y.toFixed(1)}H${width}`} />
+          <text x={-axisWidth} y={(y + 3.5).toFixed(1)}>
+            {text}
+          </text>
+        </g>
       ))}
     </>
   );

@@ -1,6 +1,6 @@
 /**
  * Places every label near the thing that it names, inside the frame and never on top of another label. If there is no
- * room nearby, the label moves down until there is. Labels avoid the lines of the diagram, but may cross them.
+ * room nearby, the label moves down until there is. A label only lies on an arrow if no place nearby is free of arrows.
  */
 import { crosses, overlap, type Box, type Line } from './box.ts';
 import { balanced, isWhole, textWidth, type Font } from './text-width.ts';
@@ -10,9 +10,12 @@ const LABEL_SIZE_PX = 11;
 /** The distance between a lifeline and the label beside it. */
 const BESIDE_PX = 9;
 const NUDGE_PX = 7;
-const FIRST_NUDGES_PX = [0, 7, -7, 14, -14, -21];
-/** Lines that begin further than this below the highest place for a label are not checked for crossings. */
-const NEAR_PX = 160;
+const FIRST_NUDGES_PX = [0, 4, -4, 7, -7, 11, -11, 14, -14, 18, -18, 22, -22, -28];
+/** What a place costs for each arrow, and for each other line, that it covers. Each pixel of distance costs 1. */
+const ARROW_COST = 90;
+const LINE_COST = 13;
+/** Lines that begin further than this below the lowest place for a label are not checked for crossings. */
+const NEAR_PX = 120;
 
 export interface Label {
   readonly lines: readonly string[];
@@ -36,7 +39,8 @@ export interface Ground {
   readonly width: number;
   /** The x of every lifeline, from the left. */
   readonly lifelines: readonly number[];
-  /** What labels should not cover. */
+  readonly arrows: readonly Line[];
+  /** The bars and dots, which labels should not cover either. */
   readonly lines: readonly Line[];
   /** What labels must not cover. */
   readonly taken: readonly Box[];
@@ -57,11 +61,11 @@ export function placeLabels(all: readonly Named[], ground: Ground): readonly (La
     const top = Math.min(...candidates.map((candidate) => candidate.box.y)) + Math.min(...FIRST_NUDGES_PX);
     // Boxes that end above every place for this label cannot overlap it, and skipping them keeps long runs fast.
     const below = taken.filter((box) => box.y + box.height > top);
-    const near = ground.lines.filter(
-      (line) => Math.max(line.y1, line.y2) > top && Math.min(line.y1, line.y2) < top + NEAR_PX,
-    );
+    const bottom = Math.max(...candidates.map((candidate) => candidate.box.y)) + NEAR_PX;
+    const isNear = (line: Line) => Math.max(line.y1, line.y2) > top && Math.min(line.y1, line.y2) < bottom;
+    const near = { arrows: ground.arrows.filter(isNear), lines: ground.lines.filter(isNear) };
     const label = bestOf(candidates, below, near, named.isOptional ? 1 : Infinity);
-    if (!label || (named.isOptional && near.some((line) => crosses(line, label.box)))) return undefined;
+    if (!label || (named.isOptional && coverCost(near, label.box) > 0)) return undefined;
     taken.push(label.box);
     return label;
   };
@@ -74,23 +78,28 @@ export function placeLabels(all: readonly Named[], ground: Ground): readonly (La
 function bestOf(
   candidates: readonly Candidate[],
   taken: readonly Box[],
-  lines: readonly Line[],
+  near: Pick<Ground, 'arrows' | 'lines'>,
   pushes: number,
 ): Label | undefined {
   let best: Candidate | undefined;
   for (let push = 0; best === undefined && push < pushes; push++) {
-    for (const dy of push === 0 ? FIRST_NUDGES_PX : [NUDGE_PX * (push + 2)]) {
+    for (const dy of push === 0 ? FIRST_NUDGES_PX : [NUDGE_PX * (push + 3)]) {
       for (const candidate of candidates) {
         const least = candidate.cost + Math.abs(dy);
         if (best !== undefined && least >= best.cost) continue;
         const box = { ...candidate.box, y: candidate.box.y + dy };
         if (box.y < 0 || taken.some((other) => overlap(box, other))) continue;
-        const cost = least + 13 * lines.filter((line) => crosses(line, box)).length;
+        const cost = least + coverCost(near, box);
         if (best === undefined || cost < best.cost) best = { ...candidate, box, cost };
       }
     }
   }
   return best && { lines: best.lines, box: best.box, anchor: best.anchor, isMono: best.isMono };
+}
+
+function coverCost({ arrows, lines }: Pick<Ground, 'arrows' | 'lines'>, box: Box): number {
+  const count = (some: readonly Line[]) => some.filter((line) => crosses(line, box)).length;
+  return ARROW_COST * count(arrows) + LINE_COST * count(lines);
 }
 
 /** Breaking a word is worse than crossing a lifeline or moving the label further down. */
@@ -114,8 +123,11 @@ function besideCandidates(
   const sides = [
     { anchor: 'start', room: right, cost: 0 },
     { anchor: 'end', room: left, cost: 1 },
-    { anchor: 'start', room: width - named.x - BESIDE_PX, cost: 16 },
-    { anchor: 'end', room: named.x - BESIDE_PX, cost: 17 },
+    // A narrow label may fit between the lifeline and an arrow that leaves it.
+    { anchor: 'start', room: Math.min(right, 132) * 0.6, cost: 8 },
+    { anchor: 'end', room: Math.min(left, 132) * 0.6, cost: 9 },
+    { anchor: 'start', room: width - named.x - BESIDE_PX, cost: 12 },
+    { anchor: 'end', room: named.x - BESIDE_PX, cost: 13 },
   ] as const;
   return sides.flatMap(({ anchor, room, cost }) => {
     if (room < 24) return [];
@@ -127,8 +139,8 @@ function besideCandidates(
 }
 
 /**
- * Places above and below the line, preferably near its middle. The steeper the line, the further away the label is, so
- * that they do not touch, but only up to a limit that keeps the label near.
+ * Places above and below the line, preferably near its middle. A label beside a steep line is moved
+ * sideways, so that one of its corners is close to the line and the rest is clear of it.
  */
 function alongCandidates(
   named: Named & { kind: 'along' },
@@ -143,18 +155,21 @@ function alongCandidates(
   const rooms = [Math.max(48, span - 16, second - first - 16), width].filter((room) => room <= width);
   return rooms.flatMap((room, tries) => {
     const shape = shapeOf(named, Math.min(room, 168));
-    const clearance = Math.min(12, (slope * shape.width) / 2) + 2;
-    return [0.5, 0.38, 0.62, 0.26, 0.74].flatMap((part, index) => {
+    const rise = (slope * shape.width) / 2;
+    const clearance = Math.min(8, rise) + 2;
+    // Above a line that falls to the right, the free side is the right one.
+    const aside = rise > 8 ? (Math.sign(x2 - x1) * (rise - 8)) / slope : 0;
+    return [0.5, 0.38, 0.62, 0.26, 0.74, 0.14, 0.86].flatMap((part, index) => {
       const middle = { x: x1 + (x2 - x1) * part, y: y1 + (y2 - y1) * part };
-      const x = Math.min(width - shape.width, Math.max(0, middle.x - shape.width / 2));
+      const xOf = (shift: number) => Math.min(width - shape.width, Math.max(0, middle.x + shift - shape.width / 2));
       const cost = index * 2 + tries * 10 + shape.cost;
-      const at = (y: number, worse: number): Candidate => ({
+      const at = (x: number, y: number, worse: number): Candidate => ({
         ...shape,
         box: { x, y, width: shape.width, height: shape.height },
         anchor: 'middle',
         cost: cost + worse,
       });
-      return [at(middle.y - clearance - shape.height, 0), at(middle.y + clearance, 3)];
+      return [at(xOf(aside), middle.y - clearance - shape.height, 0), at(xOf(-aside), middle.y + clearance, 3)];
     });
   });
 }
@@ -191,6 +206,7 @@ function shapeOf(text: string, isMono: boolean, roomPx: number): Shape {
     isBroken: !isWhole(text, roomPx, font),
     width: Math.max(...lines.map((line) => textWidth(line, font))),
     height: lines.length * LABEL_LINE_PX,
-    cost: 5 * (lines.length - 1),
+    // A column of single words is hard to read, so every further line costs more than the one before.
+    cost: 5 * (lines.length - 1) ** 2,
   };
 }

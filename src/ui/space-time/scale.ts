@@ -10,9 +10,9 @@ const TOP_PX = 16;
 
 /**
  * Returns a function from a time in the run to its y position. The scale is linear. More moments make the picture
- * taller, and so do moments that are close together, up to a limit.
+ * taller, and so do moments that are close together, up to a limit. `stretch` makes it taller still.
  */
-export function scaleOf(run: Run, spots: readonly { readonly at: number }[]): (at: number) => number {
+export function scaleOf(run: Run, spots: readonly { readonly at: number }[], stretch: number): (at: number) => number {
   const moments = new Set([...run.events.flatMap(momentsOf), ...spots.map((spot) => spot.at)]);
   const sorted = [...moments].sort((one, other) => one - other);
   const first = sorted[0] ?? 0;
@@ -21,7 +21,7 @@ export function scaleOf(run: Run, spots: readonly { readonly at: number }[]): (a
   const even = (MOMENT_PX * Math.max(1, sorted.length - 1)) / range;
   const near = NEAR_PX / Math.min(range, ...gaps);
   const unit = Math.max(even, Math.min(near, even * 1.5), Math.min(crowded(run.events), even * 1.8));
-  return (at) => TOP_PX + (at - first) * unit;
+  return (at) => TOP_PX + (at - first) * unit * stretch;
 }
 
 /** How many pixels a unit of time needs, so that the labels fit even where the events are closest together. */

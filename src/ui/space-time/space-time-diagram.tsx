@@ -2,8 +2,9 @@
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Run } from '#content/figure.ts';
 import { classNames } from '#ui/styles/class-names.ts';
-import { Events, Lifelines } from './layers.tsx';
-import { heightOf, layOut, type DiagramLayout, type EventMark, type Spot } from './lay-out.ts';
+import { Events, Lifelines, TimeAxis } from './layers.tsx';
+import { heightOf, layOut, type DiagramLayout, type Spot } from './lay-out.ts';
+import type { EventMark } from './mark.ts';
 import { NAME_LINE_PX } from './columns.ts';
 import css from './space-time-diagram.module.css';
 import { useNearby } from './use-nearby.ts';
@@ -61,13 +62,14 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
       <svg
         class={css.picture}
         data-taps={props.onSelect || props.onSelectSpot ? 'yes' : undefined}
-        viewBox={`0 0 ${layout.width} ${height}`}
-        width={layout.width}
+        viewBox={`${-layout.axisWidth} 0 ${width} ${height}`}
+        width={width}
         height={height}
         role="img"
         aria-label={label}
         onClick={choose}
       >
+        <TimeAxis layout={layout} />
         <Lifelines layout={layout} />
         {mark && <Highlight mark={mark} />}
         <Events layout={layout} until={until} nearby={nearby} />
@@ -106,8 +108,8 @@ function Names({ layout }: { readonly layout: DiagramLayout }) {
     <svg
       ref={names}
       class={css.names}
-      viewBox={`0 0 ${layout.width} ${layout.headHeight}`}
-      width={layout.width}
+      viewBox={`${-layout.axisWidth} 0 ${layout.axisWidth + layout.width} ${layout.headHeight}`}
+      width={layout.axisWidth + layout.width}
       height={layout.headHeight}
       aria-hidden="true"
     >

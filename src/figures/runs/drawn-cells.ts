@@ -1,0 +1,9 @@
+import type { DrawnCell } from '#content/figure.ts';
+import type { NodeSummary } from '#simulator/node-summary.ts';
+
+/** The row of a node, such as its log, as a diagram draws it. */
+export const drawnCells = ({ row }: NodeSummary): DrawnCell[] =>
+  row?.cells.map(({ text, tag, mark }) => ({
+    text: tag === undefined ? text : `${tag}·${text}`,
+    ...(mark === 'committed' && { isCommitted: true }),
+  })) ?? [];
