@@ -102,7 +102,7 @@ const SAMPLE_MOVES = 40;
  */
 export function fingerprintOf({ example, variation }: Claim): string {
   const { setup, invariants } = example;
-  const { toJson = (world) => world } = systemOf(setup);
+  const { toJson } = systemOf(setup);
   const random = randomFrom(1);
   const cluster = [variation.broken ?? '', variation.options ?? {}, setup.requests];
   const seen: unknown[] = [cluster, boundsOf(example), invariants.map(({ name }) => name)];
@@ -115,7 +115,7 @@ export function fingerprintOf({ example, variation }: Claim): string {
       world = apply(setup, world, move);
       seen.push(possible.length);
     }
-    seen.push(toJson(world), isHarmful(example)(world));
+    seen.push(toJson?.(world), isHarmful(example)(world));
   }
   return digestText(hash64(canonicalJson(seen)));
 }

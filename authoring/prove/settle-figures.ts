@@ -50,7 +50,7 @@ export function storedAnswers(
   results: Results,
 ): Readonly<Record<string, StoredAnswer>> {
   return Object.fromEntries(
-    claims.flatMap((claim) => {
+    claims.flatMap((claim): [string, StoredAnswer][] => {
       const result = results[claim.key];
       if (!result || result.kind === 'unknown') return [];
       if (claim.notes.length === 0 && result.states < DEVICE_LIMIT) return [];
@@ -61,10 +61,10 @@ export function storedAnswers(
           ? ({ kind: 'found', states, path: replayed(example, result.run)?.path ?? [] } as const)
           : ({ kind: 'impossible', states, depth: result.depth, edges: 0 } as const);
       const answer = answerOf(example, searched);
-      if (answer.kind === 'holds') return [[claim.key, { ...answer, notes, isNarrower }] as const];
+      if (answer.kind === 'holds') return [[claim.key, { ...answer, notes, isNarrower }]];
       const missing = entry.brokenRules[variation.broken ?? ''];
       const { path: _, ...found } = answer;
-      return [[claim.key, { ...found, ...(missing !== undefined && { missing }) }] as [string, StoredAnswer]];
+      return [[claim.key, { ...found, ...(missing !== undefined && { missing }) }]];
     }),
   );
 }

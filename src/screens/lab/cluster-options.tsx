@@ -8,6 +8,8 @@ import { LabNumber } from './lab-number.tsx';
 import styles from './lab-screen.module.css';
 import { LabSelect } from './lab-select.tsx';
 
+const USUAL_RANGE = [0, 20] as const;
+
 interface ClusterOptionsProps {
   readonly model: LabModel;
   readonly entry: CatalogEntry;
@@ -43,7 +45,7 @@ export function ClusterOptions({ model, entry, onRunShown }: ClusterOptionsProps
             onChange={(size) => change({ size: Number(size) })}
           />
         )}
-        {Object.entries(optionFields).map(([name, { label, range = [0, 20] }]) => {
+        {Object.entries(optionFields).map(([name, { label, range = USUAL_RANGE }]) => {
           const value = values[name];
           return typeof value === 'number' ? (
             <LabNumber key={name} label={label} value={value} range={range} isWhole onChange={(to) => set(name, to)} />

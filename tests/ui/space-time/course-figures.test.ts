@@ -70,7 +70,7 @@ test('in Raft, the bars of leaders differ from those of all other roles', () => 
     .flatMap(({ run }) =>
       layOut(run, 304).marks.flatMap(({ index, rank }) => {
         const event = run.events[index];
-        return rank && event?.kind === 'span' ? [`${/^lead/.test(event.label)} ${rank}`] : [];
+        return rank && event?.kind === 'span' ? [`${event.label.startsWith('lead')} ${rank}`] : [];
       }),
     );
   expect(new Set(ranks)).toEqual(new Set(['true leads', 'false follows']));
