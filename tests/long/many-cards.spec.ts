@@ -27,7 +27,7 @@ test('20,000 own cards are imported, backed up, restored and found', async ({ pa
     const [chooser] = await Promise.all([there.waitForEvent('filechooser'), button(there, 'Restore a backup').click()]);
     await chooser.setFiles(await download.path());
     await button(there, 'Restore progress').click();
-    await expect(there.locator('main').getByText(/^Added \d+ entries/)).toBeVisible();
+    await expect(there.locator('main').getByText(/^Progress restored/)).toBeVisible();
 
     await open(there, 'cards/?from=mine');
     await expect(there.getByRole('heading', { name: '20000 cards' })).toBeVisible();
