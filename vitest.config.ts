@@ -23,13 +23,18 @@ const quickTests = readdirSync(join(root, 'tests'), { recursive: true, encoding:
   .filter((file) => /\.test\.tsx?$/.test(file) && !/^tests\/(site|long)\//.test(file) && !slowTests.includes(file));
 
 /**
- * Loading the app's modules again for each file takes longer than most tests. So only a file that has a page or changes
- * something global gets a fresh environment, and all others share one.
+ * Starting an environment for each file takes longer than most tests. So only a file that changes something global gets
+ * one of its own. The other files share one, either with a page or without.
  */
-const needsOwnEnvironment = (file: string): boolean =>
-  /@vitest-environment|\bvi\.(stub|useFakeTimers|spyOn|resetModules)|process\.env|globalThis|fake-indexeddb\/auto|chooseStorageNames/.test(
-    readFileSync(join(root, file), 'utf8'),
-  );
+function projectOf(file: string): 'source' | 'pages' | 'pure' {
+  const text = readFileSync(join(root, file), 'utf8');
+  const changesGlobals =
+    /\bvi\.(stub|useFakeTimers|spyOn|resetModules)|process\.env|globalThis|fake-indexeddb\/auto|chooseStorageNames|defineProperty|prototype\.|happyDOM|#app\//;
+  if (changesGlobals.test(text)) return 'source';
+  return text.includes('@vitest-environment') ? 'pages' : 'pure';
+}
+
+const testsOf = (project: string): string[] => quickTests.filter((file) => projectOf(file) === project);
 
 export default defineConfig({
   css: { modules: { generateScopedName: cssNames(root, true) } },
@@ -43,9 +48,18 @@ export default defineConfig({
       {
         extends: true,
         test: {
+          name: 'pages',
+          isolate: false,
+          setupFiles: ['tests/support/fresh-page.ts', 'tests/support/every-test.ts'],
+          include: testsOf('pages'),
+        },
+      },
+      {
+        extends: true,
+        test: {
           name: 'source',
           setupFiles: 'tests/support/every-test.ts',
-          include: quickTests.filter(needsOwnEnvironment),
+          include: testsOf('source'),
         },
       },
       {
@@ -54,7 +68,7 @@ export default defineConfig({
           name: 'pure',
           isolate: false,
           setupFiles: 'tests/support/every-test.ts',
-          include: quickTests.filter((file) => !needsOwnEnvironment(file)),
+          include: testsOf('pure'),
         },
       },
       {
