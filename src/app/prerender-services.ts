@@ -18,7 +18,6 @@ export function prerenderServices(content: ContentService): { services: Services
     record: denied,
     row: denied,
     rows: denied,
-    dueCards: denied,
     dueCounts: denied,
     cardHistories: denied,
     events: denied,

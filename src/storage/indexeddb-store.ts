@@ -6,7 +6,7 @@ import { assert } from '#base/assert.ts';
 import { ok } from '#base/result.ts';
 import { inOrder } from '#progress/order.ts';
 import { projectionVersion } from '#progress/projection-version.ts';
-import type { CardRow, Rows, SubjectKind } from '#progress/rows.ts';
+import type { Rows, SubjectKind } from '#progress/rows.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { createChangeNotifier, type ChangeChannel } from './changes.ts';
 import { shareConnection } from './connection.ts';
@@ -75,7 +75,6 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
     },
     row: (kind, key) => run(async (connection) => ok(rowIn(kind, await connection.get('rows', `${kind}:${key}`)))),
     rows: (kind) => run(async (connection) => ok(await rowsOfKind(connection, kind))),
-    dueCards: (day, limit) => run(async (connection) => ok(await dueCards(connection, day, limit))),
     dueCounts: (from, to) => run(async (connection) => ok(await dueCounts(connection, from, to))),
     cardHistories: async (cards) => {
       if (cards.length === 0) return ok(new Map());
@@ -122,16 +121,6 @@ async function rowsOfKind<Kind extends SubjectKind>(
   // colon.
   const stored = await connection.getAll('rows', IDBKeyRange.bound(`${kind}:`, `${kind};`, false, true));
   return stored.map(({ row }) => row as Rows[Kind]);
-}
-
-async function dueCards(connection: Connection, day: StudyDay, limit: number): Promise<readonly CardRow[]> {
-  // IndexedDB takes a limit of 0 to mean that there is no limit.
-  if (limit < 1) return [];
-  const due = (rank: 0 | 1, most: number): Promise<readonly StoredRow[]> =>
-    connection.getAllFromIndex('rows', 'due', IDBKeyRange.bound([rank, Number.NEGATIVE_INFINITY], [rank, day]), most);
-  const first = await due(0, limit);
-  const others = first.length < limit ? await due(1, limit - first.length) : [];
-  return [...first, ...others].map(({ row }) => row as CardRow);
 }
 
 /** `dueCounts` counts at most this many days at once. No forecast looks further ahead than a year and a month. */

@@ -5,7 +5,7 @@
 import type { Result } from '#base/result.ts';
 import type { EventBody, LogEvent, ProgressEvent } from '#progress/event.ts';
 import type { LogConflict } from '#progress/merge.ts';
-import type { CardRow, Rows, SubjectKind } from '#progress/rows.ts';
+import type { Rows, SubjectKind } from '#progress/rows.ts';
 import type { CardHistory } from '#scheduling/card-history.ts';
 import type { Instant, StudyDay } from '#scheduling/study-day.ts';
 
@@ -56,11 +56,6 @@ export interface ProgressStore {
   ) => Promise<Result<Rows[Kind] | undefined, StorageFault>>;
   /** Every row of a kind, in no particular order. */
   readonly rows: <Kind extends SubjectKind>(kind: Kind) => Promise<Result<readonly Rows[Kind][], StorageFault>>;
-  /**
-   * At most `limit` of the cards that are due on `day` or before, including suspended and buried cards. Cards that the
-   * learner was sure about but got wrong come first, then the order is by due day.
-   */
-  readonly dueCards: (day: StudyDay, limit: number) => Promise<Result<readonly CardRow[], StorageFault>>;
   /**
    * How many cards are due on each day from `from` to `to`, both included, for at most 400 days. Days without due cards
    * are left out.

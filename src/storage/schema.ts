@@ -10,7 +10,7 @@ export interface StoredRow {
   readonly row: Rows[SubjectKind];
   /**
    * Cards with a due day are in the index `due` under this key. The rank is 0 if the learner was sure of a wrong
-   * answer, and otherwise 1, so that the cards with 0 come first.
+   * answer, and otherwise 1.
    */
   readonly due?: readonly [rank: 0 | 1, dueDay: StudyDay];
 }

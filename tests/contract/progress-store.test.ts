@@ -176,7 +176,6 @@ describe.each(implementations)('a store %s', (_name, create) => {
     const store = create();
     expect(await valueOf(store.row('card', 'lease'))).toBeUndefined();
     expect(await valueOf(store.rows('card'))).toEqual([]);
-    expect(await valueOf(store.dueCards(DAY, 10))).toEqual([]);
     expect(await valueOf(store.dueCounts(DAY, DAY + 9))).toEqual(new Map());
   });
 
@@ -189,7 +188,7 @@ describe.each(implementations)('a store %s', (_name, create) => {
     expect(await valueOf(store.summary())).toMatchObject({ events: 0 });
   });
 
-  test('returns due cards by day, but first those that the learner was sure about and got wrong, and respects the limit', async () => {
+  test('counts the due cards of each day, including those that the learner was sure about and got wrong', async () => {
     const store = create();
     await grade(store, 'late', 'good', NOON_MS, { dueDay: DAY + 5 });
     await grade(store, 'early', 'good', NOON_MS, { dueDay: DAY + 3 });
@@ -218,12 +217,6 @@ describe.each(implementations)('a store %s', (_name, create) => {
       ),
     );
     await valueOf(store.record([{ kind: 'cardSuspended', card: 'never-graded' }], noon));
-    const due = async (day: number, limit: number) =>
-      (await valueOf(store.dueCards(day, limit))).map(({ card }) => card);
-    expect(await due(DAY + 5, 10)).toEqual(['sure', 'early', 'early-too', 'late']);
-    expect(await due(DAY + 3, 10)).toEqual(['early', 'early-too']);
-    expect(await due(DAY + 9, 2)).toEqual(['sure', 'early']);
-    expect(await due(DAY + 9, 0)).toEqual([]);
     expect(await valueOf(store.dueCounts(DAY + 3, DAY + 5))).toEqual(
       new Map([
         [DAY + 3, 2],

@@ -121,7 +121,6 @@ function breakable(store: ProgressStore, faultNow: () => StorageFault | null): P
     record: unlessBroken(store.record),
     row: unlessBroken(store.row) as ProgressStore['row'],
     rows: unlessBroken(store.rows) as ProgressStore['rows'],
-    dueCards: unlessBroken(store.dueCards),
     dueCounts: unlessBroken(store.dueCounts),
     cardHistories: unlessBroken(store.cardHistories),
     events: unlessBroken(store.events),

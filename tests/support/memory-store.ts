@@ -10,7 +10,7 @@ import { mergeLogs } from '#progress/merge.ts';
 import { correctionsIn, inOrder, tickAfter } from '#progress/order.ts';
 import { replayHistory } from '#progress/replay-history.ts';
 import { replaySubject } from '#progress/replay.ts';
-import type { CardRow, Rows, Subject, SubjectKind } from '#progress/rows.ts';
+import type { Rows, Subject, SubjectKind } from '#progress/rows.ts';
 import { isKnown, partsOf, subjectsOf } from '#progress/subjects.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
@@ -83,11 +83,10 @@ export function createMemoryStore(newToken: () => string): ProgressStore {
     row: async <Kind extends SubjectKind>(kind: Kind, key: string) =>
       ok(rows.get(`${kind}:${key}`) as Rows[Kind] | undefined),
     rows: async (kind) => ok(rowsOf(kind)),
-    dueCards: async (day, limit) => ok(dueUntil(rowsOf('card'), day).slice(0, Math.max(0, limit))),
     dueCounts: async (from, to) => {
       const counts = new Map<StudyDay, number>();
-      for (const { dueDay } of dueUntil(rowsOf('card'), to)) {
-        if (dueDay !== null && dueDay >= from) counts.set(dueDay, (counts.get(dueDay) ?? 0) + 1);
+      for (const { dueDay } of rowsOf('card')) {
+        if (dueDay !== null && dueDay >= from && dueDay <= to) counts.set(dueDay, (counts.get(dueDay) ?? 0) + 1);
       }
       return ok(counts);
     },
@@ -109,20 +108,6 @@ export function createMemoryStore(newToken: () => string): ProgressStore {
     subscribe: changes.subscribe,
     close: changes.close,
   };
-}
-
-/**
- * The cards that are due by `day`. Those that the learner was sure about but got wrong come first, then the order is by
- * due day.
- */
-function dueUntil(cards: readonly CardRow[], day: StudyDay): readonly CardRow[] {
-  const due = cards.filter(({ dueDay }) => dueDay !== null && dueDay <= day);
-  return due.sort(
-    (one, other) =>
-      Number(other.isSureAndWrong) - Number(one.isSureAndWrong) ||
-      (one.dueDay ?? 0) - (other.dueDay ?? 0) ||
-      (one.card < other.card ? -1 : 1),
-  );
 }
 
 const knownSubjects = new WeakMap<LogEvent, readonly Subject[]>();

@@ -22,7 +22,6 @@ export async function* benchInBrowser({ root, folder, patience: { scale } }: Ben
       await fillStore(cards);
       return timeQueue(cards);
     }, size);
-    yield row(`due queue, ${counted(size)} cards, its due cards read from IndexedDB`, queue.dueRead);
     yield row(`due queue, ${counted(size)} cards, from IndexedDB to the first card`, queue.whole);
     yield row('  of it, all cards read from IndexedDB', queue.allRead);
     yield {

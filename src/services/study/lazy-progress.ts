@@ -36,7 +36,6 @@ export function lazyProgress(load: () => Promise<ProgressStore>): ProgressStore 
     record: (...parameters) => call((store) => store.record(...parameters)),
     row: (kind, key) => call((store) => store.row(kind, key)),
     rows: (kind) => call((store) => store.rows(kind)),
-    dueCards: (day, limit) => call((store) => store.dueCards(day, limit)),
     dueCounts: (from, to) => call((store) => store.dueCounts(from, to)),
     cardHistories: (cards) => call((store) => store.cardHistories(cards)),
     events: () => call((store) => store.events()),

@@ -62,7 +62,7 @@ test('a number is saved when the learner leaves the field, and a number out of r
 
 test('a sample text shows the chosen spacing of lines and letters', async () => {
   await open();
-  expect(screen.getByRole('group', { name: 'Text preview' }).textContent).toMatch(/nothing comes back/);
+  expect(screen.getByRole('group', { name: 'Text preview' }).textContent).toMatch(/how the text of a lesson looks/);
   const choice = (name: string) => within(screen.getByRole('group', { name })).getByRole('radio', { name: 'Wide' });
   fireEvent.click(choice('Line spacing'));
   fireEvent.click(choice('Letter spacing'));

@@ -34,7 +34,7 @@ test('the store is loaded at the first call, and only once for all calls', async
   expect((await valueOf(progress.summary())).events).toBe(1);
   expect(await valueOf(progress.row('concept', 'crossing'))).toEqual({ concept: 'crossing', isKept: true });
   expect(await valueOf(progress.events())).toHaveLength(1);
-  expect(await valueOf(progress.dueCards(99_999, 9))).toEqual([]);
+  expect(await valueOf(progress.rows('card'))).toEqual([]);
   expect(await valueOf(progress.dueCounts(1, 2))).toEqual(new Map());
   expect(await valueOf(progress.merge([]))).toMatchObject({ added: 0 });
   await valueOf(progress.deleteEverything());

@@ -45,7 +45,6 @@ export async function fillStore(cards: number): Promise<void> {
 
 /** In milliseconds. */
 export interface QueueTimes {
-  readonly dueRead: number;
   readonly allRead: number;
   readonly whole: number;
 }
@@ -69,7 +68,6 @@ export async function timeQueue(cards: number): Promise<QueueTimes> {
   const services = { content: content as unknown as ContentService, progress, clock };
   await progress.summary();
   const times = {
-    dueRead: await medianMs(() => progress.dueCards(today, 2000)),
     allRead: await medianMs(() => progress.rows('card')),
     whole: await medianMs(() => todaysQueue(services)),
   };
