@@ -10,7 +10,7 @@ import { MOST_CARDS, type Pause } from './limits.ts';
 import type { Remark } from './remark.ts';
 import { filledCells, hasGap, type Row } from './rows.ts';
 import { readSharedTags } from './shared-file.ts';
-import type { Table } from './table.ts';
+import type { CardTable } from './table.ts';
 
 export interface FileCard {
   readonly row: Row;
@@ -33,7 +33,7 @@ const FORMULA = /\\\(.*\\\)|\\\[.*\\\]|\[latex\]|\[\$\$?\]/s;
 
 /** `columnsByType` has the columns of each note type. Resolves to `null` as soon as there are too many cards. */
 export async function readCards(
-  table: Table,
+  table: CardTable,
   columnsByType: ReadonlyMap<string, Columns>,
   pause: Pause,
 ): Promise<FileCards | null> {
@@ -62,14 +62,14 @@ export async function readCards(
 }
 
 /** Quizlet does not quote an answer of several lines. Spreadsheets and Anki put a tab into every row. */
-const continuesAnswer = ({ separator, headers, hasNames }: Table, { cells }: Row): boolean =>
+const continuesAnswer = ({ separator, headers, hasNames }: CardTable, { cells }: Row): boolean =>
   separator === '\t' &&
   !headers.isAnki &&
   !hasNames &&
   cells.length === 1 &&
   !/^#|[?？]\s*$|\{\{c\d/.test(cells[0] ?? '');
 
-function rowReader(table: Table, remark: (remark: Remark) => void) {
+function rowReader(table: CardTable, remark: (remark: Remark) => void) {
   const [fields, guidColumn] = [fieldsOf(table), guidColumnOf(table)];
   const commonTags = headerOf(table.headers, 'tags').match(/[^\s,]+/g) ?? [];
   return (row: Row, type: string, columns: Columns): FileCard | null => {
@@ -103,7 +103,7 @@ function rowReader(table: Table, remark: (remark: Remark) => void) {
 }
 
 /** A row with more cells than the others has an unquoted comma, most likely in its answer. */
-function withSurplus({ separator, usualWidth, headers }: Table, row: Row, columns: Columns) {
+function withSurplus({ separator, usualWidth, headers }: CardTable, row: Row, columns: Columns) {
   const { cells } = row;
   const rest = filledCells(cells.slice(usualWidth));
   const isChosen = Object.values(columns).some((column) => column >= usualWidth);
@@ -116,7 +116,7 @@ function withSurplus({ separator, usualWidth, headers }: Table, row: Row, column
 }
 
 /** The sheet of a quiz answers with a letter, which names the column of the right option. */
-function answerColumn({ names }: Table, cells: readonly string[], { question, answer }: Columns): number {
+function answerColumn({ names }: CardTable, cells: readonly string[], { question, answer }: Columns): number {
   const letter = cells[answer]?.trim().toLowerCase() ?? '';
   if (!/^[a-f]$/.test(letter)) return answer;
   const option = names.findIndex((name) => name.toLowerCase().replace(/^(?:option|choice)[ _]?/, '') === letter);
@@ -131,7 +131,7 @@ function plainAnswer(back: string, front: string, isHtml: boolean): string {
 }
 
 /** Spaces separate tags. In a sheet, commas or semicolons may do that instead, and then "load balancing" is one tag. */
-function tagsOf(cell: string, { headers, names }: Table, column: number): readonly string[] {
+function tagsOf(cell: string, { headers, names }: CardTable, column: number): readonly string[] {
   const isTopic = roleOf(names[column] ?? '') === 'topic';
   const isList = column !== columnOf(headers, 'tags') && (isTopic || /[,;]/.test(cell));
   return filledCells(cell.split(isList ? /[,;]/ : /[\s,]/)).map((tag) => tag.trim().replaceAll(/\s+/g, '-'));

@@ -1,5 +1,5 @@
 /** Recognises a row of column names. The learner can correct the result, because no list has every language. */
-import { filledCells, hasGap, shareOf } from './rows.ts';
+import { filledCells, hasGap, fractionWhere } from './rows.ts';
 
 /** The earlier a role stands here, the surer its names are. A `term` is the question only if no column is a `question`. */
 const namesByRole = {
@@ -62,7 +62,7 @@ export function holdsNames(cells: readonly string[], below: readonly (readonly s
   if (!filled.every((cell) => /^[\p{L}\p{M}_#]+(?: [\p{L}\p{M}]+)?$/u.test(cell.trim()))) return false;
   if (known.some((cell) => roleOf(cell) === 'question' || roleOf(cell) === 'answer')) return true;
   // In a language that we do not know, bare words above a column of questions are still names.
-  const asks = (column: number) => shareOf(below, (row) => isAsking(row[column] ?? '')) >= 0.8;
+  const asks = (column: number) => fractionWhere(below, (row) => isAsking(row[column] ?? '')) >= 0.8;
   return below.length >= 2 && filled.every((cell) => !cell.trim().includes(' ')) && cells.some((_, at) => asks(at));
 }
 

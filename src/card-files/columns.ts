@@ -1,8 +1,8 @@
 /** Guesses which columns hold the sides of a card. Each of Anki's note types has fields of its own. */
 import { isAsking, type Role, roleOf } from './column-names.ts';
 import { columnOf, headerOf } from './headers.ts';
-import { filledCells, type Row, shareOf } from './rows.ts';
-import type { Table } from './table.ts';
+import { filledCells, type Row, fractionWhere } from './rows.ts';
+import type { CardTable } from './table.ts';
 
 /** Indexes of columns, or -1 for none. */
 export interface Columns {
@@ -15,23 +15,23 @@ export interface Columns {
 
 const SAMPLE_ROWS = 200;
 
-export const noteTypeOf = ({ headers }: Table, { cells }: Row): string =>
+export const noteTypeOf = ({ headers }: CardTable, { cells }: Row): string =>
   cells[columnOf(headers, 'notetype')]?.trim() || headerOf(headers, 'notetype');
 
-export function guidColumnOf({ headers, names }: Table): number {
+export function guidColumnOf({ headers, names }: CardTable): number {
   const declared = columnOf(headers, 'guid');
   return declared >= 0 ? declared : names.findIndex((name) => roleOf(name) === 'guid');
 }
 
 /** The columns that are left when those of the guid, note type, deck and tags are removed. */
-export function fieldsOf(table: Table): readonly number[] {
+export function fieldsOf(table: CardTable): readonly number[] {
   const taken = (['notetype', 'deck', 'tags'] as const).map((role) => columnOf(table.headers, role));
   taken.push(guidColumnOf(table));
   return [...table.names.keys()].filter((column) => !taken.includes(column));
 }
 
 /** The first rows of each note type. A file without note types has one, whose name is empty. */
-export function samplesOf(table: Table): ReadonlyMap<string, readonly Row[]> {
+export function samplesOf(table: CardTable): ReadonlyMap<string, readonly Row[]> {
   const samples = new Map<string, Row[]>();
   for (const row of table.rows) {
     const type = noteTypeOf(table, row);
@@ -42,7 +42,7 @@ export function samplesOf(table: Table): ReadonlyMap<string, readonly Row[]> {
   return samples;
 }
 
-export function guessColumns(table: Table, sample: readonly Row[]): Columns {
+export function guessColumns(table: CardTable, sample: readonly Row[]): Columns {
   const fields = fieldsOf(table);
   const cellsOf = (column: number) => filledCells(sample.map(({ cells }) => cells[column]?.slice(-500) ?? ''));
   // Beside a column called "Answer", one called "A" holds the first option of a quiz.
@@ -59,13 +59,13 @@ export function guessColumns(table: Table, sample: readonly Row[]): Columns {
   const isFull = (column: number) => cellsOf(column).length >= sample.length / 2;
   const question =
     named('question', 'term') ??
-    candidates.find((column) => isFull(column) && shareOf(cellsOf(column), isAsking) > 0.5) ??
+    candidates.find((column) => isFull(column) && fractionWhere(cellsOf(column), isAsking) > 0.5) ??
     (worded.length > 2 ? candidates.find((column) => isFull(column) && isVaried(cellsOf(column))) : undefined) ??
     open[0] ??
     fields[0] ??
     -1;
   const later = open.filter((column) => column > question);
-  const isCloze = shareOf(cellsOf(question), (cell) => cell.includes('{{c')) > 0.5;
+  const isCloze = fractionWhere(cellsOf(question), (cell) => cell.includes('{{c')) > 0.5;
   const next = isCloze ? fields.find((column) => column > question && column !== namedTags) : later.find(isFull);
   const answer = namedAnswer ?? next ?? later[0] ?? fields.find((column) => column > question) ?? -1;
   const remark = named('remark') ?? -1;
@@ -77,7 +77,7 @@ export function guessColumns(table: Table, sample: readonly Row[]): Columns {
 }
 
 /** The fields that have text in some row whose note type does not use them. */
-export function unusedColumns(table: Table, columnsByType: ReadonlyMap<string, Columns>): readonly number[] {
+export function unusedColumns(table: CardTable, columnsByType: ReadonlyMap<string, Columns>): readonly number[] {
   const isUsed = (row: Row, column: number) =>
     Object.values(columnsByType.get(noteTypeOf(table, row)) ?? {}).includes(column);
   // In other files, cells beyond the usual ones get a remark of their own.
@@ -91,11 +91,12 @@ const hasWords = (cell: string): boolean => cell.replaceAll(/<img[^>]*>|\[sound:
 
 /** Neither running numbers nor a few repeated values. */
 const isVaried = (cells: readonly string[]): boolean =>
-  shareOf(cells, (cell) => /^\s*[a-z]{0,3}[-_]?\d+\.?\s*$/i.test(cell)) < 0.9 && new Set(cells).size > cells.length / 2;
+  fractionWhere(cells, (cell) => /^\s*[a-z]{0,3}[-_]?\d+\.?\s*$/i.test(cell)) < 0.9 &&
+  new Set(cells).size > cells.length / 2;
 
 /** Tags are not sentences, and either they repeat or they are written like identifiers. */
 function areTags(cells: readonly string[]): boolean {
-  if (cells.length === 0 || shareOf(cells, (cell) => /[<>?!。]|\.\s*$/.test(cell)) > 0.05) return false;
+  if (cells.length === 0 || fractionWhere(cells, (cell) => /[<>?!。]|\.\s*$/.test(cell)) > 0.05) return false;
   const words = cells.flatMap((cell) => cell.trim().split(/[\s,]+/));
   if (words.every((word) => /^[\d.]+$/.test(word))) return false;
   const areIdentifiers = words.length <= 3 * cells.length && words.every((word) => /^[a-z\d_-]+$|::/.test(word));

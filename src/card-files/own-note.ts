@@ -2,9 +2,9 @@
 import { guidPrefix } from '#content/own-card-id.ts';
 import { type CardText, partsOfPrompt } from '#content/own-card.ts';
 import { readField, VERBATIM } from './html-text.ts';
-import { BASIC, CONCEPT_TAG, entityOf, harmless, type Note } from './shared-file.ts';
+import { BASIC, CONCEPT_TAG, entityOf, harmless, type AnkiNote } from './shared-file.ts';
 
-export function noteOf(key: string, { prompt, answer, isReversed, tags, concept }: CardText): Note {
+export function noteOf(key: string, { prompt, answer, isReversed, tags, concept }: CardText): AnkiNote {
   const plainType = isReversed ? 'Basic (and reversed card)' : BASIC;
   return {
     guid: guidPrefix + key,

@@ -67,5 +67,5 @@ export function commonest<Value>(values: readonly Value[]): Value | undefined {
   return [...counts].sort((one, other) => other[1] - one[1])[0]?.[0];
 }
 
-export const shareOf = <Value>(values: readonly Value[], isCounted: (value: Value) => boolean): number =>
+export const fractionWhere = <Value>(values: readonly Value[], isCounted: (value: Value) => boolean): number =>
   values.filter(isCounted).length / Math.max(1, values.length);

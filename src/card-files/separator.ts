@@ -1,4 +1,4 @@
-import { commonest, filledCells, hasGap, rowsIn, shareOf } from './rows.ts';
+import { commonest, filledCells, hasGap, rowsIn, fractionWhere } from './rows.ts';
 
 /** By the names that Anki's headers use. Only pasted lists use the dash. */
 export const separators: ReadonlyMap<string, string> = new Map([
@@ -27,7 +27,7 @@ const SAMPLE_LINE_CHARACTERS = 5000;
 /** Chooses the separator that gives the most regular table, and a tab if none gives a table at all. */
 export function guessSeparator(lines: readonly string[], from: number): string {
   const sample = lines.slice(from, from + SAMPLE_LINES).map((line) => line.slice(0, SAMPLE_LINE_CHARACTERS));
-  const isClozeList = shareOf(filledCells(sample), hasGap) > 0.5;
+  const isClozeList = fractionWhere(filledCells(sample), hasGap) > 0.5;
   const scores = weights
     .filter(([separator]) => !isClozeList || separator !== ':')
     .map(([separator, weight]) => ({ separator, score: weight * regularity(sample, separator) }))

@@ -3,7 +3,7 @@ import { guidPrefix } from '#content/own-card-id.ts';
 import type { CardText } from '#content/own-card.ts';
 
 /** One row of the file. Its sides are HTML. */
-export interface Note {
+export interface AnkiNote {
   readonly guid: string;
   readonly type: string;
   readonly front: string;
@@ -27,7 +27,7 @@ const guardInTags = new RegExp(`(^|[;|])'(?='*"*${SIGN})`, 'g');
  * several types has a column for them. If Anki has no type called Basic, it ignores that header and offers its own. The
  * deck is a column, because older versions create only a deck that is named there.
  */
-export function sharedFile(notes: readonly Note[]): string {
+export function sharedFile(notes: readonly AnkiNote[]): string {
   const hasTypes = notes.some(({ type }) => type !== BASIC);
   const head = [
     '#separator:tab',

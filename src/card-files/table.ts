@@ -7,7 +7,7 @@ import { headerOf, type Headers, readHeaders, separatorOf } from './headers.ts';
 import { looksLikeHtml } from './html-text.ts';
 import { MOST_COLUMNS, MOST_ROWS, type Pause } from './limits.ts';
 import type { Remark } from './remark.ts';
-import { commonest, filledCells, hasGap, type Row, rowsIn, shareOf } from './rows.ts';
+import { commonest, filledCells, hasGap, type Row, rowsIn, fractionWhere } from './rows.ts';
 import { guessSeparator } from './separator.ts';
 
 /** What the learner may decide instead of our guesses. */
@@ -17,7 +17,7 @@ export interface TableChoices {
   readonly isHtml?: boolean;
 }
 
-export interface Table extends Required<TableChoices> {
+export interface CardTable extends Required<TableChoices> {
   readonly headers: Headers;
   /** One for each column, and empty where a column has no name. */
   readonly names: readonly string[];
@@ -31,7 +31,7 @@ export interface Table extends Required<TableChoices> {
 const MOST_TITLE_ROWS = 10;
 
 /** Resolves to `null` if the text has too many rows. */
-export async function readTable(text: string, choices: TableChoices, pause: Pause): Promise<Table | null> {
+export async function readTable(text: string, choices: TableChoices, pause: Pause): Promise<CardTable | null> {
   const lines = linesOf(text);
   const headers = readHeaders(lines);
   const separator = choices.separator ?? separatorIn(lines, headers);
@@ -104,6 +104,6 @@ function guessHtml(rows: readonly Row[], headers: Headers, mayBeExport: boolean)
   const declared = headerOf(headers, 'html').toLowerCase();
   if (declared === 'true' || declared === 'false') return declared === 'true';
   const sample = rows.slice(0, 1000);
-  const share = shareOf(sample, ({ cells }) => cells.some(looksLikeHtml));
+  const share = fractionWhere(sample, ({ cells }) => cells.some(looksLikeHtml));
   return headers.isAnki || mayBeExport ? share > 0 : share >= 0.3 && share * sample.length > 2;
 }

@@ -7,7 +7,7 @@ import forms from '#features/cards/card-forms.module.css';
 import { ChoiceField } from '#features/cards/choice-field.tsx';
 import type { ImportModel, PreviewStep } from './import-model.ts';
 import { shortened } from './import-words.ts';
-import type { Choices, Preview } from './preview.ts';
+import type { ImportChoices, Preview } from './preview.ts';
 
 const roles = [
   ['question', 'Question'],
@@ -37,7 +37,7 @@ export function ColumnChoices({ model, step }: { readonly model: ImportModel; re
   const types = [...samples.keys()].slice(0, 100);
   const type = samples.has(wantedType) ? wantedType : (types[0] ?? '');
   const current = model.choices.value.columns?.get(type) ?? columns.get(type);
-  const choose = (change: Choices) => void model.choose(change);
+  const choose = (change: ImportChoices) => void model.choose(change);
   const options = table.names.map((name, column) => {
     const example = samples.get(type)?.find(({ cells }) => cells[column]?.trim())?.cells[column] ?? '';
     const words = name || readField(example.slice(0, 2000), table.isHtml).text;

@@ -6,7 +6,7 @@ import { readFileText } from '#services/cards/card-file-text.ts';
 import { applyImport, type ImportPlan, undoImport } from '#services/cards/card-import.ts';
 import type { Services } from '#services/services.ts';
 import { type ImportFault, refusalWords } from './import-words.ts';
-import { type Choices, type Preview, previewOf } from './preview.ts';
+import { type ImportChoices, type Preview, previewOf } from './preview.ts';
 
 /** A file, or pasted rows. */
 type Source = File | string;
@@ -36,7 +36,7 @@ export function createImportModel(services: Services) {
   const work = signal<Work | null>(null);
   /** A new object each time, so that the same refusal is spoken again. */
   const refusal = signal<{ readonly words: string } | null>(null);
-  const choices = signal<Choices>({});
+  const choices = signal<ImportChoices>({});
   /** A newer reading replaces one that is still under way. */
   let readings = 0;
 
@@ -45,7 +45,7 @@ export function createImportModel(services: Services) {
     refusal.value = { words: refusalWords(fault) };
   };
 
-  const read = async (source: Source, chosen: Choices) => {
+  const read = async (source: Source, chosen: ImportChoices) => {
     const turn = ++readings;
     const report = (fraction: number) => void (turn === readings && (work.value = { doing: 'Reading', fraction }));
     [choices.value, refusal.value] = [chosen, null];
@@ -80,7 +80,7 @@ export function createImportModel(services: Services) {
     refusal,
     choices,
     open: (source: Source) => read(source, {}),
-    choose: async (change: Choices) => {
+    choose: async (change: ImportChoices) => {
       if (step.value.kind === 'preview' && !isWriting()) await read(step.value.source, { ...choices.value, ...change });
     },
     apply: (plan: ImportPlan) => write(plan, 'Importing'),

@@ -5,13 +5,13 @@ import { type Columns, guessColumns, samplesOf, unusedColumns } from '#card-file
 import type { Remark } from '#card-files/remark.ts';
 import type { Row } from '#card-files/rows.ts';
 import { EDITED_TAG } from '#card-files/shared-file.ts';
-import { readTable, type Table, type TableChoices } from '#card-files/table.ts';
+import { readTable, type CardTable, type TableChoices } from '#card-files/table.ts';
 import { type ImportPlan, planImport } from '#services/cards/card-import.ts';
 import { pauses } from '#services/cards/pauses.ts';
 import type { Services } from '#services/services.ts';
 import type { StorageFault } from '#services/study/progress-service.ts';
 
-export interface Choices extends TableChoices {
+export interface ImportChoices extends TableChoices {
   /** By note type. */
   readonly columns?: ReadonlyMap<string, Columns>;
   readonly legacyEncoding?: string;
@@ -20,7 +20,7 @@ export interface Choices extends TableChoices {
 }
 
 export interface Preview {
-  readonly table: Table;
+  readonly table: CardTable;
   /** The first rows and the columns of each note type. */
   readonly samples: ReadonlyMap<string, readonly Row[]>;
   readonly columns: ReadonlyMap<string, Columns>;
@@ -36,7 +36,7 @@ export interface Preview {
 export async function previewOf(
   services: Services,
   { name, text }: { readonly name: string; readonly text: string },
-  choices: Choices,
+  choices: ImportChoices,
   onProgress: (fraction: number) => void,
 ): Promise<Result<Preview, StorageFault | 'tooMany' | 'empty'>> {
   const pause = pauses(onProgress);

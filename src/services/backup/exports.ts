@@ -1,5 +1,5 @@
 /** Exports the learner's data as text for other programs. For backups, see `log-backup.ts`. */
-import { BASIC, EDITED_TAG, type Note, sharedFile } from '#card-files/shared-file.ts';
+import { BASIC, EDITED_TAG, type AnkiNote, sharedFile } from '#card-files/shared-file.ts';
 import type { DeckCard, QuestionPages } from '#content/compiled.ts';
 import { parseMarkup, type MarkupNode } from '#content/markup.ts';
 import { guidPrefix, keyOfOwnCard, partOfOwnCard } from '#content/own-card-id.ts';
@@ -27,7 +27,7 @@ export function ankiText(cards: readonly DeckCard[], rows: readonly CardRow[], o
   ]);
 }
 
-export function courseNote(card: DeckCard, row: CardRow | undefined): Note {
+export function courseNote(card: DeckCard, row: CardRow | undefined): AnkiNote {
   const edited = row && !isWordingOutdated(row, majorOf(card)) ? row.reworded : null;
   const words = edited ?? { prompt: card.prompt, answer: card.answer ?? '' };
   const front = htmlOf(words.prompt, true);
@@ -44,7 +44,7 @@ export function courseNote(card: DeckCard, row: CardRow | undefined): Note {
 }
 
 /** A text that gives one plain card has the guid by which an import into Quorum recognises it. */
-function ownNote(card: OwnCard, isSuspended: boolean): Note {
+function ownNote(card: OwnCard, isSuspended: boolean): AnkiNote {
   const { prompt, answer, hasGap } = sidesOf(card, true);
   const key = keyOfOwnCard(card.id);
   const guid = guidPrefix + key + (hasGap || card.text.isReversed ? `.${partOfOwnCard(card.id)}` : '');
