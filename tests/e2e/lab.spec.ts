@@ -1,7 +1,7 @@
 /** The lab on a phone, by touch: a cluster that runs, faults on the table, and a link to a moment. */
 import type { Page } from '@playwright/test';
 import { expect, installed, open, test } from './support/app-test.ts';
-import { machine, messages, tapMachine, tapMessage } from './support/board.ts';
+import { flawsOfTable, machine, messages, tapMachine, tapMessage } from './support/board.ts';
 
 const phone = { width: 360, height: 740 };
 test.use({ viewport: phone });
@@ -109,4 +109,16 @@ test('the set-up refuses an impossible quorum, and offers the run that breaks an
   const broken = page.getByRole('region', { name: 'What is checked' }).getByText(/That breaks the rule/);
   while ((await broken.count()) === 0) await button(page, 'Step').tap();
   await expect(broken).toContainText('Linearizability');
+});
+
+test('all servers of a busy cluster stay in view, also when some of them are cut off', async ({ page }) => {
+  await open(page, 'lab/#protocol=raft&size=7&seed=1&rounds=50&time=900');
+  await tapMachine(page, 'D', 'Cut off');
+  await tapMachine(page, 'G', 'Crash');
+  await expect(page.locator('[data-cut]')).toHaveCount(1);
+  for (let step = 0; step < 6; step++) {
+    await button(page, 'Step').tap();
+    expect(await flawsOfTable(page)).toEqual([]);
+    for (const name of ['A', 'G']) await expect(machine(page, name)).toBeInViewport({ ratio: 0.99 });
+  }
 });

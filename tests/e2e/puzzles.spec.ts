@@ -71,7 +71,7 @@ test('without a pointer, a learner solves a round through the list of moves, and
 test('on a short screen, the goal folds to what is still missing, opens with a tap, and unfolds when there is room', async ({
   page,
 }) => {
-  await page.setViewportSize({ width: 360, height: 570 });
+  await page.setViewportSize({ width: 320, height: 568 });
   await open(page, 'puzzles/reading-the-past/');
   await button(page, 'Skip this').tap();
   await button(page, 'Play without a guess').tap();

@@ -3,7 +3,7 @@ import { useRef } from 'preact/hooks';
 import type { Handle, TableState } from '#simulator/table.ts';
 import { isStuck, MessageToken } from './message-token.tsx';
 import { isCutBetween } from './message-words.ts';
-import type { Frame, PlacedToken, Point } from './network-layout.ts';
+import { portOf, type Frame, type PlacedToken, type Point } from './network-layout.ts';
 import css from './network.module.css';
 import type { Controls } from './use-controls.ts';
 import { arrowAt, crossAt, cutWires, idleLinks, linkBetween, wiresOf, type Wire } from './wires.ts';
@@ -74,7 +74,8 @@ export function Network({ state, before, lastMove, frame, tokens, controls }: Ne
           class={css.flight}
           data-flight={flight.isLost ? 'lost' : 'arrives'}
           data-label={flight.label}
-          style={box(flight.wire.token, flight.wire.end)}
+          // The receiver may have grown with what it has learned, and then its edge has moved.
+          style={box(flight.wire.token, { x: flight.wire.end.x, y: portOf(frame, flight.wire.token.to).y })}
         />
       )}
     </>
