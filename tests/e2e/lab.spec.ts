@@ -112,6 +112,8 @@ test('the set-up refuses an impossible quorum, and offers the run that breaks an
 });
 
 test('all servers of a busy cluster stay in view, also when some of them are cut off', async ({ page }) => {
+  // A message that is still leaving its sender is smaller than it will be.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, 'lab/#protocol=raft&size=7&seed=1&rounds=50&time=900');
   await tapMachine(page, 'D', 'Cut off');
   await tapMachine(page, 'G', 'Crash');

@@ -68,7 +68,7 @@ test('without a pointer, a learner solves a round through the list of moves, and
   await expect(page.getByRole('heading', { name: 'Solved in 3 moves. No way is shorter.' })).toBeFocused();
 });
 
-test('on a short screen, the goal folds to what is still missing, opens with a tap, and unfolds when there is room', async ({
+test('on a small screen with large text, the goal folds to what is still missing, opens with a tap, and unfolds when there is room', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 320, height: 568 });
@@ -76,6 +76,7 @@ test('on a short screen, the goal folds to what is still missing, opens with a t
   await button(page, 'Skip this').tap();
   await button(page, 'Play without a guess').tap();
   const goal = page.getByRole('region', { name: 'The goal' });
+  await page.evaluate(() => document.documentElement.style.setProperty('font-size', '112.5%'));
   const whole = goal.getByText('Let the write be acknowledged, then start a read that returns the old value.');
   await tapMachine(page, 'Client 1', /^Writes /);
   await tapMachine(page, 'Client 2', /^Reads /);
