@@ -52,9 +52,38 @@ export async function updateRow(
     return;
   }
   const stored = await transaction.objectStore('rows').get(subject);
-  const row = added.reduce((row, event) => advance(kind, key, row, event, memory), stored?.row);
+  await putRow(transaction, subject, advanced(subject, stored?.row, added, memory));
+}
+
+/**
+ * Does what `updateRow` does for many subjects, which must be sorted and must have no undo among their events. One
+ * request reads all their rows, because a request for each would take as long as the writing.
+ */
+export async function updateSortedRows(
+  transaction: WriteTransaction,
+  touched: readonly (readonly [Subject, readonly ProgressEvent[]])[],
+  memory: Memory,
+): Promise<void> {
+  const range = IDBKeyRange.bound(touched[0]?.[0], touched.at(-1)?.[0]);
+  const stored = new Map(
+    (await transaction.objectStore('rows').getAll(range)).map(({ subject, row }) => [subject, row]),
+  );
+  const rows = unwrappedStore(transaction, 'rows');
+  writeMany(touched, ([subject, added]) =>
+    rows.put(storedRow(subject, advanced(subject, stored.get(subject), added, memory))),
+  );
+}
+
+function advanced(
+  subject: Subject,
+  stored: Rows[SubjectKind] | undefined,
+  added: readonly ProgressEvent[],
+  memory: Memory,
+): Rows[SubjectKind] {
+  const { kind, key } = partsOf(subject);
+  const row = added.reduce((row, event) => advance(kind, key, row, event, memory), stored);
   assert(row !== undefined, 'a subject was touched by no event');
-  await putRow(transaction, subject, row);
+  return row;
 }
 
 /** Rebuilds all rows from the whole log, which may be in any order. */

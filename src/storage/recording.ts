@@ -15,7 +15,7 @@ import { loadMemoryModel } from './memory-model.ts';
 import type { Connection } from './schema.ts';
 import { eventsIn } from './log-records.ts';
 import { packRecords, slicesOf } from './packing.ts';
-import { groupBySubject, updateRow, kindsOf } from './projecting.ts';
+import { groupBySubject, updateRow, updateSortedRows, kindsOf } from './projecting.ts';
 import type { StorageFault } from './progress-store.ts';
 import { requestEach, inWriteTransaction, type WriteTransaction } from './transaction.ts';
 
@@ -53,9 +53,12 @@ export async function record(
     const { events, end } = newEvents(head, corrections, bodies, time, token);
     for (const packed of packRecords(events)) await transaction.objectStore('log').add(packed);
     const touched = groupBySubject(events);
-    for (const [index, slice] of slicesOf([...touched], ROWS_PER_SLICE).entries()) {
+    const isBulk = touched.size > ROWS_PER_SLICE && bodies.every(({ kind }) => kind !== 'gradeUndone');
+    const sorted = [...touched].sort(([one], [other]) => (one < other ? -1 : 1));
+    for (const [index, slice] of slicesOf(sorted, ROWS_PER_SLICE).entries()) {
       onProgress?.((index * ROWS_PER_SLICE) / touched.size);
-      await requestEach(slice, ([subject, added]) => updateRow(transaction, subject, added, memory));
+      if (isBulk) await updateSortedRows(transaction, slice, memory);
+      else await requestEach(slice, ([subject, added]) => updateRow(transaction, subject, added, memory));
     }
     await transaction.objectStore('meta').put({ ...head, ...end, events: head.events + events.length }, 'head');
     return ok({ events: events.slice(corrections.length), kinds: kindsOf(touched.keys()) });

@@ -172,6 +172,25 @@ describe.each(implementations)('a store %s', (_name, create) => {
     expect((await valueOf(store.row('section', 'leases')))?.screen).toBe(3);
   });
 
+  test('continues the stored rows when hundreds of subjects change at once, and leaves the others alone', async () => {
+    const store = create();
+    await grade(store, 'card-300', 'good', NOON_MS);
+    await grade(store, 'card-300-between', 'good', NOON_MS);
+    const cards = Array.from({ length: 600 }, (_, index) => `card-${index}`);
+    await valueOf(
+      store.record(
+        cards.map((card) => ({ kind: 'cardSuspended', card })),
+        noon,
+      ),
+    );
+    const rows = await valueOf(store.rows('card'));
+    expect(rows.filter(({ isSuspended }) => isSuspended)).toHaveLength(600);
+    expect(rows.filter(({ dueDay }) => dueDay !== null).map(({ card, isSuspended }) => [card, isSuspended])).toEqual([
+      ['card-300', true],
+      ['card-300-between', false],
+    ]);
+  });
+
   test('has no row for a subject without events', async () => {
     const store = create();
     expect(await valueOf(store.row('card', 'lease'))).toBeUndefined();
