@@ -13,6 +13,8 @@ const slowTests = [
   'tests/docs/how-to.test.ts',
   'tests/protocols/every/liveness.test.ts',
   'tests/protocols/every/proofs.test.ts',
+  'tests/puzzles/no-empty-proofs.test.ts',
+  'tests/puzzles/true-rounds.test.ts',
   'tests/puzzles/truths.test.ts',
   'tests/released/round-trip.test.ts',
   'tests/services/ninety-days.test.ts',

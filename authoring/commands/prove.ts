@@ -4,13 +4,15 @@ import { parseArgs } from 'node:util';
 import { issueLine } from '../issue.ts';
 import { jsonPath } from '../json-path.ts';
 import { parseJson, type ContentFile } from '../parse/parse-json.ts';
-import { puzzle, type Puzzle, type Round, type Truth } from '#content/puzzle.ts';
+import { puzzle, type Puzzle, type Repair, type Round, type Truth } from '#content/puzzle.ts';
+import { repairedSystem, verdictOfRepair } from '#content/repair.ts';
 import type { Board } from '#puzzles/board.ts';
 import { moveSentences, type ProofResult } from '#puzzles/prove.ts';
 import { canonicalJson } from '#simulator/digest.ts';
 import { readContent } from '../parse/read-content.ts';
 import { boardFor } from '../loaded-protocols.ts';
 import { moveNameIssues } from '../prove/move-names.ts';
+import { proveChoice, repairIssues, type RepairTruths } from '../prove/prove-repair.ts';
 import { proveRound } from '../prove/prove-round.ts';
 import { roundIssues } from '../prove/puzzle-issues.ts';
 import { settleFigures } from '../prove/settle-figures.ts';
@@ -70,14 +72,16 @@ function provePuzzle(root: string, written: ContentFile, options: Options): bool
     return false;
   }
   const truths = checked.data.rounds.map((round) => proveAndPrint(checked.data, round, options));
-  writeTruths(root, written, truths);
+  const { repair } = checked.data;
+  const repairs = repair ? proveRepairs(checked.data, repair, options) : [];
+  writeTruths(root, written, truths, repairs);
   const path = (index: number) => `rounds[${index}]`;
   const issues = checked.data.rounds.flatMap((round, index) => {
     const truth = truths[index];
     return truth ? roundIssues({ file, path: path(index), value: { ...round, truth } }) : [];
   });
   for (const issue of issues) console.error(issueLine(issue));
-  return truths.every((truth) => truth !== undefined) && issues.length === 0;
+  return truths.every((truth) => truth !== undefined) && repairs.every(isSettled) && issues.length === 0;
 }
 
 function proveAndPrint({ id }: Puzzle, round: Round, { limit, path }: Options): Truth | undefined {
@@ -104,13 +108,32 @@ function proveAndPrint({ id }: Puzzle, round: Round, { limit, path }: Options): 
   return truth;
 }
 
+const isSettled = ({ truth, goodTruth }: RepairTruths): boolean =>
+  truth?.kind === 'possible' || goodTruth !== undefined;
+
+function proveRepairs({ id }: Puzzle, repair: Repair, { limit, path }: Options): readonly RepairTruths[] {
+  return repair.choices.map(({ truth: _truth, goodTruth: _goodTruth, ...choice }) => {
+    console.log(`\n${id} / repair ${choice.id}`);
+    const issues = repairIssues({ file: '', path: '', value: { ...repair, choices: [choice] } });
+    const board = boardFor(repairedSystem(repair, choice));
+    for (const { reason } of issues) console.error(`  ${reason}`);
+    if (issues.length > 0 || !board.ok) return {};
+    const truths = proveChoice(board.value, repair, { limit });
+    const { truth } = truths;
+    if (truth && isSettled(truths)) console.log(`  ${verdictOfRepair({ ...choice, ...truths })}: ${countOf(truth)}`);
+    else console.error('  NO PROOF: the search gave up');
+    if (truth?.kind === 'possible' && path) printMoves(board.value, truth.path);
+    return truths;
+  });
+}
+
 function proofLine(proof: ProofResult): string {
   if (proof.kind === 'possible') return `possible in ${proof.path.length} moves: ${countOf(proof)}`;
   if (proof.kind === 'impossible') return `impossible: ${countOf(proof)}, depth ${proof.depth}, digest ${proof.digest}`;
   return `NO PROOF: gave up after ${countOf(proof)}, depth ${proof.depth}`;
 }
 
-const countOf = ({ states }: ProofResult): string => `${states.toLocaleString('en')} states`;
+const countOf = ({ states }: Pick<ProofResult, 'states'>): string => `${states.toLocaleString('en')} states`;
 
 function printMoves(board: Board, path: readonly number[]): void {
   moveSentences(board, path).forEach((sentence, index) =>
@@ -119,14 +142,24 @@ function printMoves(board: Board, path: readonly number[]): void {
 }
 
 /** Replaces only what was proven and keeps the rest. A file that already has the same results is not written again. */
-function writeTruths(root: string, { path: file, text }: ContentFile, truths: readonly (Truth | undefined)[]): void {
+function writeTruths(
+  root: string,
+  { path: file, text }: ContentFile,
+  truths: readonly (Truth | undefined)[],
+  repairs: readonly RepairTruths[],
+): void {
   const path = resolve(root, file);
-  const before = JSON.parse(text) as { rounds: { truth?: unknown }[] };
+  const before = JSON.parse(text) as { rounds: { truth?: unknown }[]; repair?: Repair };
   const rounds = before.rounds.map(({ truth: old, ...round }, index) => {
     const truth = truths[index];
     return truth === undefined ? (old === undefined ? round : { ...round, truth: old }) : { ...round, truth };
   });
-  if (canonicalJson(rounds) === canonicalJson(before.rounds)) return;
-  writeFileSync(path, `${JSON.stringify({ ...before, rounds }, null, 2)}\n`);
+  const choices = before.repair?.choices.map((old, index) => {
+    const { truth: _truth, goodTruth: _goodTruth, ...choice } = old;
+    return repairs[index]?.truth ? { ...choice, ...repairs[index] } : old;
+  });
+  const after = { ...before, rounds, ...(choices && { repair: { ...before.repair, choices } }) };
+  if (canonicalJson(after) === canonicalJson(before)) return;
+  writeFileSync(path, `${JSON.stringify(after, null, 2)}\n`);
   console.log(`  written into ${file}`);
 }

@@ -293,6 +293,7 @@ function puzzleIndex(puzzles: readonly ProvenPuzzle[]): PuzzleIndex {
   return {
     puzzles: puzzles.map((puzzle) => ({
       ...pick(puzzle, 'id', 'number', 'title', 'isEasy', 'module', 'concept', 'section'),
+      ...(puzzle.repair && { hasRepair: true }),
       rounds: puzzle.rounds.map((round) => ({
         ...pick(round, 'id', 'ask'),
         ...(round.truth.kind === 'possible' && { par: round.truth.par }),

@@ -40,6 +40,9 @@ const sectionShuffled = (section: Section): Section => ({
 const puzzleShuffled = (puzzle: Puzzle): Puzzle => ({
   ...puzzle,
   rounds: puzzle.rounds.map((round) => withShuffledPrediction(round, `${puzzle.id}:${round.id}`)),
+  ...(puzzle.repair && {
+    repair: { ...puzzle.repair, choices: shuffled(puzzle.repair.choices, randomFrom(hashText(`${puzzle.id}:repair`))) },
+  }),
 });
 
 const withShuffledPrediction = <Asking extends Pick<Figure, 'prediction'>>(asking: Asking, seed: string): Asking => ({

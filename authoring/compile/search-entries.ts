@@ -121,7 +121,7 @@ function puzzleEntries({ puzzles }: Course): readonly SearchEntry[] {
     kind: 'puzzle',
     title: puzzle.title,
     path: `/puzzles/${puzzle.id}/`,
-    words: wordsOf(['puzzle', ...puzzle.story, ...puzzle.rounds.map(({ ask }) => ask)]),
+    words: wordsOf(['puzzle', ...puzzle.story, puzzle.rounds[0]?.rules ?? '', ...puzzle.rounds.map(({ ask }) => ask)]),
     about: plainText(puzzle.rounds[0]?.ask ?? ''),
   }));
   return own.length > 0 ? [list, ...own] : [];

@@ -52,11 +52,37 @@ export const labKeys = {
     number: 'Its number in the list of all puzzles.',
     isEasy: 'Whether it is among the few that are good to begin with.',
     section: 'The id of the section that teaches what the puzzle is about.',
-    story: 'Who the player is, and what they can do.',
+    story: 'Who the player is, and what they can do. It must be true in every round.',
     cards: 'The ids of the cards that join the reviews when the puzzle is solved.',
     rounds: 'First the question, and then cases in which one rule is broken or repaired.',
+    repair: 'The last round, in which the player chooses a repair and the search attacks it.',
+  },
+  repair: {
+    problem: 'What has gone wrong, and which faults the repair has to withstand.',
+    system: 'What all repairs have in common, above all the limits of the search.',
+    harm: 'What must never happen.',
+    good: 'What must still be possible, so that doing nothing is no repair.',
+    choices: 'Three or four repairs, of which at least one holds and one breaks.',
+  },
+  'harm good': {
+    text: 'The outcome in words, as a clause that can follow “that”.',
+    when: 'The outcome as a condition.',
+  },
+  choices: {
+    system: 'What the repair changes. Each of these keys replaces that of the repair round’s system.',
+    explanation: 'Why the repair fails, or why it holds.',
+    price: 'What it costs. Only a repair that holds has a price.',
+    truth: 'The result of the search for the harm. npm run prove writes it.',
+    goodTruth: 'The result of the search for the good outcome. npm run prove writes it.',
+  },
+  refusals: {
+    moves: 'The moves that this is about. The default is every move that would break a limit.',
+    when: 'What would be true after the move.',
+    rule: 'The rule that forbids the move, as a whole sentence.',
   },
   rounds: {
+    rules: 'The rules that hold in this round, but not in all rounds. Without them, change has to say all of them.',
+    refusals: 'Why the board refuses moves. The first entry that fits is shown beside the move.',
     change: 'What has changed since the round before. The first round has none.',
     rule: 'The change in a few words, which stay on the screen.',
     ask: 'The goal in one short sentence. It must not say whether the goal can be reached.',
@@ -100,7 +126,7 @@ export const labKeys = {
     ticks: 'How often a node’s clock may tick ahead.',
     fires: 'How often timers may fire.',
   },
-  truth: {
+  'truth goodTruth': {
     par: 'The smallest number of moves that solves the round.',
     path: 'A shortest solution, as the index of each move among those that were possible.',
     states: 'How many states the search found.',

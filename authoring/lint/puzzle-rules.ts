@@ -1,5 +1,6 @@
 import { type ContentIssue, type Located, issueIf, partAt } from '../issue.ts';
-import type { Puzzle, Round } from '#content/puzzle.ts';
+import type { Puzzle, Repair, Round } from '#content/puzzle.ts';
+import { REPAIR_ROUND, verdictOfRepair } from '#content/repair.ts';
 import { plainText } from '#content/markup.ts';
 import type { Known, Rule } from './known.ts';
 import { repeatedIds } from './names.ts';
@@ -12,7 +13,7 @@ import { unresolved, unresolvedIn } from './references.ts';
  */
 export const puzzlesAreWhole: Rule = ({ puzzles }, known) =>
   puzzles.flatMap((puzzle, index) => {
-    const { id, number, rounds } = puzzle.value;
+    const { id, number, rounds, repair } = puzzle.value;
     const isNumberTaken = puzzles[index - 1]?.value.number === number;
     return [
       ...issueIf(!puzzle.file.endsWith(`/${id}.json`), puzzle, 'id', `the file of ${id} must be called ${id}.json`),
@@ -20,6 +21,13 @@ export const puzzlesAreWhole: Rule = ({ puzzles }, known) =>
       ...referenceIssues(puzzle, known),
       ...repeatedIds(puzzle, 'rounds', rounds),
       ...rounds.flatMap((round, at) => roundIssues(partAt(puzzle, `rounds[${at}]`, round))),
+      ...(repair ? repairIssues(partAt(puzzle, 'repair', repair)) : []),
+      ...issueIf(
+        repair !== undefined && rounds.some((round) => round.id === REPAIR_ROUND),
+        puzzle,
+        'rounds',
+        `the id ${REPAIR_ROUND} belongs to the repair round`,
+      ),
     ];
   });
 
@@ -57,6 +65,31 @@ function roundIssues(round: Located<Round>): readonly ContentIssue[] {
       'a change needs its rule in a few words',
     ),
     ...reasonIssues(round),
+  ];
+}
+
+function repairIssues(repair: Located<Repair>): readonly ContentIssue[] {
+  const { choices } = repair.value;
+  const isProven = choices.every(({ truth, goodTruth }) => truth?.kind === 'possible' || (truth && goodTruth));
+  if (!isProven) return issueIf(true, repair, 'choices', 'there is no proof yet; run npm run prove');
+  const verdicts = choices.map(verdictOfRepair);
+  return [
+    ...repeatedIds(repair, 'choices', choices),
+    ...issueIf(!verdicts.includes('holds'), repair, 'choices', 'at least one repair has to hold'),
+    ...issueIf(
+      !verdicts.includes('breaks'),
+      repair,
+      'choices',
+      'at least one repair has to break, or else the limits may be too narrow for any harm',
+    ),
+    ...choices.flatMap(({ price }, index) =>
+      issueIf(
+        (price !== undefined) !== (verdicts[index] === 'holds'),
+        repair,
+        `choices[${index}].price`,
+        `this repair ${verdicts[index]}, and a repair has a price exactly if it holds`,
+      ),
+    ),
   ];
 }
 

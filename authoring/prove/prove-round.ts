@@ -26,7 +26,7 @@ export interface ProvingOptions {
 }
 
 /** Searches for a round's goal and tries each of its traps. The `truth` in the result belongs in the puzzle's file. */
-export function proveRound(board: Board, round: Round, options: ProvingOptions): RoundProof {
+export function proveRound(board: Board, round: Pick<Round, 'goal' | 'traps'>, options: ProvingOptions): RoundProof {
   const { limit, onProgress = () => undefined } = options;
   const search = { limit, slice: 20_000 };
   const proof = searchToEnd(proveInSlices(board, round.goal, search), onProgress);

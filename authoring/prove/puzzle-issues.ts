@@ -6,15 +6,17 @@ import { conditionFaults, liveFaults, testOf } from '#puzzles/condition.ts';
 import { MOST_STATES, moveSentences, reaches } from '#puzzles/prove.ts';
 import { replayAll } from '#simulator/replay.ts';
 import { boardFor } from '../loaded-protocols.ts';
+import { repairIssues } from './prove-repair.ts';
 
 /**
  * Finds the mistakes in puzzles that show only when their boards are loaded: unknown names of protocols and
  * observations, and stored solutions that no longer reach the goal. It is quick, because it does not search.
  */
 export const puzzleIssues = ({ puzzles }: Course): readonly ContentIssue[] =>
-  puzzles.flatMap((puzzle) =>
-    puzzle.value.rounds.flatMap((round, index) => roundIssues(partAt(puzzle, `rounds[${index}]`, round))),
-  );
+  puzzles.flatMap((puzzle) => [
+    ...puzzle.value.rounds.flatMap((round, index) => roundIssues(partAt(puzzle, `rounds[${index}]`, round))),
+    ...(puzzle.value.repair ? repairIssues(partAt(puzzle, 'repair', puzzle.value.repair)) : []),
+  ]);
 
 export function roundIssues(located: Located<Round>): readonly ContentIssue[] {
   const board = boardFor(located.value.system);
@@ -23,7 +25,7 @@ export function roundIssues(located: Located<Round>): readonly ContentIssue[] {
 }
 
 function nameIssues(located: Located<Round>, board: Board): readonly ContentIssue[] {
-  const { goal, parts, traps } = located.value;
+  const { goal, parts, traps, refusals = [] } = located.value;
   const start = board.system.init();
   return [
     ...conditionFaults(goal, board, start).map((reason) => issueAt(located, 'goal', reason)),
@@ -31,6 +33,11 @@ function nameIssues(located: Located<Round>, board: Board): readonly ContentIssu
       ...liveFaults(text, board).map((reason) => issueAt(located, `parts[${index}].text`, reason)),
       ...conditionFaults(when, board, start).map((reason) => issueAt(located, `parts[${index}].when`, reason)),
     ]),
+    ...refusals.flatMap(({ when }, index) =>
+      (when ? conditionFaults(when, board, start) : []).map((reason) =>
+        issueAt(located, `refusals[${index}].when`, reason),
+      ),
+    ),
     ...traps.flatMap(({ without }, index) =>
       without === undefined
         ? []

@@ -184,6 +184,8 @@ export interface PuzzleSummary extends Pick<
 > {
   /** `par` is absent if the round cannot be solved. The list of puzzles must not give this away. */
   readonly rounds: readonly (Pick<Round, 'id' | 'ask'> & { readonly par?: number })[];
+  /** Whether a repair round follows them. */
+  readonly hasRepair?: true;
 }
 
 /** `puzzles.json`: the list of all puzzles. */

@@ -148,8 +148,20 @@ const reason = z.strictObject({
   why: markup.optional(),
 });
 
+/** Why the board refuses a move: because it would break a limit, or because the player does not have it in this round. */
+const refusal = z.strictObject({
+  /** The moves that this is about. If absent, it is about every move that would break a limit. */
+  moves: moveNames.optional(),
+  /** What would be true after the move. If absent, it does not matter. */
+  when: condition.optional(),
+  /** The rule, as a whole sentence. */
+  rule: z.string().min(1),
+});
+
 export const round = z.strictObject({
   id: slug,
+  /** The rules that hold in this round, but not in all rounds. If absent, `change` has to say all of them. */
+  rules: markup.optional(),
   /** What has changed since the round before, in one or two sentences. The first round has none. */
   change: markup.optional(),
   /** The same in a few words, which stay on the screen while one plays. */
@@ -162,6 +174,8 @@ export const round = z.strictObject({
   goal: condition,
   /** The player makes this prediction before the first move. */
   prediction,
+  /** The first of these that fits a refused move is shown beside it. */
+  refusals: z.array(refusal).optional(),
   traps: z.array(trap),
   /** First a nudge, and then the idea. All rounds have two, so that their number says nothing about the answer. */
   hints: z.array(markup).length(2),
@@ -174,6 +188,37 @@ export const round = z.strictObject({
   /** Explains why moves of the shortest solution were needed. Each move is named by its sentence. */
   why: z.array(z.strictObject({ of: z.string().min(1), text: markup })).optional(),
   truth: truth.optional(),
+});
+
+/** A repair that a colleague might propose. */
+const repairChoice = z.strictObject({
+  id: slug,
+  text: markup,
+  /** What the repair changes. Each of these keys replaces that of the repair round's system. */
+  system: puzzleSystem.partial(),
+  /** Why it fails, or why it holds. */
+  explanation: markup,
+  /** What it costs. Only a repair that holds has a price. */
+  price: markup.optional(),
+  /** The result of the search for the harm. */
+  truth: truth.optional(),
+  /** If there is no harm, the result of the search for the good outcome. Like `truth`, `npm run prove` writes it. */
+  goodTruth: truth.optional(),
+});
+
+const outcome = z.strictObject({ text: markup, when: condition });
+
+/** The last round of a puzzle, in which the player chooses a repair and the search attacks it. */
+const repair = z.strictObject({
+  /** What has gone wrong, and which faults the repair has to withstand. */
+  problem: markup,
+  /** What all repairs have in common, above all the limits of the search. */
+  system: puzzleSystem,
+  /** What must never happen. The text continues "It must never happen that". */
+  harm: outcome,
+  /** What must still be possible, so that doing nothing is no repair. It continues "It must still be possible that". */
+  good: outcome,
+  choices: z.array(repairChoice).min(3).max(4),
 });
 
 export const puzzle = z.strictObject({
@@ -189,12 +234,13 @@ export const puzzle = z.strictObject({
   concept: slug,
   /** The section that teaches what the puzzle is about. */
   section: slug,
-  /** Who the player is, and what they can do. */
+  /** Who the player is, and what they can do. It must be true in every round. */
   story: z.array(markup).min(1).max(2),
   /** Cards that join the reviews when the puzzle is solved. */
   cards: z.array(slug),
   /** First the question, and then the opposite case, in which one rule is broken or repaired. */
   rounds: z.array(round).min(1).max(4),
+  repair: repair.optional(),
 });
 
 export type PuzzleSystem = z.infer<typeof puzzleSystem>;
@@ -202,4 +248,6 @@ export type Reason = z.infer<typeof reason>;
 export type Trap = z.infer<typeof trap>;
 export type Truth = z.infer<typeof truth>;
 export type Round = z.infer<typeof round>;
+export type Repair = z.infer<typeof repair>;
+export type RepairChoice = z.infer<typeof repairChoice>;
 export type Puzzle = z.infer<typeof puzzle>;

@@ -33,6 +33,8 @@ export interface Board<State = unknown, Step = unknown> extends ConditionScope<S
   readonly handles: (state: State, step: Step) => readonly Handle[];
   /** The moves that a rule forbids at the moment. The table shows them with that rule. */
   readonly forbidden?: (state: State) => readonly ForbiddenMove[];
+  /** The moves that the system has at the moment, but which the puzzle does not give to the player. */
+  readonly withheld?: (state: State) => readonly Step[];
   /** The names by which a puzzle can allow a move, starting with its kind: `fire`, `fire: retry timer`. */
   readonly namesOf: (step: Step) => readonly string[];
   /** How to draw a run: either from its worlds, or from what each step draws. */

@@ -39,6 +39,24 @@ export function allowing<Step>(
   return (step) => namesOf(step).some((name) => allowed.has(name));
 }
 
+const kindWords: Readonly<Record<string, string>> = {
+  request: 'requests',
+  deliver: 'deliveries',
+  drop: 'losses',
+  duplicate: 'copies',
+  fire: 'timers',
+  tick: 'clock ticks',
+  crash: 'crashes',
+  restart: 'restarts',
+  pause: 'pauses',
+  resume: 'pauses',
+  cut: 'cut links',
+  heal: 'repaired links',
+};
+
 /** Missing moves also limit a proof, so they are listed among its bounds. */
-export const movesBound = ({ moves }: PuzzleSystem): readonly string[] =>
-  moves === undefined ? [] : [`no other moves than: ${moves.map((name) => name.replace(':', '')).join(', ')}`];
+export function movesBound({ moves }: PuzzleSystem): readonly string[] {
+  if (moves === undefined) return [];
+  const kinds = moves.map((name) => name.replace(/[: ].*/, '')).map((kind) => kindWords[kind] ?? kind);
+  return [`no moves except this round’s ${new Intl.ListFormat('en-GB').format(new Set(kinds))}`];
+}

@@ -11,10 +11,10 @@ import { nodeName } from '#simulator/node-name.ts';
 import { moveSentence } from '#simulator/sentence.ts';
 import { withSymmetry } from '#simulator/symmetry.ts';
 import { systemOf, type System } from '#simulator/system.ts';
-import { handlesOf, tableOf } from '#simulator/table.ts';
+import { handlesOf, tableOf, type TableNode } from '#simulator/table.ts';
 import type { Budget, Setup, World } from '#simulator/world.ts';
 import type { BoardResult } from './board.ts';
-import { boundOf, limited, movesBound } from './limits.ts';
+import { allowing, boundOf, limited, movesBound } from './limits.ts';
 import { worldObservations } from './observations.ts';
 
 type AnyWorld = World<AnyProtocol>;
@@ -31,7 +31,15 @@ export function worldBoard(entry: CatalogEntry, puzzle: PuzzleSystem): BoardResu
   const within = boundOf(puzzle, scope, initialWorld(setup), example.within ?? (() => true));
   if (!within.ok) return within;
   const namesOf = (move: AnyMove): readonly string[] => namesOfMove(setup, move);
-  const system = limited(systemOf(setup, within.value), puzzle.moves, namesOf);
+  const whole = systemOf(setup, within.value);
+  const system = limited(whole, puzzle.moves, namesOf);
+  const isGiven = puzzle.moves === undefined ? () => true : allowing(puzzle.moves, namesOf);
+  const shownNode = ({ clock, ...shown }: TableNode, node: number): TableNode => ({
+    ...shown,
+    role: shown.summary.role ?? shown.role,
+    // A clock that never ticks would look as if it were behind the others.
+    ...(clock !== undefined && isGiven({ kind: 'tick', node }) && { clock }),
+  });
   return ok({
     ...scope,
     system,
@@ -41,7 +49,11 @@ export function worldBoard(entry: CatalogEntry, puzzle: PuzzleSystem): BoardResu
     names: Array.from({ length: setup.size }, (_, node) => nodeName(setup, node)),
     bounds: [...boundsOf({ setup, bounds: puzzle.bounds ?? example.bounds ?? [] }), ...movesBound(puzzle)],
     say: (world, move) => moveSentence(setup, world, move),
-    table: (world) => tableOf(setup, world, setup.budget.ticks > 0),
+    table: (world) => {
+      const table = tableOf(setup, world, setup.budget.ticks > 0);
+      return { ...table, nodes: table.nodes.map(shownNode) };
+    },
+    withheld: (world) => whole.moves(world).filter((move) => !isGiven(move)),
     handles: (world, move) => handlesOf(setup, world, move),
     namesOf,
     picture: { kind: 'worlds', setup },

@@ -19,7 +19,7 @@ describe('a board', () => {
     expect(board.system.moves(states[1]).map((step) => board.say(states[1], step))).toEqual([
       'Customer’s request times out',
     ]);
-    expect(board.bounds).toContain('no other moves than: request, fire retry timer');
+    expect(board.bounds).toContain('no moves except this round’s requests and timers');
     expect(board.bounds).toContain('no faults');
   });
 

@@ -11,7 +11,9 @@ import type { Board } from '#puzzles/board.ts';
 import { MOST_STATES } from '#puzzles/prove.ts';
 
 const root = join(import.meta.dirname, '../..');
-const puzzles = buildContent(root).course?.puzzles.map(({ value }) => value) ?? [];
+const { course } = buildContent(root);
+export const puzzles = course?.puzzles.map(({ value }) => value) ?? [];
+export const concepts = course?.concepts.map(({ value }) => value) ?? [];
 
 /** Each round, after the ids of its puzzle and of itself. */
 export const rounds = puzzles.flatMap(({ id, rounds }) => rounds.map((round) => [id, round.id, round] as const));
@@ -23,7 +25,7 @@ export const isSearchedLong = ({ truth }: Round): boolean =>
   truth !== undefined &&
   truth.states + Object.values(truth.traps ?? {}).reduce((sum, states) => sum + states, 0) > MANY_STATES;
 
-export function boardOf(round: Round): Board {
+export function boardOf(round: Pick<Round, 'system'>): Board {
   const board = boardFor(round.system);
   if (!board.ok) throw new Error(`${board.fault.path}: ${board.fault.reason}`);
   return board.value;

@@ -5,6 +5,7 @@ import { press, type Scene } from './scene.ts';
 /** A busy cluster, paused in the middle of its work. */
 const lab = 'lab/#protocol=raft&size=5&seed=1&rounds=50&time=905';
 const puzzle = 'puzzles/charged-or-not/';
+const repaired = 'puzzles/charged-twice/';
 
 const openHistory = (page: Page): Promise<void> => page.getByRole('button', { name: / · move \d/ }).click();
 
@@ -43,6 +44,19 @@ const after =
     await press(page, name);
   };
 
+const openRepair = async (page: Page): Promise<void> => {
+  await press(page, 'Story');
+  await press(page, 'Repair');
+};
+
+const attack =
+  (repair: RegExp): NonNullable<Scene['act']> =>
+  async (page) => {
+    await openRepair(page);
+    await page.getByRole('radio', { name: repair }).check();
+    await press(page, 'Let the search attack it');
+  };
+
 /** The lab and a puzzle, with everything that can be opened on them. */
 export const tableScenes: readonly Scene[] = [
   { name: 'lab', path: lab, shows: /· move \d/ },
@@ -62,6 +76,9 @@ export const tableScenes: readonly Scene[] = [
   { name: 'puzzle-story', path: puzzle, act: after(begin, 'Story'), shows: /^The limits of this round/ },
   { name: 'puzzle-hints', path: puzzle, act: after(begin, 'Hint'), shows: 'Can I still get there?' },
   { name: 'puzzle-impossible', path: puzzle, act: after(tryHard, 'Impossible'), shows: 'Choose the reason.' },
+  { name: 'puzzle-repair', path: repaired, act: openRepair, shows: 'Which repair do you choose?' },
+  { name: 'puzzle-repair-broken', path: repaired, act: attack(/only once/), shows: 'So one payment is charged twice.' },
+  { name: 'puzzle-repair-holds', path: repaired, act: attack(/money is taken/), shows: 'Prove it again' },
   {
     name: 'puzzle-moves',
     path: puzzle,

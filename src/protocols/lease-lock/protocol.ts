@@ -249,6 +249,7 @@ function clientSummary(client: LeaseLockVolatile | null, clock: number): NodeSum
   if (phase === 'asking') return { facts: [{ name: 'wants to write', value: job.value }] };
   return {
     isInCharge: phase === 'writing' || clock < ends,
+    ...(phase === 'holding' && clock >= ends && { role: 'lease is over' }),
     facts: [
       { name: phase === 'writing' ? 'writes' : 'wants to write', value: job.value },
       { name: 'token', value: `${token}` },

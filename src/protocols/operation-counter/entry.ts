@@ -51,6 +51,7 @@ export const operationCounterEntry: CatalogEntry<OperationCounter> = {
         ({ durable }) => `${durable.value}`,
       ),
     differentValues: (world) => new Set(shownCounts(world)).size,
+    shown: (world) => shownCounts(world).join(', '),
     highestCount: (world) => Math.max(...shownCounts(world)),
     lowestCount: (world) => Math.min(...shownCounts(world)),
     /** Increments that a replica still resends, because another replica has not confirmed them. */

@@ -1,7 +1,7 @@
 import type { ExampleOptions, Observations } from '#protocols/kit/catalog-entry.ts';
 import type { Invariant } from '#simulator/checkers/invariants.ts';
 import type { System } from '#simulator/system.ts';
-import type { Handle, TableState } from '#simulator/table.ts';
+import type { ForbiddenMove, Handle, TableState } from '#simulator/table.ts';
 
 /** What a step draws on the diagram when it is made. A node is given by the index of its column. */
 export type DrawnEvent =
@@ -19,6 +19,8 @@ export interface BoardSetup<State, Step> {
   readonly table: (state: State) => TableState;
   /** Where on the table a step is made. */
   readonly handles: (state: State, step: Step) => readonly Handle[];
+  /** The moves that a rule of the system forbids at the moment. */
+  readonly forbidden?: (state: State) => readonly ForbiddenMove[];
   /** The names by which a puzzle can allow or forbid this step, starting with its kind. */
   readonly namesOf: (step: Step) => readonly string[];
   readonly observations: Observations<State>;

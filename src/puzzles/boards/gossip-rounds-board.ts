@@ -1,9 +1,18 @@
 import { allKnow, gossipRounds, type GossipRounds, type Tell } from '#protocols/gossip/rounds.ts';
 import { nodeLetter } from '#simulator/node-letter.ts';
+import type { System } from '#simulator/system.ts';
 import type { BoardEntry } from './board-entry.ts';
 
 const has = (set: number, node: number): boolean => ((set >> node) & 1) === 1;
 const countOf = (set: number): number => (set === 0 ? 0 : (set & 1) + countOf(set >>> 1));
+
+/** After how many rounds the game ends. Unlike with a limit of the search, the last move of that round can be made. */
+const options = { rounds: Infinity };
+
+const endingAfter = (rounds: number, system: System<GossipRounds, Tell>): System<GossipRounds, Tell> => ({
+  ...system,
+  moves: (state) => (state.round < rounds ? system.moves(state) : []),
+});
 
 /**
  * Gossip in synchronous rounds. In each round, every node that knew the rumour when the round began tells one other
@@ -15,41 +24,45 @@ export const gossipRoundsBoard: BoardEntry<GossipRounds, Tell> = {
   source: 'Demers et al. 1987, Epidemic Algorithms for Replicated Database Maintenance',
   brokenRules: {},
   sizes: [8, 2, 3, 4, 5, 6, 7],
-  board: (_broken, size = 8) => ({
-    system: gossipRounds(size),
-    nodes: Array.from({ length: size }, (_, node) => nodeLetter(node)),
-    bounds: [`${size} nodes`, 'each that knew when a round began tells one other in it', 'no faults'],
-    say: (_, { from, to }) => `${nodeLetter(from)} tells ${nodeLetter(to)}`,
-    namesOf: ({ from, to }) => ['tell', `tell from ${nodeLetter(from)}`, `tell to ${nodeLetter(to)}`],
-    observations: {
-      /** How many rounds have ended. */
-      rounds: ({ round }) => round,
-      /** How many nodes know the rumour by now, including those told in the current round. */
-      informed: ({ knew, told }) => countOf(knew | told),
-      /** Whether all nodes had heard the rumour when the last round ended. */
-      allKnow: (state) => allKnow(size, state),
-    },
-    invariants: [],
-    table: ({ round, knew, told, chooser }) => ({
-      nodes: Array.from({ length: size }, (_, node) => ({
-        name: nodeLetter(node),
-        status: 'up',
-        role: node === chooser ? 'tells next' : null,
-        troubles: [],
-        summary: {
-          facts: has(knew, node)
-            ? [{ name: 'knows', value: 'the news' }]
-            : has(told, node)
-              ? [{ name: 'heard it in', value: `round ${round + 1}` }]
-              : [],
-        },
-      })),
-      messages: [],
-    }),
-    handles: (_, { from, to }) => [
-      { on: 'node', node: from, verb: `Tell ${nodeLetter(to)}` },
-      { on: 'node', node: to, verb: `${nodeLetter(from)} tells ${nodeLetter(to)}` },
-    ],
-    draw: (_, { from, to }) => [{ kind: 'message', from, to, label: 'rumour' }],
-  }),
+  options,
+  board: (_broken, size = 8, given) => {
+    const { rounds } = { ...options, ...given };
+    return {
+      system: endingAfter(rounds, gossipRounds(size)),
+      nodes: Array.from({ length: size }, (_, node) => nodeLetter(node)),
+      bounds: [`${size} nodes`, 'each that knew when a round began tells one other in it', 'no faults'],
+      say: (_, { from, to }) => `${nodeLetter(from)} tells ${nodeLetter(to)}`,
+      namesOf: ({ from, to }) => ['tell', `tell from ${nodeLetter(from)}`, `tell to ${nodeLetter(to)}`],
+      observations: {
+        /** How many rounds have ended. */
+        rounds: ({ round }) => round,
+        /** How many nodes know the rumour by now, including those told in the current round. */
+        informed: ({ knew, told }) => countOf(knew | told),
+        /** Whether all nodes had heard the rumour when the last round ended. */
+        allKnow: (state) => allKnow(size, state),
+      },
+      invariants: [],
+      table: ({ round, knew, told, chooser }) => ({
+        nodes: Array.from({ length: size }, (_, node) => ({
+          name: nodeLetter(node),
+          status: 'up',
+          role: node === chooser && round < rounds ? 'tells next' : null,
+          troubles: [],
+          summary: {
+            facts: has(knew, node)
+              ? [{ name: 'knows', value: 'the news' }]
+              : has(told, node)
+                ? [{ name: 'heard it in', value: `round ${round + 1}` }]
+                : [],
+          },
+        })),
+        messages: [],
+      }),
+      handles: (_, { from, to }) => [
+        { on: 'node', node: from, verb: `Tell ${nodeLetter(to)}` },
+        { on: 'node', node: to, verb: `${nodeLetter(from)} tells ${nodeLetter(to)}` },
+      ],
+      draw: (_, { from, to }) => [{ kind: 'message', from, to, label: 'news' }],
+    };
+  },
 };

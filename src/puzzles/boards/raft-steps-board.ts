@@ -11,6 +11,7 @@ import {
   type RaftStepsOptions,
   type RaftStepsState,
 } from './raft-steps.ts';
+import { refusedSteps } from './raft-steps-refusals.ts';
 
 const name = (server: number): string => `S${server + 1}`;
 const list = (servers: readonly number[]): string =>
@@ -36,6 +37,7 @@ export const raftStepsBoard: BoardEntry<RaftStepsState, RaftStep> = {
     const { terms, entries, fromFigure8, ...chosen } = { ...options, ...given };
     const servers = fromFigure8 ? figure8.terms.length : chosen.servers;
     const rule = broken as RaftStepsOptions['broken'];
+    const refused = refusedSteps({ servers, terms, entries, broken: rule });
     return {
       system: raftSteps({ servers, terms, entries, broken: rule, ...(fromFigure8 && { start: figure8 }) }),
       nodes: Array.from({ length: servers }, (_, server) => name(server)),
@@ -73,6 +75,11 @@ export const raftStepsBoard: BoardEntry<RaftStepsState, RaftStep> = {
         messages: [],
       }),
       handles: (state, step) => [{ on: 'node', node: step.leader, verb: sentenceOf(state, step) }],
+      forbidden: (state) =>
+        refused(state).map(({ step, rule: why }) => ({
+          handle: { on: 'node', node: step.leader, verb: sentenceOf(state, step) },
+          rule: why,
+        })),
       draw: drawStep,
     };
   },

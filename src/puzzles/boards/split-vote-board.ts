@@ -1,5 +1,5 @@
 import { nodeLetter } from '#simulator/node-letter.ts';
-import type { Handle } from '#simulator/table.ts';
+import type { ForbiddenMove, Handle } from '#simulator/table.ts';
 import type { BoardEntry, DrawnEvent } from './board-entry.ts';
 import {
   electionTimeouts,
@@ -76,7 +76,7 @@ export const splitVoteBoard: BoardEntry<SplitVote, SplitVoteStep> = {
           summary: {
             isInCharge: votes >= 2,
             facts: [
-              { name: 'has waited', value: `${waited} of ${timeouts[server]?.join(' to ') ?? ''}` },
+              { name: 'has waited', value: `${waited} of ${[...new Set(timeouts[server])].join(' to ')}` },
               ...(votes > 0
                 ? [{ name: 'votes', value: `${votes}` }]
                 : votedFor === null
@@ -94,6 +94,7 @@ export const splitVoteBoard: BoardEntry<SplitVote, SplitVoteStep> = {
         })),
       }),
       handles: (_, step) => [handleOf(step)],
+      forbidden: (state) => forbiddenIn(chosen, state),
       draw: (before, step, after) => drawStep(timeouts, before, step, after),
     };
   },
@@ -115,6 +116,19 @@ function handleOf(step: SplitVoteStep): Handle {
   if (step.kind === 'wait') return { on: 'table', verb: sentenceOf(step) };
   if (step.kind === 'fire') return { on: 'node', node: step.server, verb: sentenceOf(step) };
   return { on: 'message', key: messageKey(step.message), verb: step.kind === 'drop' ? 'Lose' : 'Deliver' };
+}
+
+function forbiddenIn({ timeouts, terms }: SplitVoteOptions, state: SplitVote): readonly ForbiddenMove[] {
+  const refused = (step: SplitVoteStep, rule: string): ForbiddenMove => ({ handle: handleOf(step), rule });
+  if (leaderOf(state) >= 0)
+    return state.messages.map((message) => refused({ kind: 'deliver', message }, 'The run ends once somebody leads.'));
+  return state.servers.flatMap(({ term, waited }, server) => {
+    const least = timeouts[server]?.[0] ?? 0;
+    if (term >= terms) return refused({ kind: 'fire', server }, `This round ends with term ${terms}.`);
+    return waited < least
+      ? refused({ kind: 'fire', server }, `This timer runs for at least ${counted(least, 'tick', 'ticks')}.`)
+      : [];
+  });
 }
 
 function drawStep(

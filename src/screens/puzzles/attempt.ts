@@ -4,6 +4,7 @@
  */
 import type { ProvenRound } from '#content/compiled.ts';
 import type { Reason } from '#content/puzzle.ts';
+import { tableMoves } from '#figures/table/run-of-board.ts';
 import { beginPlay, follow, goBack, makeMove, movesTried, type Play, type Way } from '#figures/table/play.ts';
 import type { Board } from '#puzzles/board.ts';
 import { testOf } from '#puzzles/condition.ts';
@@ -94,15 +95,20 @@ export function applyAction(roundInPlay: RoundInPlay, attempt: CurrentAttempt, a
     case 'useHelp':
       return { ...attempt, otherHelp: attempt.otherHelp + 1 };
     case 'claim':
-      if (movesBeforeClaim(attempt) > 0) return attempt;
+      if (movesBeforeClaim(roundInPlay, attempt) > 0) return attempt;
       return isClaimRight(round) && action.reason.why === undefined
         ? { ...attempt, isSolved: true, reason: action.reason }
         : { ...attempt, wrongClaims: attempt.wrongClaims + 1 };
   }
 }
 
-/** How many more moves the player has to try before they may say that the round is impossible, unless they have before. */
-export const movesBeforeClaim = ({ play, wrongClaims }: CurrentAttempt): number =>
-  wrongClaims > 0 ? 0 : Math.max(0, MOVES_BEFORE_CLAIM - movesTried(play));
+/**
+ * How many more moves the player has to try before they may say that the round is impossible. They may say it at once if
+ * they have before, or if no move is left.
+ */
+export function movesBeforeClaim({ board, round }: RoundInPlay, { play, wrongClaims }: CurrentAttempt): number {
+  const left = wrongClaims > 0 ? 0 : Math.max(0, MOVES_BEFORE_CLAIM - movesTried(play));
+  return left > 0 && tableMoves(board, lastState(play.replay), testOf(round.goal, board)).length === 0 ? 0 : left;
+}
 
 export const helpIn = ({ hints, otherHelp }: CurrentAttempt): number => hints + otherHelp;

@@ -4,20 +4,19 @@ import { Table } from '#figures/table/table.tsx';
 import { roundProgress } from '#puzzles/judge.ts';
 import { lastState } from '#simulator/replay.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { classNames } from '#ui/styles/class-names.ts';
 import { OptionList } from '#ui/answers/option-list.tsx';
 import { HowSure } from '#features/item/how-sure.tsx';
 import { Goal } from './goal.tsx';
 import type { PlaceProps } from './place-props.ts';
 import styles from './puzzle-screen.module.css';
-import page from '#features/page/table-page.module.css';
 
-/** What this round is about, and the question what will come of it. Both stand beside the table, so nothing is hidden. */
+/** What this round is about, and the question what will come of it. The question stands above the table, because the table cannot be played until it is answered. */
 export function BeforePlay({ model, roundInPlay: { round, board }, attempt }: PlaceProps) {
   const [chosen, setChosen] = useState<string | null>(null);
   const { prompt, options } = round.prediction;
   const { replay } = attempt.play;
-  const told = round.change === undefined ? model.puzzle.story : [round.change];
+  const rules = round.rules === undefined ? [] : [round.rules];
+  const told = round.change === undefined ? [...model.puzzle.story, ...rules] : [round.change];
   return (
     <>
       <Goal round={round} parts={roundProgress(board, round, replay).parts} />
@@ -28,8 +27,7 @@ export function BeforePlay({ model, roundInPlay: { round, board }, attempt }: Pl
           </p>
         ))}
       </div>
-      <Table state={board.table(lastState(replay))} moves={[]} />
-      <div class={classNames(page.bottom, styles.guess)}>
+      <div class={styles.guess}>
         <OptionList
           legend={<Prose text={prompt} />}
           options={options.map(({ id, text }) => ({ id, text: <Prose text={text} /> }))}
@@ -46,6 +44,10 @@ export function BeforePlay({ model, roundInPlay: { round, board }, attempt }: Pl
           />
         )}
       </div>
+      <p class="quiet">
+        This is how the round begins. You can move once you have guessed, or have chosen to play without a guess.
+      </p>
+      <Table state={board.table(lastState(replay))} moves={[]} />
     </>
   );
 }

@@ -1,7 +1,9 @@
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { Reason } from '#content/puzzle.ts';
 import { Prose } from '#figures/prose.tsx';
 import { isClaimRight } from '#puzzles/judge.ts';
+import type { WayOutcome } from '#services/simulation/search-service.ts';
+import { lastState } from '#simulator/replay.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
@@ -9,6 +11,7 @@ import { OptionList } from '#ui/answers/option-list.tsx';
 import { firstMoveThatMatters } from './explained-ways.ts';
 import type { PlaceProps } from './place-props.ts';
 import styles from './puzzle-screen.module.css';
+import { useWay } from './use-way.ts';
 
 interface ClaimDialogProps extends PlaceProps {
   readonly isOpen: boolean;
@@ -26,6 +29,10 @@ export function ClaimDialog({ isOpen, onClose, ...place }: ClaimDialogProps) {
   /** The reasons that turned out to be wrong. */
   const [refuted, setRefuted] = useState<readonly Reason[]>([]);
   const isPossible = attempt.wrongClaims > 0 && !isClaimRight(round);
+  const { answer, findWay } = useWay(place, (way) => `It can be done. ${helpFrom(place, way)}`);
+  useEffect(() => {
+    if (isOpen && isPossible) void findWay();
+  }, [isOpen, isPossible]);
   const close = () => {
     setChosen(null);
     onClose();
@@ -35,7 +42,7 @@ export function ClaimDialog({ isOpen, onClose, ...place }: ClaimDialogProps) {
     if (chosen.why !== undefined) {
       setRefuted([...refuted, chosen]);
       setChosen(null);
-      announce(verdictOn(place));
+      if (isClaimRight(round)) announce(ANOTHER_REASON);
     }
     model.apply({ kind: 'claim', reason: chosen });
   };
@@ -53,7 +60,12 @@ export function ClaimDialog({ isOpen, onClose, ...place }: ClaimDialogProps) {
       {attempt.wrongClaims > 0 && (
         <div class={styles.answer}>
           {refuted.length > 0 && <Refuted reasons={refuted} />}
-          <p>{verdictOn(place)}</p>
+          <p>{isPossible ? helpFrom(place, answer) : ANOTHER_REASON}</p>
+          {isPossible && answer?.kind === 'lost' && (
+            <Button onClick={() => (model.apply({ kind: 'goBack', length: answer.openUntil }), close())}>
+              {answer.openUntil === 0 ? 'Go back to the start' : `Go back to move ${answer.openUntil}`}
+            </Button>
+          )}
           <p class="quiet">Because of the wrong answer, your solution no longer counts as clean.</p>
         </div>
       )}
@@ -90,7 +102,13 @@ const Refuted = ({ reasons }: { readonly reasons: readonly Reason[] }) => (
   </ul>
 );
 
-const verdictOn = ({ roundInPlay: { round, board } }: PlaceProps): string =>
-  isClaimRight(round)
-    ? 'It is impossible, but for another reason.'
-    : `This move matters on one of the shortest ways: ${firstMoveThatMatters(board, round)}.`;
+const ANOTHER_REASON = 'It is impossible, but for another reason.';
+
+/** What helps a player in their own position. `way` is `null` while the search is running. */
+function helpFrom({ roundInPlay: { round, board }, attempt }: PlaceProps, way: WayOutcome | null): string {
+  if (way === null) return 'Looking for a move that helps from here…';
+  if (way.kind === 'lost') return 'The goal is out of reach from your position, but it was not at first.';
+  if (way.kind !== 'open') return `From the start, this move matters: ${firstMoveThatMatters(board, round)}.`;
+  const state = lastState(attempt.play.replay);
+  return `From your position, this move helps: ${board.say(state, board.system.moves(state)[way.next])}.`;
+}

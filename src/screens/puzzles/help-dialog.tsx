@@ -1,20 +1,12 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
 import { plainText } from '#content/markup.ts';
 import { Prose } from '#figures/prose.tsx';
-import { brokenOff } from '#figures/proof/use-proof.ts';
-import { isClaimRight } from '#puzzles/judge.ts';
-import { MOST_STATES } from '#puzzles/prove.ts';
 import type { WayOutcome } from '#services/simulation/search-service.ts';
-import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
-import { pathOf } from './attempt.ts';
 import type { PlaceProps } from './place-props.ts';
 import styles from './puzzle-screen.module.css';
-
-/** After this time, the search says that it does not know. */
-const PATIENCE_MS = 2_000;
+import { useWay } from './use-way.ts';
 
 interface HelpDialogProps extends PlaceProps {
   readonly isOpen: boolean;
@@ -27,7 +19,7 @@ interface HelpDialogProps extends PlaceProps {
 export function HelpDialog({ isOpen, onClose, onShowMove, ...place }: HelpDialogProps) {
   const { model, roundInPlay, attempt } = place;
   const { round } = roundInPlay;
-  const { answer, isSearching, findWay } = useWay(place);
+  const { answer, isSearching, findWay } = useWay(place, answerWords);
   const hint = () => {
     const next = round.hints[attempt.hints];
     model.apply({ kind: 'readHint' });
@@ -68,43 +60,6 @@ export function HelpDialog({ isOpen, onClose, onShowMove, ...place }: HelpDialog
       <p class="quiet">Each of these counts as a hint. A solution without hints counts as clean.</p>
     </Dialog>
   );
-}
-
-/** What the search has found, and whether it is still running. A move makes the answer old. */
-function useWay({ roundInPlay: { round }, attempt }: PlaceProps) {
-  const { searches } = useServices();
-  const { indexes } = attempt.play.replay;
-  const [answer, setAnswer] = useState<WayOutcome | null>(null);
-  const [isSearching, setSearching] = useState(false);
-  const latest = useRef(indexes);
-  latest.current = indexes;
-  useEffect(() => setAnswer(null), [indexes]);
-  const findWay = async (): Promise<WayOutcome | null> => {
-    const way = known() ?? (await search());
-    if (latest.current !== indexes) return null;
-    setAnswer(way);
-    announce(answerWords(way));
-    return way;
-  };
-  /** What has been proven already needs no search. */
-  const known = (): WayOutcome | null => {
-    const path = pathOf(round);
-    if (isClaimRight(round)) return { kind: 'lost', openUntil: 0 };
-    const isOnPath = indexes.every((index, place) => path[place] === index);
-    return isOnPath ? { kind: 'open', next: path[indexes.length] ?? 0, left: path.length - indexes.length } : null;
-  };
-  const search = async (): Promise<WayOutcome> => {
-    setSearching(true);
-    const patience = new AbortController();
-    const { signal } = patience;
-    const timer = setTimeout(() => patience.abort(), PATIENCE_MS);
-    const question = { system: round.system, goal: round.goal, limit: MOST_STATES, made: indexes };
-    const way = await searches.findWay(question, { signal, onProgress: () => undefined }).catch(brokenOff);
-    clearTimeout(timer);
-    setSearching(false);
-    return way;
-  };
-  return { answer, isSearching, findWay };
 }
 
 function Answer({ answer, onGoBack }: { readonly answer: WayOutcome; readonly onGoBack: (length: number) => void }) {

@@ -51,7 +51,7 @@ export function Playing(place: PlaceProps) {
     setShown({ after: replay.indexes, index });
     announce(nextWords(board.say(state, board.system.moves(state)[index])));
   };
-  const toTry = movesBeforeClaim(attempt);
+  const toTry = movesBeforeClaim(roundInPlay, attempt);
   const free = moves.flatMap(({ index, handles }) =>
     handles.flatMap((handle) => (handle.on === 'table' ? [{ index, verb: handle.verb }] : [])),
   );
@@ -66,10 +66,7 @@ export function Playing(place: PlaceProps) {
       <div class={page.table} data-table>
         <Table {...table} moves={moves} shown={next?.index} onMove={(index) => model.apply({ kind: 'move', index })} />
         {moves.length === 0 && (
-          <p class="quiet">
-            The rules of this puzzle allow no further move. Undo a move, or ask under Hint where the goal got out of
-            reach.
-          </p>
+          <p class="quiet">No move is left. You can undo one, ask for a hint, or say that the goal is impossible.</p>
         )}
       </div>
       <div class={page.bottom}>

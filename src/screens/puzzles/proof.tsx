@@ -11,18 +11,20 @@ import { caveat, proofWords } from './puzzle-words.ts';
 import styles from './puzzle-screen.module.css';
 
 interface ProofProps {
-  readonly round: ProvenRound;
+  readonly round: Pick<ProvenRound, 'truth' | 'system' | 'goal'>;
+  /** What the search looks for, in words. */
+  readonly sought?: string;
   /** Whether this device begins to repeat the proof at once. */
   readonly isStarted?: boolean;
 }
 
 /** The proof as it was written down, and the same search again on this device. */
-export function Proof({ round, isStarted = false }: ProofProps) {
+export function Proof({ round, sought = 'the goal', isStarted = false }: ProofProps) {
   const { truth, system, goal } = round;
   const { searches } = useServices();
   const { proof, start, stop } = useProof<ProofOutcome>(
     (options) => searches.prove({ system, goal, limit: MOST_STATES }, options),
-    proofWords,
+    (outcome, seen) => proofWords(outcome, seen, sought),
   );
   const startButton = useRef<HTMLElement>(null);
   const isRunning = proof.kind === 'running';
@@ -32,7 +34,7 @@ export function Proof({ round, isStarted = false }: ProofProps) {
   return (
     <section class="stack" aria-busy={isRunning} aria-labelledby="proof">
       <h2 id="proof">The proof</h2>
-      <Certificate round={round} />
+      <Certificate truth={truth} sought={sought} />
       {isRunning && (
         <>
           <progress class={styles.progress} max={truth.states} value={proof.states} aria-label="States searched" />
@@ -44,7 +46,7 @@ export function Proof({ round, isStarted = false }: ProofProps) {
       )}
       {proof.kind === 'ended' && (
         <p class={styles.verdict}>
-          {proofWords(proof.outcome, proof.seen)}
+          {proofWords(proof.outcome, proof.seen, sought)}
           {proof.outcome.kind === 'impossible' &&
             truth.kind === 'impossible' &&
             proof.outcome.digest !== truth.digest &&
@@ -62,12 +64,12 @@ export function Proof({ round, isStarted = false }: ProofProps) {
   );
 }
 
-function Certificate({ round: { truth } }: Pick<ProofProps, 'round'>) {
+function Certificate({ truth, sought }: { readonly truth: ProvenRound['truth']; readonly sought: string }) {
   if (truth.kind === 'possible')
     return (
       <p>
         A search tried all ways of one move, then all of two, and so on. After{' '}
-        {formattedCount(truth.states, 'position')} it reached the goal in {formattedCount(truth.par, 'move')}, so no way
+        {formattedCount(truth.states, 'position')} it reached {sought} in {formattedCount(truth.par, 'move')}, so no way
         is shorter.
       </p>
     );
@@ -75,7 +77,7 @@ function Certificate({ round: { truth } }: Pick<ProofProps, 'round'>) {
     <>
       <p>
         A search tried every move in every position. It found {formattedCount(truth.states, 'position')}, up to{' '}
-        {formattedCount(truth.depth, 'move')} from the start, and the goal is not among them.
+        {formattedCount(truth.depth, 'move')} from the start, and {sought} is not among them.
       </p>
       <p class="quiet">The limits of the search: {truth.bounds.join(', ')}.</p>
     </>

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { DeckCard, ModuleSummary, ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
+import type { DeckCard, ModuleSummary, ProvenPuzzle, ProvenRound, PuzzleSummary } from '#content/compiled.ts';
 import type { Source } from '#content/track.ts';
 import { runOfBoard } from '#figures/table/run-of-board.ts';
 import { Prose } from '#figures/prose.tsx';
@@ -18,6 +18,7 @@ import { Moment } from '#ui/layout/moment.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';
 import { explainedWays, type ExplainedStep } from './explained-ways.ts';
 import { ReferenceLinks } from '#features/reading/reference-links.tsx';
+import { NextPuzzleButton } from './next-puzzle-button.tsx';
 import type { PlaceProps } from './place-props.ts';
 import { Proof } from './proof.tsx';
 import page from '#features/page/table-page.module.css';
@@ -28,6 +29,7 @@ import { helpIn, pathOf, type CurrentAttempt, type RoundInPlay } from './attempt
 interface PuzzleEndProps extends PlaceProps {
   readonly puzzle: ProvenPuzzle;
   readonly module: ModuleSummary | undefined;
+  readonly puzzles: readonly PuzzleSummary[];
   readonly sources: readonly Source[];
 }
 
@@ -50,7 +52,7 @@ export function PuzzleEnd(props: PuzzleEndProps) {
     <>
       <div class={styles.result}>
         <Moment drawing={{ kind: 'path', done, at }} title={verdictOf(props)} headingRef={heading}>
-          {roundsWords(done)}
+          {roundsWords(done, puzzle.repair !== undefined && !model.isRepaired())}
         </Moment>
         {attempt.reason !== null && <Prose as="p" class="read" text={attempt.reason.text} />}
         <Replays roundInPlay={roundInPlay} attempt={attempt} />
@@ -81,17 +83,20 @@ export function PuzzleEnd(props: PuzzleEndProps) {
           <Button variant="go" onClick={() => void model.openRound(next)}>
             Next round: one rule changes
           </Button>
-        ) : (
-          <Button variant="go" href={href('/puzzles/')}>
-            All puzzles
+        ) : puzzle.repair ? (
+          <Button variant="go" onClick={model.openRepair}>
+            Last round: you repair it
           </Button>
+        ) : (
+          <NextPuzzleButton model={model} puzzles={props.puzzles} />
         )}
       </Foot>
     </>
   );
 }
 
-function roundsWords(done: readonly boolean[]): string {
+function roundsWords(done: readonly boolean[], isRepairLeft: boolean): string {
+  if (done.every(Boolean) && isRepairLeft) return 'You have now solved every round, and only the repair is left.';
   if (done.every(Boolean)) return 'You have now solved every round of this puzzle.';
   return `You have now solved ${done.filter(Boolean).length} of the ${done.length} rounds of this puzzle.`;
 }

@@ -1,10 +1,12 @@
 import { signal } from '@preact/signals';
 import type { Confidence } from '#assessment/response.ts';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
+import { REPAIR_ROUND } from '#content/repair.ts';
 import type { PuzzleTry } from '#progress/event.ts';
 import type { PuzzleRow } from '#progress/rows.ts';
 import { isClean } from '#puzzles/judge.ts';
 import { loadBoard } from '#puzzles/load-board.ts';
+import { withRefusals } from '#puzzles/refusals.ts';
 import { openShared, readShared } from '#puzzles/share-link.ts';
 import type { PendingEvent } from '#services/journal/pending-event.ts';
 import type { StorageFault } from '#services/study/progress-service.ts';
@@ -37,6 +39,8 @@ interface PuzzleState {
   readonly attempt: CurrentAttempt | null;
   /** Whether the round was opened at a position from a shared link. */
   readonly isShared: boolean;
+  /** Whether the repair round is shown in place of `round`. */
+  readonly isRepairing: boolean;
   readonly linkFault: LinkFault | null;
   /** Why the board could not be loaded, in words. */
   readonly boardFault: string | null;
@@ -60,6 +64,7 @@ export function createPuzzleModel(services: Services, puzzle: ProvenPuzzle) {
     roundInPlay: null,
     attempt: null,
     isShared: false,
+    isRepairing: false,
     linkFault: null,
     boardFault: null,
     fault: null,
@@ -73,6 +78,8 @@ export function createPuzzleModel(services: Services, puzzle: ProvenPuzzle) {
   let kept = '';
 
   const rowOf = (): PuzzleRow | undefined => state.value.rows?.find((row) => row.puzzle === puzzle.id);
+  const isSolved = ({ id }: Pick<ProvenRound, 'id'>): boolean => rowOf()?.rounds[id]?.isSolved === true;
+  const isRepaired = (): boolean => isSolved({ id: REPAIR_ROUND });
   const read = async () => {
     const rows = await progress.rows('puzzle');
     set(rows.ok ? { rows: rows.value } : { rows: [], fault: rows.fault });
@@ -80,7 +87,7 @@ export function createPuzzleModel(services: Services, puzzle: ProvenPuzzle) {
 
   const openBoard = async (round: ProvenRound): Promise<RoundInPlay | null> => {
     const loaded = await loadBoard(round.system);
-    if (loaded.ok) return { round, board: loaded.value };
+    if (loaded.ok) return { round, board: withRefusals(loaded.value, round) };
     set({ boardFault: loaded.fault.reason });
     return null;
   };
@@ -119,7 +126,7 @@ export function createPuzzleModel(services: Services, puzzle: ProvenPuzzle) {
     const prediction = rowOf()?.rounds[round.id]?.prediction ?? null;
     const attempt = sharedAttempt(roundInPlay, shared.moves);
     kept = placeOf(attempt);
-    set({ round, prediction, hasBegun: true, isShared: true, roundInPlay, attempt });
+    set({ round, prediction, hasBegun: true, isShared: true, isRepairing: false, roundInPlay, attempt });
     return true;
   };
 
@@ -166,7 +173,10 @@ export function createPuzzleModel(services: Services, puzzle: ProvenPuzzle) {
       await queue.leftoversWritten;
       await read();
       if (hash !== '' && (await openLink(hash))) return;
-      await openRound(roundToOpen(puzzle.rounds, rowOf()) ?? first);
+      const round = roundToOpen(puzzle.rounds, rowOf()) ?? first;
+      const isOnlyRepairLeft = puzzle.rounds.every(isSolved) && !rowOf()?.rounds[round.id]?.open && !isRepaired();
+      set({ isRepairing: puzzle.repair !== undefined && isOnlyRepairLeft });
+      await openRound(round);
     },
 
     /** Reads the log again after each change. Returns a function that stops this and saves the current attempt. */
@@ -181,11 +191,24 @@ export function createPuzzleModel(services: Services, puzzle: ProvenPuzzle) {
     },
 
     /** Whether the player has solved the round, now or earlier. */
-    isSolved: ({ id }: ProvenRound): boolean => rowOf()?.rounds[id]?.isSolved === true,
+    isSolved,
+    isRepaired,
 
     openRound: (round: ProvenRound) => {
       keepPlace();
+      set({ isRepairing: false });
       return openRound(round);
+    },
+
+    openRepair: () => {
+      keepPlace();
+      set({ isRepairing: true });
+    },
+
+    /** Choosing a repair is a claim that it holds, so each repair that has failed before counts as a wrong claim. */
+    keepRepair: (wrongClaims: number) => {
+      const own: PuzzleTry = { puzzle: puzzle.id, round: REPAIR_ROUND, rung: 'alone', hints: 0, wrongClaims };
+      write({ kind: 'puzzleSolved', ...own, moves: 0, by: 'claim', isClean: isClean(own), cards: puzzle.cards });
     },
 
     playAgain: () => openRound(state.value.round, true),

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { ModuleSummary, ProvenPuzzle, PuzzlePages } from '#content/compiled.ts';
+import type { ModuleSummary, ProvenPuzzle, PuzzlePages, PuzzleSummary } from '#content/compiled.ts';
 import type { Source } from '#content/track.ts';
 import { dismiss, isDismissed } from '#services/device/dismissals.ts';
 import { useServices } from '#services/services.ts';
@@ -16,6 +16,7 @@ import { Playing } from './playing.tsx';
 import { PuzzleEnd } from './puzzle-end.tsx';
 import { createPuzzleModel, type LinkFault, type PuzzleModel } from './puzzle-model.ts';
 import styles from './puzzle-screen.module.css';
+import { RepairRound } from './repair-round.tsx';
 import { Story } from './story.tsx';
 import { Toy } from './toy.tsx';
 import page from '#features/page/table-page.module.css';
@@ -23,6 +24,8 @@ import page from '#features/page/table-page.module.css';
 export interface PuzzleData {
   readonly puzzle: ProvenPuzzle;
   readonly module: ModuleSummary | undefined;
+  /** All puzzles of the course, of which one is offered next. */
+  readonly puzzles: readonly PuzzleSummary[];
   readonly pages: Pick<PuzzlePages, 'meanings' | 'sources'>;
 }
 
@@ -33,7 +36,7 @@ export const puzzleScreen: Screen<PuzzleData> = {
     const summary = puzzles.find((each) => each.id === id);
     const pages = summary && (await content.puzzlesOf(summary.module));
     const puzzle = pages?.puzzles.find((each) => each.id === id);
-    return pages && puzzle && { puzzle, pages, module: modules.find((each) => each.id === puzzle.module) };
+    return pages && puzzle && { puzzle, puzzles, pages, module: modules.find((each) => each.id === puzzle.module) };
   },
   title: ({ puzzle }) => puzzle.title,
   View: PuzzleView,
@@ -43,7 +46,7 @@ function PuzzleView({ data }: { readonly data: PuzzleData }) {
   const { puzzle, module, pages } = data;
   const services = useServices();
   const model = useMemo(() => createPuzzleModel(services, puzzle), []);
-  const { attempt, fault, linkFault, round } = model.state.value;
+  const { attempt, fault, linkFault, round, isRepairing } = model.state.value;
   useAddress(model);
   // Only the end has room for a list of sources, so only there do the texts show the numbers of their sources.
   const sources = useMemo(
@@ -54,7 +57,12 @@ function PuzzleView({ data }: { readonly data: PuzzleData }) {
   useEffect(() => (isUnfinished ? services.navigation.holdUpdates() : undefined), [isUnfinished]);
   return (
     <References sources={sources} meanings={pages.meanings}>
-      <div class={classNames(page.page, styles.page)} data-hue={module?.hue} data-solved={attempt?.isSolved} data-wide>
+      <div
+        class={classNames(page.page, styles.page)}
+        data-hue={module?.hue}
+        data-solved={isRepairing || attempt?.isSolved}
+        data-wide
+      >
         <PageHeader
           title={puzzle.title}
           back={{ path: '/puzzles/', name: 'Puzzles' }}
@@ -82,13 +90,15 @@ interface StageProps {
 }
 
 function Stage({ data, model, sources }: StageProps) {
-  const { rows, round, hasBegun, roundInPlay, attempt, boardFault } = model.state.value;
+  const { rows, round, hasBegun, roundInPlay, attempt, boardFault, isRepairing } = model.state.value;
   const [isPractised, setPractised] = useState(() => isDismissed('toyDismissed'));
   const endPractice = () => {
     dismiss('toyDismissed');
     setPractised(true);
   };
-  useNewStage(`${round.id} ${isPractised} ${hasBegun} ${attempt?.isSolved}`);
+  useNewStage(`${round.id} ${isPractised} ${hasBegun} ${attempt?.isSolved} ${isRepairing}`);
+  const { repair } = data.puzzle;
+  if (isRepairing && repair) return <RepairRound model={model} repair={repair} puzzles={data.puzzles} />;
   if (boardFault !== null) return <p>This puzzle cannot be set up here: {boardFault}.</p>;
   // Until the log has been read, the goal is all that can be shown.
   if (rows === null || !roundInPlay || !attempt) return <Goal round={round} />;

@@ -6,10 +6,11 @@ import type { ProofOutcome } from '#services/simulation/search-service.ts';
 export const caveat =
   'This is a model of the real system. Its network never corrupts a message, a machine never stops in the middle of a step, and disks keep what was saved.';
 
-export function proofWords(outcome: ProofOutcome, seen: number): string {
+/** `sought` names what the search looks for, such as "the goal". */
+export function proofWords(outcome: ProofOutcome, seen: number, sought: string): string {
   switch (outcome.kind) {
     case 'impossible':
-      return `Your device has tried all ${formattedCount(outcome.states, 'position')}, and the goal is not among them.`;
+      return `Your device has tried all ${formattedCount(outcome.states, 'position')}, and ${sought} is not among them.`;
     case 'possible':
       return `Your device has found a shortest way too. It takes ${formattedCount(outcome.moves.length, 'move')}.`;
     case 'unknown':

@@ -34,9 +34,10 @@ function PuzzlesView({ data: { puzzles, modules, names } }: { readonly data: Puz
   const services = useServices();
   const model = useMemo(() => createPuzzlesModel(services), []);
   useEffect(() => model.watch(), []);
-  // Once a puzzle is solved, the easy ones stand among the others.
+  // Once a puzzle is solved, the easy ones stand among the others, and the next one takes their place.
   const hasSolved = puzzles.some((puzzle) => model.status(puzzle)?.kind === 'solved');
-  const easy = puzzles.filter(({ isEasy }) => isEasy && !hasSolved);
+  const next = model.upNext(puzzles);
+  const first = puzzles.filter((puzzle) => (hasSolved ? puzzle === next : puzzle.isEasy));
   const listOf = (shown: readonly PuzzleSummary[]) => (
     <Sheet tone="list">
       {shown.map((puzzle) => (
@@ -55,14 +56,14 @@ function PuzzlesView({ data: { puzzles, modules, names } }: { readonly data: Puz
         can, or say that it is impossible. Every answer is proven, because a solver has tried every possible move.
       </p>
       {puzzles.length === 0 && <p class="quiet">There are no puzzles yet.</p>}
-      {easy.length > 0 && (
+      {first.length > 0 && (
         <section class="stack">
-          <h2>Start with these</h2>
-          {listOf(easy)}
+          <h2>{hasSolved ? 'Up next' : 'Start with these'}</h2>
+          {listOf(first)}
         </section>
       )}
       {modules.map(({ id, title, hue }) => {
-        const own = puzzles.filter((puzzle) => puzzle.module === id && !easy.includes(puzzle));
+        const own = puzzles.filter((puzzle) => puzzle.module === id && !first.includes(puzzle));
         if (own.length === 0) return null;
         return (
           <section key={id} class="stack" data-hue={hue}>
@@ -81,6 +82,6 @@ function PuzzlesView({ data: { puzzles, modules, names } }: { readonly data: Puz
 function statusWords(status: PuzzleStatus | null, { rounds }: PuzzleSummary): string {
   const all = `${rounds.length} ${rounds.length === 1 ? 'round' : 'rounds'}`;
   if (status === null || status.kind === 'new') return all;
-  if (status.kind === 'solved') return 'solved';
+  if (status.kind === 'solved') return status.isRepairLeft ? 'solved, repair left' : 'solved';
   return status.solved === 0 ? 'tried' : `${status.solved} of ${rounds.length} solved`;
 }

@@ -15,10 +15,12 @@ interface StoryProps {
 
 /** The story and the rules, which open with a tap, and the way to the other rounds. */
 export function Story({ model, bounds }: StoryProps) {
-  const { round, roundInPlay, attempt, isShared } = model.state.value;
+  const { round, roundInPlay, attempt, isShared, isRepairing } = model.state.value;
   // Whoever follows a link to a position has not read what the round is about.
   const [isOpen, setOpen] = useState(isShared);
-  const { rounds, story } = model.puzzle;
+  const { rounds, story, repair } = model.puzzle;
+  const rules = round.rules ?? round.change;
+  const told = isRepairing && repair ? [repair.problem] : [...story, ...(rules === undefined ? [] : [rules])];
   const close = () => setOpen(false);
   return (
     <>
@@ -26,19 +28,21 @@ export function Story({ model, bounds }: StoryProps) {
         Story
       </button>
       <Dialog title={model.puzzle.title} isOpen={isOpen} onClose={close}>
-        {[...story, ...(round.change === undefined ? [] : [round.change])].map((text, place) => (
+        {told.map((text, place) => (
           <p key={place}>
             <Prose text={text} />
           </p>
         ))}
-        <p>
-          <strong>The goal:</strong> <Prose text={round.ask} />
-        </p>
+        {!isRepairing && (
+          <p>
+            <strong>The goal:</strong> <Prose text={round.ask} />
+          </p>
+        )}
         <div class={page.actions} role="group" aria-label="Rounds">
           {rounds.map((each, place) => (
             <Button
               key={each.id}
-              isPressed={each.id === round.id}
+              isPressed={!isRepairing && each.id === round.id}
               onClick={() => {
                 void model.openRound(each);
                 close();
@@ -48,10 +52,16 @@ export function Story({ model, bounds }: StoryProps) {
               {model.isSolved(each) && <span class="quiet">solved</span>}
             </Button>
           ))}
+          {repair && (
+            <Button isPressed={isRepairing} onClick={() => (model.openRepair(), close())}>
+              Repair
+              {model.isRepaired() && <span class="quiet">solved</span>}
+            </Button>
+          )}
         </div>
-        <p class="quiet">The limits of this round: {bounds.join(', ')}.</p>
+        {!isRepairing && <p class="quiet">The limits of this round: {bounds.join(', ')}.</p>}
         <p class="quiet">{caveat}</p>
-        {roundInPlay?.board.picture.kind === 'worlds' && attempt && (
+        {!isRepairing && roundInPlay?.board.picture.kind === 'worlds' && attempt && (
           <Button
             variant="quiet"
             href={labLinkOfPuzzle(round.system, scriptOf(roundInPlay.board, attempt.play.replay))}

@@ -69,7 +69,8 @@ test('hints come one at a time, make no moves, and end with the second', async (
 
 test('before they say that a round is impossible, the player has to try five different moves', async () => {
   const play = await sit(withKey);
-  const left = (...actions: readonly Action[]) => movesBeforeClaim(play(...actions));
+  const roundInPlay = await inPlay(withKey);
+  const left = (...actions: readonly Action[]) => movesBeforeClaim(roundInPlay, play(...actions));
   expect(left()).toBe(5);
   expect(left(move(0), move(0))).toBe(3);
   expect(left(move(0), goBack(0), move(0), goBack(0), move(0))).toBe(4);
@@ -79,9 +80,14 @@ test('before they say that a round is impossible, the player has to try five dif
   expect(play(move(0), claim(withKey, 0))).toMatchObject({ isSolved: false, wrongClaims: 0 });
 });
 
+test('at a dead end, the player may say at once that the round is impossible', async () => {
+  const play = await sit(withKey);
+  expect(play(move(0), move(0), move(0), claim(withKey, 0)).isSolved).toBe(true);
+});
+
 test('whoever has made a claim before leaving the round can make another one after coming back', async () => {
   const kept = beginAttempt(await inPlay(withKey), { path: [], hints: 0, wrongClaims: 1 });
-  expect(movesBeforeClaim(kept)).toBe(0);
+  expect(movesBeforeClaim(await inPlay(withKey), kept)).toBe(0);
 });
 
 test('a claim solves the round only with the right reason', async () => {

@@ -2,6 +2,7 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
+import type { Repair } from '#content/puzzle.ts';
 import { loadBoard } from '#puzzles/load-board.ts';
 import { sharedText, shareRun } from '#puzzles/share-link.ts';
 import { puzzleScreen } from '#screens/puzzles/puzzle-screen.tsx';
@@ -232,7 +233,8 @@ describe('while playing', () => {
     openWith({ ...fixturePuzzle, rounds: [{ ...silence, system }, ...others] });
     await play();
     await press(/^Customer pays 20/);
-    expect(await screen.findByText(/^The rules of this puzzle allow no further move\. Undo a move/)).toBeTruthy();
+    expect(await screen.findByText(/^No move is left\. You can undo one/)).toBeTruthy();
+    expect(button('Impossible')).toBeTruthy();
   });
 
   test('if nothing can be saved, the screen says so, and the player can go on', async () => {
@@ -405,7 +407,13 @@ describe('whoever says that a round is impossible', () => {
     await playRound(2);
     await claim('The shop remembers the key.');
     const refutation = within(await dialog('It can be done'));
-    expect(refutation.getByText(/^This move matters on one of the shortest ways: Customer’s request/)).toBeTruthy();
+    await waitFor(() => expect(services.searches.ways).toHaveLength(1));
+    const [search] = services.searches.ways;
+    expect(search?.question.made).toHaveLength(3);
+    search?.end({ kind: 'open', next: 0, left: 1 });
+    expect(
+      await refutation.findByText(/^From your position, this move helps: Customer’s request to pay 20 \(try 2\)/),
+    ).toBeTruthy();
     expect(refutation.getByText('The shop has forgotten the key.')).toBeTruthy();
     expect(refutation.getByText(/your solution no longer counts as clean/)).toBeTruthy();
     expect(screen.queryAllByRole('radio')).toEqual([]);
@@ -587,5 +595,82 @@ describe('a link to a position', () => {
     await press('Copy a link to this position');
     const link = await screen.findByText(/\/puzzles\/silent-shop\/#silent-shop\.silence\.0\.[0-9a-f]{8}$/);
     expect(written).toHaveBeenCalledWith(link.textContent);
+  });
+});
+
+test('the story of a later round states only the rules of that round', async () => {
+  const rounds = fixturePuzzle.rounds.map((round, place) => (place === 0 ? { ...round, rules: 'One try.' } : round));
+  openWith({ ...fixturePuzzle, rounds });
+  await play();
+  await press('Story');
+  expect((await dialog('The silent shop')).textContent).toContain('One try.');
+  await press(/^Round 2/);
+  await press('Story');
+  const { textContent } = await dialog('The silent shop');
+  expect(textContent).toContain('Now no try carries a key.');
+  expect(textContent).not.toContain('One try.');
+});
+
+describe('the repair round', () => {
+  const [, twice, withKey] = fixturePuzzle.rounds as [ProvenRound, ProvenRound, ProvenRound];
+  const repair: Repair = {
+    problem: 'A customer was charged twice.',
+    system: withKey.system,
+    harm: { text: 'the shop charges twice', when: twice.goal },
+    good: { text: 'the shop charges once', when: { atLeast: 1, of: 'charges' } },
+    choices: [
+      { id: 'hope', text: 'Hope.', system: { broken: 'noIdempotencyKey' }, explanation: 'No.', truth: twice.truth },
+      {
+        id: 'close',
+        text: 'Close the shop.',
+        system: { moves: ['request'] },
+        explanation: 'Nobody pays.',
+        truth: withKey.truth,
+        goodTruth: withKey.truth,
+      },
+      {
+        id: 'key',
+        text: 'Use a key.',
+        system: {},
+        explanation: 'Yes.',
+        price: 'Keys take room.',
+        truth: withKey.truth,
+        goodTruth: { kind: 'possible', par: 2, path: [0, 0], states: 3 },
+      },
+    ],
+  };
+  const attack = async (choice: string) => {
+    await choose(choice);
+    await press('Let the search attack it');
+  };
+  const hasFocus = (name: string) =>
+    waitFor(() => expect(document.activeElement).toBe(screen.getByRole('heading', { name })));
+
+  test('opens for whoever has solved the other rounds, and is solved by a repair that holds', async () => {
+    openWith({ ...fixturePuzzle, repair });
+    const solve = { kind: 'puzzleSolved', puzzle: 'silent-shop', rung: 'alone', hints: 0, wrongClaims: 0 } as const;
+    await services.progress.record(
+      fixturePuzzle.rounds.map(({ id }) => ({ ...solve, round: id, moves: 1, by: 'moves', isClean: true, cards: [] })),
+      services.clock.now(),
+    );
+    await show();
+    await attack('Hope.');
+    await hasFocus('The search breaks this repair in 4 moves.');
+    for (let made = 0; made < 4; made++) await press('Next move');
+    expect(screen.getByText(/^Move 4 of 4: .* reaches Shop/).textContent).toContain('So the shop charges twice.');
+    await press('Try another repair');
+    expect(await screen.findByText('It broke.')).toBeTruthy();
+    await attack('Close the shop.');
+    await hasFocus('This repair is safe, but it prevents too much.');
+    expect(await events()).toHaveLength(3);
+    await press('Try another repair');
+    await attack('Use a key.');
+    await hasFocus('This repair holds.');
+    expect(screen.getByText('Keys take room.')).toBeTruthy();
+    expect(screen.getByText('The limits of the search: 2 nodes, 1 request.')).toBeTruthy();
+    await waitFor(async () =>
+      expect(await lastEvent()).toMatchObject({ round: 'repair', wrongClaims: 2, isClean: false }),
+    );
+    expect(screen.getByRole('link', { name: 'All puzzles' })).toBeTruthy();
   });
 });

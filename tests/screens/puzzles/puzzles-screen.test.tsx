@@ -45,3 +45,17 @@ test('if the log cannot be read, the page says so, and still lists the puzzles',
   expect(await row()).toBeTruthy();
   expect(await screen.findByText(/storage/i)).toBeTruthy();
 });
+
+test('a solved puzzle stays solved when it gets a repair round, and an open one is offered next', async () => {
+  const puzzles = [
+    { ...fixturePuzzle, hasRepair: true as const },
+    { ...fixturePuzzle, id: 'other', title: 'Another' },
+  ];
+  const services = fakeServices({ ...contentWithPuzzle(), puzzles: async () => ({ puzzles }) });
+  await services.progress.record([solved('silence'), solved('twice'), solved('with-a-key')], services.clock.now());
+  await renderScreen(puzzlesScreen, {}, services);
+  expect(await screen.findByText('solved, repair left')).toBeTruthy();
+  expect(screen.getByRole('heading', { name: 'Up next' }).parentElement?.textContent).toContain('Another');
+  await services.progress.record([solved('repair')], services.clock.now());
+  expect(await screen.findByText('solved')).toBeTruthy();
+});

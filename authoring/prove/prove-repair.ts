@@ -1,0 +1,46 @@
+/** Attacks the repairs of a puzzle, and checks what was written about them. */
+import type { Condition, Repair, RepairChoice } from '#content/puzzle.ts';
+import { repairedSystem } from '#content/repair.ts';
+import type { Board } from '#puzzles/board.ts';
+import { conditionFaults } from '#puzzles/condition.ts';
+import { MOST_STATES, reaches } from '#puzzles/prove.ts';
+import { type ContentIssue, issueAt, issueIf, type Located, partAt } from '../issue.ts';
+import { boardFor } from '../loaded-protocols.ts';
+import { proveRound, type ProvingOptions } from './prove-round.ts';
+
+export type RepairTruths = Pick<RepairChoice, 'truth' | 'goodTruth'>;
+
+/** Searches for the harm, and if there is none, for the good outcome. A truth is absent if its search gave up. */
+export function proveChoice(board: Board, { harm, good }: Repair, options: ProvingOptions): RepairTruths {
+  const truthOf = (goal: Condition) => proveRound(board, { goal, traps: [] }, options).truth;
+  const truth = truthOf(harm.when);
+  const goodTruth = truth?.kind === 'impossible' ? truthOf(good.when) : undefined;
+  return { ...(truth && { truth }), ...(goodTruth && { goodTruth }) };
+}
+
+/** Finds unknown names, and stored runs that no longer end where they should. It does not search. */
+export const repairIssues = (located: Located<Repair>): readonly ContentIssue[] =>
+  located.value.choices.flatMap((choice, index) =>
+    choiceIssues(partAt(located, `choices[${index}]`, choice), located.value),
+  );
+
+function choiceIssues(located: Located<RepairChoice>, repair: Repair): readonly ContentIssue[] {
+  const loaded = boardFor(repairedSystem(repair, located.value));
+  if (!loaded.ok) return [issueAt(located, `system.${loaded.fault.path}`, loaded.fault.reason)];
+  const board = loaded.value;
+  const searches = [
+    ['truth', repair.harm.when],
+    ['goodTruth', repair.good.when],
+  ] as const;
+  return searches.flatMap(([key, goal]) => {
+    const faults = conditionFaults(goal, board, board.system.init());
+    if (faults.length > 0) return faults.map((reason) => issueAt(located, 'system', reason));
+    const truth = located.value[key];
+    const isStale = truth?.kind === 'possible' && !reaches(board, goal, truth.path);
+    const tooLong = `a search of more than ${MOST_STATES} states is too long for a phone; allow fewer moves`;
+    return [
+      ...issueIf(isStale, located, key, 'its path does not lead to the outcome; run npm run prove'),
+      ...issueIf((truth?.states ?? 0) > MOST_STATES, located, key, tooLong),
+    ];
+  });
+}

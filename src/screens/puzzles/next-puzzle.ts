@@ -1,0 +1,19 @@
+import type { PuzzleSummary } from '#content/compiled.ts';
+import type { PuzzleRow } from '#progress/rows.ts';
+
+/**
+ * The puzzle to play after the one with the id `last`: the next one in the list that is not solved yet. Whoever has begun
+ * with an easy puzzle gets the other easy ones first.
+ */
+export function nextPuzzle(
+  puzzles: readonly PuzzleSummary[],
+  rows: readonly PuzzleRow[],
+  last: string,
+): PuzzleSummary | undefined {
+  const place = puzzles.findIndex(({ id }) => id === last);
+  const open = [...puzzles.slice(place + 1), ...puzzles.slice(0, Math.max(0, place))].filter(({ id, rounds }) => {
+    const row = rows.find(({ puzzle }) => puzzle === id);
+    return !rounds.every((round) => row?.rounds[round.id]?.isSolved);
+  });
+  return open.find(({ isEasy }) => isEasy && puzzles[place]?.isEasy) ?? open[0];
+}

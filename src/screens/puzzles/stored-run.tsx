@@ -1,0 +1,66 @@
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { failed } from '#base/result.ts';
+import type { PuzzleSystem } from '#content/puzzle.ts';
+import { useRunPlayer } from '#figures/player/use-run-player.ts';
+import { Prose } from '#figures/prose.tsx';
+import type { Way } from '#figures/table/play.ts';
+import { tableOfReplay } from '#figures/table/table-of-replay.ts';
+import { Table } from '#figures/table/table.tsx';
+import type { Board, BoardResult } from '#puzzles/board.ts';
+import { loadBoard } from '#puzzles/load-board.ts';
+import { moveSentences } from '#puzzles/prove.ts';
+import { replayAll } from '#simulator/replay.ts';
+import { Button } from '#ui/controls/button.tsx';
+import styles from './puzzle-screen.module.css';
+import page from '#features/page/table-page.module.css';
+
+interface RunProps {
+  readonly path: Way;
+  /** What is true after the last move, as a clause. */
+  readonly ending: string;
+}
+
+/** Plays a run that the search has found on the board, move by move. */
+export function StoredRun({ system, ...run }: RunProps & { readonly system: PuzzleSystem }) {
+  const [loaded, setLoaded] = useState<BoardResult | null>(null);
+  useEffect(() => {
+    const lost = () => failed({ path: 'protocol', reason: 'its code could not be loaded' });
+    void loadBoard(system).catch(lost).then(setLoaded);
+  }, []);
+  if (loaded === null) return null;
+  return loaded.ok ? <Played board={loaded.value} {...run} /> : <p>This run cannot be shown: {loaded.fault.reason}.</p>;
+}
+
+function Played({ board, path, ending }: RunProps & { readonly board: Board }) {
+  const player = useRunPlayer(path.length, 0);
+  const { until, isPlaying, isAtEnd } = player;
+  const sentences = useMemo(() => moveSentences(board, path), [board]);
+  const table = useMemo(() => tableOfReplay(board, replayAll(board.system, path.slice(0, until)).replay), [until]);
+  useEffect(() => {
+    if (!matchMedia('(prefers-reduced-motion: reduce)').matches) player.play();
+  }, []);
+  return (
+    <>
+      <div class={page.actions} role="group" aria-label="The attack">
+        <Button isOff={until === 0} onClick={player.back}>
+          Back
+        </Button>
+        <Button onClick={isPlaying ? player.pause : player.play}>
+          {isPlaying ? 'Pause' : isAtEnd ? 'Play again' : 'Play'}
+        </Button>
+        <Button isOff={isAtEnd} onClick={player.step}>
+          Next move
+        </Button>
+      </div>
+      <p class={styles.caption} aria-live={isPlaying ? 'off' : 'polite'}>
+        {until === 0 ? 'This is how the run begins.' : `Move ${until} of ${path.length}: ${sentences[until - 1]}.`}{' '}
+        {isAtEnd && (
+          <strong>
+            So <Prose text={ending} />.
+          </strong>
+        )}
+      </p>
+      <Table {...table} forbidden={[]} moves={[]} />
+    </>
+  );
+}

@@ -1,0 +1,47 @@
+/** The end of a puzzle, and a dead end, on a phone. */
+import type { Page } from '@playwright/test';
+import { expect, open, test } from './support/app-test.ts';
+
+test.use({ viewport: { width: 360, height: 740 } });
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+
+async function openAt(page: Page, puzzle: string, round: string): Promise<void> {
+  await open(page, `puzzles/${puzzle}/`);
+  await button(page, 'Skip this').tap();
+  await expect(button(page, 'Play without a guess')).toBeInViewport();
+  await button(page, 'Story').tap();
+  await page.getByRole('dialog').getByRole('button', { name: round }).tap();
+}
+
+test('a learner sees one repair broken, finds one that holds, and goes on to the next puzzle', async ({ page }) => {
+  await openAt(page, 'charged-twice', 'Repair');
+  await page.getByRole('radio', { name: /retry only once/ }).check();
+  await button(page, 'Let the search attack it').tap();
+  await expect(page.getByRole('heading', { name: 'The search breaks this repair in 4 moves.' })).toBeFocused();
+  await expect(page.getByText('So one payment is charged twice.')).toBeVisible({ timeout: 30_000 });
+  await button(page, 'Try another repair').tap();
+  await page.getByRole('radio', { name: /when the money is taken/ }).check();
+  await button(page, 'Let the search attack it').tap();
+  await expect(page.getByRole('heading', { name: 'This repair holds.' })).toBeFocused();
+  await page
+    .getByRole('main')
+    .getByText(/^Your device has tried all .* and the harm is not among them\.$/)
+    .waitFor();
+  await page.getByRole('link', { name: /^Next puzzle: / }).tap();
+  await expect(page).toHaveURL(/puzzles\/answer-both-sides\/$/);
+  await expect(page.getByText(/^You are the network between replicas A and B/).first()).toBeVisible();
+});
+
+test('the last round of gossip can be played to its end, and then one may say that it is impossible', async ({
+  page,
+}) => {
+  await openAt(page, 'all-eight', 'Round 2');
+  await button(page, 'Play without a guess').tap();
+  for (const move of ['A tells B', 'A tells C', 'B tells D'])
+    await page.getByRole('group', { name: 'Possible moves' }).getByRole('button', { name: move }).press('Enter');
+  await button(page, 'Impossible').tap();
+  await page.getByRole('radio', { name: /^Two rounds have room for three messages/ }).check();
+  await button(page, 'It is impossible').tap();
+  await expect(page.getByRole('heading', { name: 'Right, it cannot be done.' })).toBeFocused();
+});

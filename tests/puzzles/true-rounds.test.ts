@@ -1,0 +1,152 @@
+/** What the screen of a round says must agree with its board, whichever way the player takes. */
+import { describe, expect, test } from 'vitest';
+import type { Condition, Round } from '#content/puzzle.ts';
+import { tableMoves } from '#figures/table/run-of-board.ts';
+import type { Board } from '#puzzles/board.ts';
+import { testOf } from '#puzzles/condition.ts';
+import { BEYOND_LIMITS, withRefusals } from '#puzzles/refusals.ts';
+import { replayAll } from '#simulator/replay.ts';
+import { search } from '#simulator/search.ts';
+import { randomFrom } from '#base/random.ts';
+import { boardOf, rounds } from './written-truths.ts';
+
+const WALKS = 36;
+const WALK_MOVES = 25;
+
+/** The positions of the stored solution, and of seeded walks that leave it after any number of moves. */
+function positionsOf(board: Board, { goal, truth }: Round): readonly unknown[] {
+  const isGoal = testOf(goal, board);
+  const stored = replayAll(board.system, truth?.kind === 'possible' ? truth.path : []).replay.states;
+  const random = randomFrom(27);
+  const positions = new Map(stored.map((state) => [board.system.key(state), state]));
+  for (let walk = 0; walk < WALKS; walk++) {
+    let state = stored[walk % stored.length];
+    for (let made = 0; made < WALK_MOVES && !isGoal(state); made++) {
+      const next = board.system
+        .moves(state)
+        .map((step) => board.system.apply(state, step))
+        .filter((after) => board.isWithin(after) || isGoal(after));
+      if (next.length === 0) break;
+      state = next[Math.floor(random() * next.length)];
+      positions.set(board.system.key(state), state);
+    }
+  }
+  return [...positions.values()];
+}
+
+/** The observations that count the machines which the board marks as being in charge. */
+const inCharge = ['leaders', 'believedHolders', 'primaries'];
+
+describe.each(rounds)('%s / %s', (_, _id, round) => {
+  test('the checklist, the machines and the refused moves agree in every position that is tried', () => {
+    const board = withRefusals(boardOf(round), round);
+    const isGoal = testOf(round.goal, board);
+    const faults = new Set<string>();
+    for (const state of positionsOf(board, round)) {
+      const { nodes, messages } = board.table(state);
+      const isTicked = round.parts.every(({ when }) => testOf(when, board)(state));
+      if (round.parts.length > 0 && isTicked !== isGoal(state))
+        faults.add(`all parts ticked: ${isTicked}, unlike the goal`);
+      const marked = nodes.filter(({ summary }) => summary.isInCharge).length;
+      for (const name of inCharge.filter((each) => JSON.stringify(round.parts).includes(`"${each}"`)))
+        if (board.observations[name]?.(state) !== marked) faults.add(`${name} differs from the machines`);
+      const clocks = new Set(nodes.flatMap(({ clock }) => clock ?? []));
+      const apart = board.observations['clocksApart']?.(state);
+      if (apart !== undefined && (apart === 0) !== (clocks.size === 1))
+        faults.add('the clocks differ from the machines');
+      if (isGoal(state)) continue;
+      const forbidden = board.forbidden?.(state) ?? [];
+      for (const { handle, rule } of forbidden)
+        if (rule === BEYOND_LIMITS) faults.add(`no rule for ${JSON.stringify(handle)}`);
+      const handles = [
+        ...tableMoves(board, state, isGoal).flatMap((move) => move.handles),
+        ...forbidden.map(({ handle }) => handle),
+      ];
+      for (const { key, noun, to, from } of messages) {
+        const isHeld =
+          nodes[to]?.status !== 'up' || [from, to].every((node) => (nodes[node]?.troubles.length ?? 0) > 0);
+        if (!isHeld && !handles.some((handle) => handle.on === 'message' && handle.key === key))
+          faults.add(`nothing says why the ${noun} cannot arrive`);
+      }
+    }
+    expect([...faults]).toEqual([]);
+  });
+});
+
+const atLeast = (count: number, of: string): Condition => ({ atLeast: count, of });
+const atMost = (count: number, of: string): Condition => ({ atMost: count, of });
+const roundOf = (id: string) => rounds.find((each) => each[1] === id)?.[2] as Round;
+
+/** The ends of all shortest solutions. */
+function shortestEnds(board: Board, goal: Condition): readonly unknown[] {
+  const isGoal = testOf(goal, board);
+  const { moves, apply, key, init } = board.searched;
+  const seen = new Set<string>();
+  let layer = [init()];
+  while (layer.length > 0 && !layer.some(isGoal)) {
+    const reached = layer.flatMap((state) => moves(state).map((step) => apply(state, step)));
+    layer = reached.filter((state) => !seen.has(key(state)) && seen.add(key(state)));
+  }
+  return layer.filter(isGoal);
+}
+
+describe('the right answer to a guess', () => {
+  test.each<[string, Condition]>([
+    ['one-silence', atMost(0, 'losses')],
+    ['three-retries', atMost(0, 'losses')],
+    ['without-a-key', atLeast(2, 'tries')],
+    ['key-in-a-second-write', atLeast(1, 'crashes')],
+    ['give-up-consistency', atLeast(1, 'staleReads')],
+    ['give-up-an-answer', atMost(0, 'readsAnswered')],
+    ['overlap-alone', atMost(0, 'writesAcknowledged')],
+    ['backwards', atLeast(1, 'followersBehind')],
+    ['hybrid-unseen', atLeast(1, 'ticks')],
+    ['three-rounds', { is: 3, of: 'rounds' }],
+    ['at-the-same-moment', atMost(1, 'leadersInOneTerm')],
+    ['a-vote-for-anyone', atMost(2, 'newestTerm')],
+    ['set-the-timeouts', atLeast(2, 'spread')],
+    ['two-believers', atMost(1, 'holders')],
+  ])('holds at the end of every shortest solution of %s', (id, claim) => {
+    const round = roundOf(id);
+    const board = boardOf(round);
+    const ends = shortestEnds(board, round.goal);
+    expect(ends.length).toBeGreaterThan(0);
+    expect(ends.every(testOf(claim, board))).toBe(true);
+  });
+
+  test.each([
+    ['bounded-delay', 'silence', 4],
+    ['with-a-key', 'charges', 1],
+    ['two-rounds', 'informed', 4],
+    ['spread-wide', 'leaderlessTerms', 1],
+  ])('names the most that can happen in %s: %s of %i', (id, observation, most) => {
+    const board = boardOf(roundOf(id));
+    const reach = (count: number) => {
+      const isReached = testOf(atLeast(count, observation), board);
+      return search(board.system, (state) => board.isWithin(state) && isReached(state), { limit: 10_000 }).kind;
+    };
+    expect([reach(most), reach(most + 1)]).toEqual(['found', 'impossible']);
+  });
+});
+
+test('a leader is told why it may not commit an entry from an earlier term', () => {
+  const round = roundOf('own-term-first');
+  const board = withRefusals(boardOf(round), round);
+  const state = [
+    'S1 wins an election with the votes of S1 and S2',
+    'S1 appends a new entry to its log',
+    'S1 wins an election with the votes of S1 and S2',
+    'S1 copies an entry to S2',
+  ].reduce(
+    (before, said) =>
+      board.system.apply(
+        before,
+        board.system.moves(before).find((step) => board.say(before, step) === said),
+      ),
+    board.system.init(),
+  );
+  expect(board.forbidden?.(state)).toContainEqual({
+    handle: { on: 'node', node: 0, verb: expect.stringMatching(/commit/i) },
+    rule: expect.stringContaining('an entry from its own term'),
+  });
+});

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import type { PuzzleRow } from '#progress/rows.ts';
+import { nextPuzzle } from '#screens/puzzles/next-puzzle.ts';
+import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
+
+const puzzles = ['a', 'b', 'c', 'd'].map((id) => ({
+  ...fixturePuzzle,
+  id,
+  ...('ad'.includes(id) && { isEasy: true as const }),
+  rounds: [{ id: 'only', ask: '' }],
+}));
+const solved = (puzzle: string): PuzzleRow => ({
+  puzzle,
+  rounds: { only: { prediction: null, open: null, solves: [], isSolved: true } },
+  cards: [],
+  lastAt: 0,
+});
+const after = (last: string, done: string) => nextPuzzle(puzzles, Array.from(done, solved), last)?.id;
+
+test('the next puzzle is the next one that is not solved, and after the last one the list begins again', () => {
+  expect([after('b', 'b'), after('b', 'bc'), after('c', 'acd'), after('c', 'abcd')]).toEqual([
+    'c',
+    'd',
+    'b',
+    undefined,
+  ]);
+});
+
+test('after an easy puzzle, the other easy ones come first', () => {
+  expect([after('a', 'a'), after('a', 'ad')]).toEqual(['d', 'b']);
+});
