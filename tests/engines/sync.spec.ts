@@ -18,7 +18,8 @@ async function join(screen: Screen, url: string, code: string): Promise<void> {
 
 async function chooseSetting(screen: Screen, url: string, name: string): Promise<void> {
   await screen.open(`${url}you/settings/`);
-  await screen.waitForText('Saved entries');
+  // This fact appears once the log has been read.
+  await expect.poll(() => screen.evaluate<string>('document.body.textContent')).toContain('Saved entries');
   const before = (await logOf(screen)).length;
   await screen.tap('radio', name);
   await expect.poll(() => logOf(screen)).toHaveLength(before + 1);
