@@ -41,7 +41,10 @@ export function openSync(
   document.addEventListener('freeze', sync.interrupt);
   addEventListener('online', onReturn);
   addEventListener('focus', () => performance.now() - returnedAt > FOCUS_GAP_MS && onReturn());
-  document.addEventListener('visibilitychange', () => (document.hidden ? void sync.syncChanges() : onReturn()));
+  // A page is also hidden when the learner navigates away. A transaction that began then could be suspended with the page
+  // and block the next one, so we wait for a timer, which only fires in a page that is still running.
+  const onLeave = (): void => void setTimeout(() => void sync.syncChanges());
+  document.addEventListener('visibilitychange', () => (document.hidden ? onLeave() : onReturn()));
   return sync;
 }
 
