@@ -46,7 +46,10 @@ test('only the pages that show recorded runs or deeper sections wait for these o
   expect(
     site.optional
       .map(({ file }) => file)
-      .filter((file) => !/^(content\/optional\/(records|deeper)-|fallbacks\.js$)/.test(file)),
+      .filter(
+        (file) =>
+          !/^(content\/optional\/(records|deeper)-|assets\/(qr-scanner|sync-worker)-|fallbacks\.js$)/.test(file),
+      ),
   ).toEqual([]);
   const waitingFor = (file: string) =>
     site.pages.filter((page) => site.read(page).includes(`content/optional/${file}`));
