@@ -89,13 +89,14 @@ function setupWithout(chosen: RaftOptions, asked: typeof options.clients | undef
 const commitIndexOf = (node: World<Raft>['nodes'][number] | undefined): number =>
   node?.volatile && 'commitIndex' in node.volatile ? node.volatile.commitIndex : 0;
 
-const crashAndCut: readonly { readonly at: number; readonly move: Move<Raft> }[] = [
+/** In a cluster of two, node 2 is the client, so the second crash hits B. */
+const crashAndCut = (servers: number): readonly { readonly at: number; readonly move: Move<Raft> }[] => [
   { at: 400, move: { kind: 'crash', node: 0 } },
   { at: 700, move: { kind: 'restart', node: 0 } },
   { at: 800, move: { kind: 'cut', between: [0, 1] } },
-  { at: 900, move: { kind: 'crash', node: 2 } },
+  { at: 900, move: { kind: 'crash', node: Math.min(2, servers - 1) } },
   { at: 1200, move: { kind: 'heal', between: [0, 1] } },
-  { at: 1300, move: { kind: 'restart', node: 2 } },
+  { at: 1300, move: { kind: 'restart', node: Math.min(2, servers - 1) } },
 ];
 
 /**
@@ -179,7 +180,11 @@ export const raftEntry: CatalogEntry<Raft> = {
         bounds: [`at most ${most === 4 ? 'four' : most} messages under way at once`],
       }),
       ...(rule !== 'acksOfOtherTermsCount' && { withoutIdlePackets }),
-      timed: { link: { latency: [5, 15], loss: 0.02, duplication: 0.02 }, faults: crashAndCut, thinkTime: [100, 300] },
+      timed: {
+        link: { latency: [5, 15], loss: 0.02, duplication: 0.02 },
+        faults: crashAndCut(size),
+        thinkTime: [100, 300],
+      },
       invariants: raftInvariants,
       hasSettled: hasSettled(setup),
     };

@@ -10,7 +10,7 @@ const LABEL_SIZE_PX = 11;
 /** The distance between a lifeline and the label beside it. */
 const BESIDE_PX = 9;
 const NUDGE_PX = 7;
-const FIRST_NUDGES_PX = [0, 4, -4, 7, -7, 11, -11, 14, -14, 18, -18, 22, -22, -28];
+const FIRST_NUDGES_PX = [0, 4, -4, 7, -7, 11, -11, 14, -14, 18, -18, 22, -22, 28, -28, 35];
 /** What a place costs for each arrow, and for each other line, that it covers. Each pixel of distance costs 1. */
 const ARROW_COST = 90;
 const LINE_COST = 13;
@@ -83,7 +83,7 @@ function bestOf(
 ): Label | undefined {
   let best: Candidate | undefined;
   for (let push = 0; best === undefined && push < pushes; push++) {
-    for (const dy of push === 0 ? FIRST_NUDGES_PX : [NUDGE_PX * (push + 3)]) {
+    for (const dy of push === 0 ? FIRST_NUDGES_PX : [NUDGE_PX * (push + 5)]) {
       for (const candidate of candidates) {
         const least = candidate.cost + Math.abs(dy);
         if (best !== undefined && least >= best.cost) continue;
