@@ -1,6 +1,6 @@
 import type { BoardEntry } from './board-entry.ts';
 import { latencyMapBoard } from './latency-map-board.ts';
-import { sites, writeMs, type Network, type Placement } from './latency-map.ts';
+import { roundTripMs, sites, writeMs, type Network, type Placement } from './latency-map.ts';
 
 interface Outage {
   /** The site of the follower that is down. */
@@ -58,13 +58,15 @@ export const latencyOutageBoard: BoardEntry<Outage, OutageStep> = {
         writeMs: medianMs,
       },
       invariants: [],
-      table: ({ down }) => {
-        const table = map.table(placement);
-        return {
-          ...table,
-          nodes: table.nodes.map((node, site) => (site === down ? { ...node, status: 'down' } : node)),
-        };
-      },
+      table: ({ down }) => ({
+        nodes: map.table(placement).nodes.map((node, site) => ({
+          ...node,
+          status: site === down ? 'down' : 'up',
+          role: followers.includes(site) ? `replica, ${roundTripMs(network, leader, site)} ms away` : node.role,
+        })),
+        messages: [],
+        isInRows: true,
+      }),
       handles: (state, step) => [{ on: 'node', node: siteOf(step), verb: say(state, step) }],
       draw: (before, step) => [
         { kind: 'local', node: siteOf(step), label: step.kind === 'crash' ? 'fails' : resultOf(before) },

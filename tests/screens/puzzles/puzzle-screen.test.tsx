@@ -410,7 +410,7 @@ describe('whoever says that a round is impossible', () => {
     await waitFor(() => expect(services.searches.ways).toHaveLength(1));
     const [search] = services.searches.ways;
     expect(search?.question.made).toHaveLength(3);
-    search?.end({ kind: 'open', next: 0, left: 1 });
+    search?.end({ kind: 'open', next: 1, left: 1 });
     expect(
       await refutation.findByText(/^From your position, this move helps: Customer’s request to pay 20 \(try 2\)/),
     ).toBeTruthy();
