@@ -47,16 +47,22 @@ function unluckyRun(example: AnyExample, isGoal: Goal, random: Random): readonly
   };
   const made: AnyMove[] = [];
   let world = initialWorld(example.setup);
+  let possible = movesWithin(example, world);
   while (made.length < MOST_MOVES) {
-    const possible = movesWithin(example, world);
     const weights = possible.map((move) => moodOf(move.kind) * moodOf(placeOf(move)));
     let left = random() * weights.reduce((sum, weight) => sum + weight, 0);
     const index = weights.findIndex((weight) => (left -= weight) <= 0);
     const move = possible[index];
     if (move === undefined) return null;
-    made.push(move);
-    world = apply(example.setup, world, move);
-    if (isGoal(world)) return made;
+    const after = apply(example.setup, world, move);
+    if (isGoal(after)) return [...made, move];
+    const next = movesWithin(example, after);
+    // A move that leaves the bounds would end the run, so another one is chosen in its place.
+    if (next.length === 0) possible = possible.toSpliced(index, 1);
+    else {
+      made.push(move);
+      [world, possible] = [after, next];
+    }
   }
   return null;
 }
