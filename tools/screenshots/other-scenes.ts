@@ -15,7 +15,7 @@ export const otherScenes: readonly Scene[] = [
     path: 'concepts/partial-failure/',
     study: asUsual,
     act: (page) => page.getByText(/\d learning/).click(),
-    shows: 'Memory lasts',
+    shows: 'Each dot is a review',
   },
   { name: 'concept-first-visit', path: 'concepts/distributed-lock/', shows: 'Add to my reviews' },
   { name: 'concept-without-cards', path: 'concepts/fencing-token/', shows: 'Often confused with' },

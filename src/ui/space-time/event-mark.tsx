@@ -120,7 +120,7 @@ function LabelText({ label, mark }: { readonly label: Label; readonly mark: Even
   const tone = mark.isLost || mark.kind === 'crash' || mark.kind === 'cut' ? 'bad' : mark.tone;
   return (
     <text
-      class={classNames(css.label, label.isMono && css.mono, css[tone], mark.rank === 'leads' && css.leader)}
+      class={classNames(css.label, label.isMono && css.mono, css[tone], mark.rank === 'leads' && css.prominent)}
       text-anchor={anchor}
     >
       {label.lines.map((line, index) => (
