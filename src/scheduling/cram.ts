@@ -6,6 +6,10 @@
 /** After a miss, a card returns after this many other answers, and after the second number once it was known again. */
 const OTHERS_BEFORE_RETURN = [3, 8] as const;
 
+/** A round offers a place to stop after this many cards, unless hardly any are left. */
+export const BATCH_CARDS = 20;
+const FEWEST_IN_LAST_BATCH = 5;
+
 interface Retry {
   /** The card's place in the round. */
   readonly place: number;
@@ -58,3 +62,9 @@ export function answerCram(cram: Cram, isKnown: boolean): Cram {
     missed: isKnown || retry ? cram.missed : [...cram.missed, place],
   };
 }
+
+export const hasBatches = (cards: number): boolean => cards >= BATCH_CARDS + FEWEST_IN_LAST_BATCH;
+
+/** Whether the answer between these two states was the last of a batch. Missed cards carry over to the next one. */
+export const endsBatch = (before: Cram, { next, size }: Cram): boolean =>
+  next > before.next && next % BATCH_CARDS === 0 && size - next >= FEWEST_IN_LAST_BATCH;

@@ -1,26 +1,24 @@
-/** A round of cramming. It writes nothing to the log, and is kept in the browser's history so that it survives a reload. */
+/** A round of cramming. It writes nothing to the log, and is kept on the device so that it can be continued. */
 import { computed } from '@preact/signals';
-import { answerCram, type Cram, openPlace, startCram } from '#scheduling/cram.ts';
+import { answerCram, endsBatch, openPlace, startCram } from '#scheduling/cram.ts';
 import { type CardList, readCardList } from '#services/cards/card-list.ts';
 import type { StudyCard } from '#services/cards/study-card.ts';
 import type { Services } from '#services/services.ts';
 import type { StorageFault } from '#services/study/progress-service.ts';
 import { isDoubleTap } from '#features/cards/double-tap.ts';
 import { keepLoading, stateOf } from '#features/page/screen-model.ts';
-import { cardsToCram } from './cram-round.ts';
-
-interface Round {
-  readonly ids: readonly string[];
-  readonly cram: Cram;
-}
+import { cardsToCram, TICKED_QUERY } from './cram-round.ts';
+import { keepRound, keptRound, type Round } from './kept-rounds.ts';
 
 interface CramState {
   readonly queue: CardList['queue'] | null;
   readonly cards: ReadonlyMap<string, StudyCard>;
   readonly round: Round | null;
   /** The states before the last answers, the latest last. */
-  readonly past: readonly Cram[];
+  readonly past: readonly Round[];
   readonly isShown: boolean;
+  /** Set between two batches. */
+  readonly isResting: boolean;
   readonly fault: StorageFault | null;
 }
 
@@ -35,25 +33,38 @@ export function createCramModel(services: Services) {
     round: null,
     past: [],
     isShown: false,
+    isResting: false,
     fault: null,
   });
   let shownAtMs = 0;
   let isOpen = true;
-  const keep = (round: Round, past: readonly Cram[]) => {
-    set({ round, past, isShown: false });
+  let query = '';
+  let chosen: readonly string[] = [];
+  const keep = (round: Round, past: readonly Round[], isResting = false) => {
+    set({ round, past, isShown: false, isResting });
+    keepRound(query, round);
+    // With this, the result of a finished round survives a reload too.
     history.replaceState({ ...history.state, cramRound: round }, '');
   };
-  const begin = (ids: readonly string[]) => keep({ ids, cram: startCram(ids.length) }, []);
+  const begin = (ids: readonly string[], followsFilter = false, past: readonly Round[] = []) =>
+    keep({ ids, cram: startCram(ids.length), followsFilter }, past);
 
   const load = async () => {
     const list = await readCardList(services);
     if (!isOpen) return;
     if (!list.ok) return set({ fault: list.fault });
     const cards = new Map(list.value.cards.flatMap(({ card, isDeleted }) => (isDeleted ? [] : [[card.id, card]])));
-    const round = state.value.round ?? (history.state?.cramRound as Round | undefined);
+    if (!state.value.round) query = location.search;
+    chosen = cardsToCram(list.value, query);
+    const kept = keptRound(query);
+    const round =
+      state.value.round ?? (kept ? continued(kept, chosen) : (history.state?.cramRound as Round | undefined));
     set({ queue: list.value.queue, cards, fault: null });
-    if (!round) begin(cardsToCram(list.value, location.search));
-    else if (round.ids.every((id) => cards.has(id))) set({ round });
+    if (!round) begin(chosen, query !== TICKED_QUERY);
+    else if (unfinished(round).every((id) => cards.has(id))) {
+      set({ round });
+      keepRound(query, round);
+    }
     // A card was deleted in the meantime, so a new round takes over the cards that do not stick yet.
     else begin(unfinished(round).filter((id) => cards.has(id)));
   };
@@ -79,18 +90,42 @@ export function createCramModel(services: Services) {
     answer: (isKnown: boolean) => {
       const { round, past, isShown } = state.value;
       if (!round || !isShown || isDoubleTap(shownAtMs, services.pageAgeMs())) return;
-      keep({ ...round, cram: answerCram(round.cram, isKnown) }, [...past, round.cram].slice(-MOST_UNDOS));
+      const cram = answerCram(round.cram, isKnown);
+      shownAtMs = services.pageAgeMs();
+      keep({ ...round, cram }, [...past, round].slice(-MOST_UNDOS), endsBatch(round.cram, cram));
+    },
+    nextBatch: () => {
+      if (!isDoubleTap(shownAtMs, services.pageAgeMs())) set({ isResting: false });
     },
     undo: () => {
-      const { round, past } = state.value;
-      const cram = past.at(-1);
-      if (round && cram) keep({ ...round, cram }, past.slice(0, -1));
+      const { past, cards } = state.value;
+      const round = past.at(-1);
+      if (round && unfinished(round).every((id) => cards.has(id))) keep(round, past.slice(0, -1));
+    },
+    /** Undo takes this back, like an answer. */
+    startAgain: () => {
+      const { round, cards } = state.value;
+      if (!round) return;
+      if (query !== TICKED_QUERY) begin(chosen, true, [round]);
+      else
+        begin(
+          round.ids.filter((id) => cards.has(id)),
+          false,
+          [round],
+        );
     },
     repeatMissed: () => {
-      const { round } = state.value;
-      if (round) begin(round.cram.missed.flatMap((place) => round.ids[place] ?? []));
+      const { round, cards } = state.value;
+      if (round) begin(round.cram.missed.flatMap((place) => round.ids[place] ?? []).filter((id) => cards.has(id)));
     },
   };
+}
+
+/** A kept round goes on with the cards that its address selects now and that it has not asked yet. */
+function continued(round: Round, chosen: readonly string[]): Round {
+  if (!round.followsFilter) return round;
+  const ids = [...new Set([...round.ids, ...chosen])];
+  return { ...round, ids, cram: { ...round.cram, size: ids.length } };
 }
 
 const unfinished = ({ ids, cram }: Round): readonly string[] => [

@@ -3,6 +3,7 @@ import { isOwnCardId, partOfOwnCard } from '#content/own-card-id.ts';
 import { filterCards, filterOfQuery } from '#services/cards/card-filter.ts';
 import type { CardList, ListedCard } from '#services/cards/card-list.ts';
 import { OFTEN_MISSED_DAYS, statusOf } from '#services/cards/card-status.ts';
+import { keepRound, keptRound } from './kept-rounds.ts';
 
 /** Ticked cards are too many for an address, so the list hands them over in memory and the address only says so. */
 export const TICKED_QUERY = '?ticked';
@@ -10,6 +11,8 @@ let handedOver: ReadonlySet<string> = new Set();
 
 export function handOverTicked(ids: readonly string[]): void {
   handedOver = new Set(ids);
+  const kept = keptRound(TICKED_QUERY)?.ids ?? [];
+  if (kept.length !== handedOver.size || kept.some((id) => !handedOver.has(id))) keepRound(TICKED_QUERY, null);
 }
 
 /** Cards that are put away are only crammed if the learner has asked for exactly them. */

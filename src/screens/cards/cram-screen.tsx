@@ -19,6 +19,7 @@ import type { Screen } from '#features/page/screen.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { counted } from '#features/words/counted.ts';
 import { cardsScreen } from './cards-screen.tsx';
+import { CramOutlook, CramRest } from './cram-batches.tsx';
 import { type CramModel, createCramModel } from './cram-model.ts';
 
 export const cramScreen: Screen<TrackIndex> = {
@@ -31,13 +32,13 @@ export const cramScreen: Screen<TrackIndex> = {
 function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
   const { navigation } = useServices();
   const model = useWatched(createCramModel);
-  const { round, past, isShown, fault } = model.state.value;
+  const { round, past, isShown, isResting, fault } = model.state.value;
   const card = model.card.value;
   // The prerendered page has no round, and must not depend on the address.
   const listPath = `/cards/${round ? queryOfFilter(filterOfQuery(location.search)) : ''}`;
   useEffect(() => (card ? navigation.holdUpdates() : undefined), [card !== undefined]);
   useShortcuts({
-    ...(card && { ' ': () => (isShown ? model.answer(true) : model.show()) }),
+    ...(card && { ' ': () => (isResting ? model.nextBatch() : isShown ? model.answer(true) : model.show()) }),
     1: () => model.answer(false),
     2: () => model.answer(true),
     u: model.undo,
@@ -52,7 +53,11 @@ function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
         end={round && <IconButton icon="undo" label="Undo" isOff={past.length === 0} onClick={model.undo} />}
       />
       <StorageNotice fault={fault} onRetry={() => void model.load()} />
-      {round && card && <OpenCard key={`${card.id} ${round.cram.answered}`} card={card} model={model} />}
+      {round && card && (past.length === 0 || round.cram.answered === 0) && (
+        <CramOutlook cram={round.cram} model={model} />
+      )}
+      {round && isResting && <CramRest cram={round.cram} model={model} />}
+      {round && card && !isResting && <OpenCard key={`${card.id} ${round.cram.answered}`} card={card} model={model} />}
       {round && !card && <CramOver cram={round.cram} onRepeat={model.repeatMissed} />}
     </div>
   );

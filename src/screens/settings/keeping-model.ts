@@ -91,6 +91,7 @@ export function createKeepingModel({ progress, content, device, snapshots, sync 
         // visit.
         if (withCopies) await snapshots.removeAll();
         device.saveFirstPaint({ ...defaultSettings, isReturning: false });
+        keepText('localStorage', 'cramRounds', null);
         device.setBadge(0);
         shortcutsEnabled.value = true;
         return { deleted: { isGood: true, words: DELETED + (wasSyncing ? COPIES_REMAIN : '') }, exported: null };

@@ -18,6 +18,7 @@ const plainNames = {
   journal: 'quorum.journal',
   typedWords: 'quorum.typed',
   ownWords: 'quorum.own-words',
+  cramRounds: 'quorum.cram-rounds',
   installDismissed: 'quorum.install-dismissed',
   reminderDismissed: 'quorum.reminder-dismissed',
   declinedOffers: 'quorum.declined-offers',

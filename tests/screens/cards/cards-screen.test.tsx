@@ -20,6 +20,7 @@ let services: FakeServices;
 beforeEach(() => {
   services = fakeServices(content);
   sessionStorage.clear();
+  localStorage.clear();
 });
 afterEach(cleanup);
 
@@ -167,4 +168,52 @@ test('cramming asks unseen cards too, repeats a miss until it sticks, and writes
   expect(asked.map((question) => question.at(-2))).toEqual(['2', '1', '2', '2']);
   await screen.findByText(/You knew 1 of 2 cards on the first try/);
   expect(await valueOf(services.progress.events())).toEqual(before);
+});
+
+async function cram(...answers: readonly string[]) {
+  for (const answer of answers) {
+    await press('Show answer');
+    services.pass({ ms: SHORTEST_READING_MS });
+    await press(answer);
+  }
+}
+
+test('a round of cramming continues where it was left, takes in new cards, and can be started again', async () => {
+  await open('/cards/cram/');
+  await screen.findByText(/^3 cards to go, about 1 minute\./);
+  await cram('Knew it', 'Missed');
+  await open('/cards/cram/?module=9.1');
+  await screen.findByText('0 of 3 known');
+  await importCards(services, numberedCards(1));
+  await open('/cards/cram/');
+  await screen.findByText('1 of 4 known');
+  await screen.findByText(/^You are back where you stopped\. 3 cards to go/);
+  await press('Start again');
+  await screen.findByText('0 of 4 known');
+  await press('Undo');
+  await cram('Knew it', 'Knew it', 'Knew it', 'Knew it');
+  await screen.findByText(/You knew 3 of 4 cards on the first try/);
+  await open('/cards/cram/');
+  await screen.findByText('0 of 4 known');
+});
+
+test('a long round of cramming offers a place to stop after 20 cards, and writes nothing to the log', async () => {
+  await importCards(services, numberedCards(27));
+  const before = await valueOf(services.progress.events());
+  await open('/cards/cram/');
+  await screen.findByText(/^30 cards to go, about 10 minutes in batches of 20\./);
+  await cram(...Array.from({ length: 20 }, () => 'Knew it'));
+  await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^A good place to stop.*10 cards to go/));
+  services.pass({ ms: SHORTEST_READING_MS });
+  await press('Next batch');
+  await cram('Knew it');
+  await open('/cards/cram/');
+  await screen.findByText('21 of 30 known');
+  expect(await valueOf(services.progress.events())).toEqual(before);
+});
+
+test.each(['{', '7', '[["", {"ids": 1, "cram": {}}]]'])('a damaged place (%s) starts a new round', async (text) => {
+  localStorage.setItem('quorum.cram-rounds', text);
+  await open('/cards/cram/');
+  expect(await screen.findByText('0 of 3 known')).toBeTruthy();
 });

@@ -1,0 +1,58 @@
+import { useEffect, useRef } from 'preact/hooks';
+import { BATCH_CARDS, type Cram, doneCount, hasBatches } from '#scheduling/cram.ts';
+import { SECONDS_PER_CARD } from '#scheduling/review-time.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Foot } from '#ui/layout/foot.tsx';
+import { counted } from '#features/words/counted.ts';
+import type { CramModel } from './cram-model.ts';
+
+interface BatchProps {
+  readonly cram: Cram;
+  readonly model: CramModel;
+}
+
+const timeWords = (cards: number): string => `about ${counted(Math.ceil((cards * SECONDS_PER_CARD) / 60), 'minute')}`;
+
+function leftWords(cram: Cram): string {
+  const left = cram.size - doneCount(cram);
+  return `${counted(left, 'card')} to go, ${timeWords(left)}${hasBatches(left) ? ` in batches of ${BATCH_CARDS}` : ''}.`;
+}
+
+/** Stands above the first card of a visit, and says how long the round will take. */
+export function CramOutlook({ cram, model }: BatchProps) {
+  if (cram.answered === 0) return <p class="quiet">{leftWords(cram)} Your place is kept if you leave.</p>;
+  return (
+    <div class="row">
+      <p class="quiet">You are back where you stopped. {leftWords(cram)}</p>
+      <Button variant="quiet" onClick={model.startAgain}>
+        Start again
+      </Button>
+    </div>
+  );
+}
+
+/** The place to stop between two batches. */
+export function CramRest({ cram, model }: BatchProps) {
+  const message = useRef<HTMLDivElement>(null);
+  useEffect(() => message.current?.focus(), []);
+  return (
+    <>
+      <div class="stack" ref={message} tabIndex={-1}>
+        <h2>A good place to stop</h2>
+        <p class="read">
+          You know {doneCount(cram)} of the {cram.next} cards so far. {leftWords(cram)} If you stop, cram the same cards
+          again to continue from here.
+        </p>
+      </div>
+      <Foot keys="Space continues · U undoes">
+        <div class="buttons even">
+          <Button href={href('/')}>Stop here</Button>
+          <Button variant="go" onClick={model.nextBatch}>
+            Next batch
+          </Button>
+        </div>
+      </Foot>
+    </>
+  );
+}
