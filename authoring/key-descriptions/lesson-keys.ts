@@ -60,7 +60,7 @@ export const lessonKeys = {
     grid: 'A table of what some servers hold, with a row for each of them.',
   },
   timeAxis: {
-    unit: 'The unit in which the times are written.',
+    unit: 'The unit in which the times are written. With “units”, they are bare numbers.',
     perStep: 'How many of these units make one unit of the figure’s own scale.',
   },
   events: {

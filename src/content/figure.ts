@@ -65,7 +65,7 @@ export const run = z.strictObject({
   events: z.array(runEvent).min(2),
   simulation: simulation.optional(),
   /** Draws a time axis. `perStep` is how many of its units make one unit of the figure's own scale. */
-  timeAxis: z.strictObject({ unit: z.enum(['ms', 's']), perStep: z.number().min(0.001).max(1000) }).optional(),
+  timeAxis: z.strictObject({ unit: z.enum(['ms', 's', 'units']), perStep: z.number().min(0.001).max(1000) }).optional(),
 });
 
 export const prediction = z.strictObject({

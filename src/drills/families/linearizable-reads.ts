@@ -42,6 +42,7 @@ export const linearizableReads: Family<History> = {
       kind: 'hot-spot',
       prompt: `A value starts at ${first}. Each bar lasts from a request to its answer. Which read breaks linearizability?`,
       run: {
+        timeAxis: { unit: 'units', perStep: 1 },
         nodes: ['Writer', ...readers].map((name) => ({ id: name.toLowerCase(), name })),
         events: [
           ...writes.map((write) => spanOf('Writer', 'writes', write)),

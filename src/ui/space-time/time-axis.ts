@@ -15,12 +15,12 @@ export function ticksOf({ timeAxis }: Run, yOf: (at: number) => number, height: 
   if (timeAxis === undefined) return [];
   const { unit, perStep } = timeAxis;
   const pxPerUnit = (yOf(1) - yOf(0)) / perStep;
-  const least = LEAST_GAP_PX / pxPerUnit;
+  const least = Math.max(LEAST_GAP_PX / pxPerUnit, unit === 'units' ? 1 : 0);
   const power = 10 ** Math.floor(Math.log10(least));
   const gap = ([1, 2, 5].find((digit) => digit * power >= least) ?? 10) * power;
   const count = Math.floor((height - 6 - yOf(0)) / (gap * pxPerUnit)) + 1;
   return Array.from({ length: count }, (_, index) => ({
     y: yOf(0) + index * gap * pxPerUnit,
-    text: `${Number((index * gap).toPrecision(6))} ${unit}`,
+    text: `${Number((index * gap).toPrecision(6))}${unit === 'units' ? '' : ` ${unit}`}`,
   })).filter(({ y }) => y >= 6);
 }

@@ -52,6 +52,30 @@ test('a figure whose text names a time has a time axis, or shows the clocks of i
   expect(bare.map(({ name }) => name)).toEqual([]);
 });
 
+/** Each question with a diagram, together with its prompt and its options. */
+function questionsIn(json: unknown): readonly { readonly id: string; readonly run: Partial<Run> }[] {
+  if (typeof json !== 'object' || json === null) return [];
+  return 'prompt' in json && 'run' in json ? [json as never] : Object.values(json).flatMap(questionsIn);
+}
+
+test('a question that names a time anywhere has a time axis, or shows the clocks of its nodes', () => {
+  const namesTime = /\b(at|time) \d|\bfrom \d+ to \d|\d (ms|seconds?|units)\b/i;
+  const timed = readContent(join(import.meta.dirname, '../../..'))
+    .filter(({ path }) => path.includes('/check/'))
+    .flatMap(({ text }) => questionsIn(JSON.parse(text)))
+    .filter((question) => namesTime.test(JSON.stringify(question)));
+  expect(timed.map(({ id }) => id)).toContain('where-the-verdict-falls');
+  const bare = timed.filter(({ run }) => !run.timeAxis && !run.events?.some(({ kind }) => kind === 'clock'));
+  expect(bare.map(({ id }) => id)).toEqual([]);
+});
+
+test('the question about the watcher draws every time that its answer needs', () => {
+  const { run } = runs.find((each) => each.run.events.some(({ text }) => text === 'The watcher checks at 35.'))!;
+  const { ticks, marks } = layOut(run, 304);
+  expect(ticks.map(({ text }) => text)).toEqual(expect.arrayContaining(['10', '20', '30']));
+  expect(marks.flatMap(({ label }) => label?.lines.join(' ').match(/\d+/) ?? [])).toEqual(['12', '25', '30', '35']);
+});
+
 test('the time axis puts the pause of “Slow or dead” between 3.4 and 11.4 seconds', () => {
   const { run } = runs.find((each) => each.run.id === 'paused-and-replaced')!;
   const { ticks, marks } = layOut(run, 304);
