@@ -69,6 +69,8 @@ function faultsOf(drill: Item): readonly string[] {
     'an explanation is too long': explanations.every((text) => text.length <= longest.explanation),
     'an explanation is not a sentence': explanations.every((text) => /^[^a-z].* .*\.$/.test(text)),
     'the grid has too many rows': (drill.grid?.rows.length ?? 0) <= MOST_ROWS,
+    'its diagram has no axis for the times that it names':
+      !('run' in drill) || drill.run.timeAxis !== undefined || !/\b(at|time) \d|\d (ms|seconds?|units)\b/i.test(json),
     'two options have the same text': new Set(parts.map(({ text }) => text)).size === parts.length,
     'two options have the same id': new Set(parts.map(({ id }) => id)).size === parts.length,
     'a value is missing from a sentence': !/undefined|NaN|Infinity|\[object| {2}| [.,]/.test(json),

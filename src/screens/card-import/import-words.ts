@@ -36,7 +36,7 @@ const leftOut: Readonly<Record<LeftOutKind, string>> = {
   names: 'repeats the names of the columns',
   comment: 'starts with #, which makes it a comment',
   noQuestion: 'has no question',
-  noAnswer: 'has neither an answer nor a gap',
+  noAnswer: 'has no answer',
   onlyMedia: 'has a side with nothing but a picture or sound',
   occlusion: 'hides parts of a picture',
   ofCourse: 'is a card of the course, which you have already',

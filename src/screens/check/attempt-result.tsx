@@ -78,7 +78,12 @@ export function AttemptResult({ bank, next, unread, model, attempt }: AttemptRes
       >
         {resultWords(answers, isPassed, unread.length)}
       </Moment>
-      {isPassed && unread.length > 0 && <Notice>{testedOutWords(bank.module.id, unread)}</Notice>}
+      {isPassed && unread.length > 0 && (
+        <Notice>
+          {testedOutWords(bank.module.id, unread)}{' '}
+          <a href={href(`/cards/?module=${bank.module.id}`)}>See the cards, or put some away</a>
+        </Notice>
+      )}
       {!isPassed && (
         <Missed heading={shortList ? 'Your reading list' : 'Worth reading first'} bank={bank} pages={newPages} />
       )}

@@ -63,7 +63,7 @@ export function CheckStart({ bank, unread, model }: CheckStartProps) {
         </ul>
       </section>
       {finished.length > 0 && <History attempts={finished} />}
-      <Foot hint="You can stop and continue later">
+      <Foot isOneRow hint="You can stop and continue later">
         <Button variant="go" isOff={attempts === null || isStuck} onClick={open ? model.resume : model.begin}>
           {open ? 'Continue' : finished.length > 0 ? 'Take it again' : 'Start'}
         </Button>

@@ -9,11 +9,13 @@ interface NamedAnswer extends Pick<CheckAnswer, 'isRight' | 'confidence'> {
 
 const MOST_NAMED = 2;
 
-/** What the result of a check says first. It begins with what the learner misjudged, if anything. */
+/** What the result of a check says first. It begins with the pass, or else with what the learner misjudged. */
 export function resultWords(answers: readonly NamedAnswer[], isPassed: boolean, unreadSections = 0): string {
   const missed = answers.filter(({ isRight }) => !isRight);
   if (isPassed && missed.length === 0) return perfectWords(answers);
-  return `${misjudgedWords(missed)} ${standingWords(answers.length - missed.length, isPassed, unreadSections)}`.trim();
+  if (isPassed)
+    return `Well done, you passed! Your reviews will bring back what you missed. ${misjudgedWords(missed)}`.trim();
+  return `${misjudgedWords(missed)} ${standingWords(answers.length - missed.length, unreadSections)}`.trim();
 }
 
 export const retryWords = (missed: number): string => `Retry ${counted(missed, 'question')}`;
@@ -46,8 +48,7 @@ function conceptNames(answers: readonly NamedAnswer[]): string {
   return names.slice(0, MOST_NAMED).join(' and ') + (names.length > MOST_NAMED ? ', among others' : '');
 }
 
-function standingWords(right: number, isPassed: boolean, unreadSections: number): string {
-  if (isPassed) return 'You still passed, and your reviews will bring back what you missed.';
+function standingWords(right: number, unreadSections: number): string {
   if (right >= PASS_RIGHT) return 'Your score is high enough, but you also need a right answer for each objective.';
   const advice = unreadSections > 0 ? 'Read the sections below' : 'Review what you missed';
   return `You need ${PASS_RIGHT} right answers to pass. ${advice}, then try again.`;

@@ -71,9 +71,14 @@ export function ReaderEnd({ content, section, model, place }: ReaderEndProps) {
           {words}
         </Moment>
         {isSkipped && (
-          <Button variant="quiet" onClick={() => model.markKnown(false)}>
-            Undo, and read it
-          </Button>
+          <div class="buttons">
+            <Button variant="quiet" onClick={() => model.markKnown(false)}>
+              Undo, and read it
+            </Button>
+            <Button variant="quiet" href={href(`/cards/?module=${section.module}`)}>
+              Put cards away
+            </Button>
+          </div>
         )}
         <PuzzleLinks title="Try a puzzle" of={{ section: section.id }} />
         <Sheet id={ASK_ID}>

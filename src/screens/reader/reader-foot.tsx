@@ -31,6 +31,7 @@ export function ReaderFoot({ model, stepsBack, onForward, onBack }: ReaderFootPr
   };
   return (
     <Foot
+      isOneRow
       keys={
         <>
           <kbd class="key">Space</kbd> next, <kbd class="key">←</kbd> back

@@ -37,7 +37,7 @@ export function sectionMoment(
     endsModule,
     drawing: { kind: 'path', done, at },
     extent: `${done.filter(Boolean).length} of ${counted(among.length, isDeeper ? 'deeper section' : 'section')}`,
-    words: `${recallWords(grades)}This section adds ${counted(among[at]?.cards ?? 0, 'card')} to your reviews.`,
+    words: `${recallWords(grades)}This section adds ${counted(among[at]?.cards ?? 0, 'card')} to your reviews. New cards come a few a day.`,
   };
 }
 

@@ -4,6 +4,7 @@ import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { useCardDialog } from '#features/cards/use-card-dialog.tsx';
 import type { ReviewModel } from './review-model.ts';
+import styles from './review-screen.module.css';
 
 export interface CardMenuProps {
   readonly card: StudyCard;
@@ -26,7 +27,7 @@ export function CardMenu({ card, model, onSetAside }: CardMenuProps) {
   };
   return (
     <>
-      <Disclosure summary="Card options">
+      <Disclosure summary={<span class={`quiet ${styles.options}`}>Card options</span>}>
         <div class="buttons">
           <Button onClick={() => void bury()}>Not today</Button>
           <Button onClick={() => void suspend()}>Put away</Button>

@@ -1,4 +1,5 @@
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
+import { hourWords, keepReminderHour } from '#features/reminder/reminder-hour.ts';
 import { saveReminder } from '#features/reminder/save-reminder.ts';
 import { dismiss } from '#services/device/dismissals.ts';
 import { useServices } from '#services/services.ts';
@@ -15,6 +16,11 @@ export function ReminderOffer({ onAnswered }: { readonly onAnswered: () => void 
   const [answer, setAnswer] = useState<'saved' | 'dismissed' | null>(null);
   const { at, offset } = services.clock.now();
   const hour = new Date(at + offset * 60_000).getUTCHours();
+  // The offer is made once, even if it is ignored.
+  useEffect(() => {
+    dismiss('reminderDismissed');
+    keepReminderHour(hour);
+  }, []);
   const save = async () => {
     await saveReminder(services, hour, (await readSettings(services.progress)).reviewMinutesPerDay);
     setAnswer('saved');
@@ -22,7 +28,6 @@ export function ReminderOffer({ onAnswered }: { readonly onAnswered: () => void 
     announce(SAVED);
   };
   const close = () => {
-    dismiss('reminderDismissed');
     setAnswer('dismissed');
     onAnswered();
   };
@@ -30,7 +35,7 @@ export function ReminderOffer({ onAnswered }: { readonly onAnswered: () => void 
   if (answer === 'saved') return <Notice tone="good">{SAVED}</Notice>;
   return (
     <Notice onDismiss={close} actions={<Button onClick={() => void save()}>Add to my calendar</Button>}>
-      Want a daily reminder at {hour}:00?
+      Want a daily reminder at {hourWords(hour)}? You can also add one later, in Settings.
     </Notice>
   );
 }

@@ -16,12 +16,16 @@ type RowsByCard = ReadonlyMap<string, Pick<CardRow, 'memory' | 'isSuspended'>>;
 
 const MOST_GAINS = 3;
 
-/** The concepts whose bars grew most. A gain that is too small to show in words is left out. */
+/**
+ * The concepts whose bars grew most. A gain that is too small to show in words is left out, and so is a concept that
+ * other screens still call fading, because most of its cards are overdue.
+ */
 export function biggestGains(
   cards: readonly Pick<DeckCard, 'id' | 'concept' | 'isDeeper'>[],
   graded: ReadonlyMap<string, Grade>,
   before: RowsByCard,
   after: RowsByCard,
+  memories: ReadonlyMap<string, Pick<ConceptMemory, 'isFading'>>,
 ): readonly ConceptGain[] {
   const memoryOf = (concept: string, rows: RowsByCard) => {
     const own = cards.filter((card) => card.concept === concept);
@@ -32,6 +36,7 @@ export function biggestGains(
   };
   const growth = (gain: ConceptGain) => gain.after.filled - gain.before.filled;
   return [...new Set(cards.filter(({ id }) => graded.has(id)).map(({ concept }) => concept))]
+    .filter((concept) => !memories.get(concept)?.isFading)
     .map((concept) => ({ concept, before: memoryOf(concept, before), after: memoryOf(concept, after) }))
     .filter(
       (gain) => gain.after.days > gain.before.days && lengthWords(gain.before.days) !== lengthWords(gain.after.days),

@@ -9,6 +9,7 @@ import { describeDue } from '#scheduling/study-day.ts';
 import { isDismissed } from '#services/device/dismissals.ts';
 import { useServices } from '#services/services.ts';
 import { href } from '#services/device/navigation-service.ts';
+import { memoriesOf } from '#services/study/concept-memories.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { EmptyState } from '#ui/layout/empty-state.tsx';
@@ -29,7 +30,11 @@ interface ReviewOverProps {
 const nextDayOf = (row: CardRow, today: number) => Math.max(askedOn(row, today) ?? 0, today + 1);
 
 /** The end of the review: says what was gained and when the next review is, and leads on to the next section. */
-export function ReviewOver({ model, modules, queue: { rows, cards, today, entries, deck } }: ReviewOverProps) {
+export function ReviewOver({
+  model,
+  modules,
+  queue: { rows, cards, today, entries, deck, settings },
+}: ReviewOverProps) {
   const [isReminderOffered] = useState(() => !isDismissed('reminderDismissed'));
   const step = useNextStep(modules);
   const message = useRef<HTMLDivElement>(null);
@@ -47,7 +52,8 @@ export function ReviewOver({ model, modules, queue: { rows, cards, today, entrie
   // After "just five", some cards of the day's queue have not been asked.
   const isPart = entries.length > (model.state.value.mostCards ?? Infinity);
   const graded = firstGrades(model.state.value.session);
-  const gains = biggestGains(deck.cards, graded, model.state.value.rowsAtStart, rows);
+  const { concepts } = memoriesOf(deck.cards, [...rows.values()], today, settings.retention);
+  const gains = biggestGains(deck.cards, graded, model.state.value.rowsAtStart, rows, concepts);
   const onward = isPart ? null : linkTo(step);
   const title = isPart ? 'Done for now' : isDone ? 'Done for today' : 'Nothing is due';
   const outlook = isPart

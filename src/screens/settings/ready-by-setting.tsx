@@ -72,7 +72,7 @@ export function ReadyBySetting({ plan, module, value, onChange }: ReadyBySetting
         {value > 0 && <Button onClick={() => choose(0)}>Clear</Button>}
       </div>
       <ChoiceField
-        label="Ready with"
+        label="What to learn by then"
         options={[['', 'The whole course'], ...modules.map(({ id, title }) => [id, `${id} ${title}`] as const)]}
         {...module}
       />

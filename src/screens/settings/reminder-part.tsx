@@ -1,4 +1,5 @@
 import { useEffect, useId, useState } from 'preact/hooks';
+import { hourWords, keepReminderHour, keptReminderHour } from '#features/reminder/reminder-hour.ts';
 import { saveReminder } from '#features/reminder/save-reminder.ts';
 import { askForBadge, badgeState, type BadgeState } from '#services/device/badge.ts';
 import { useServices } from '#services/services.ts';
@@ -8,7 +9,7 @@ import { Sheet } from '#ui/layout/sheet.tsx';
 import { Part } from '#features/page/you-page.tsx';
 import styles from './settings-screen.module.css';
 
-const hours = Array.from({ length: 24 }, (_, hour) => ({ hour, words: `${String(hour).padStart(2, '0')}:00` }));
+const hours = Array.from({ length: 24 }, (_, hour) => ({ hour, words: hourWords(hour) }));
 const EVENING = 19;
 
 interface ReminderPartProps {
@@ -22,7 +23,9 @@ export function ReminderPart({ minutes }: ReminderPartProps) {
   const id = useId();
   const [hour, setHour] = useState(EVENING);
   const [isSaved, setSaved] = useState(false);
+  useEffect(() => setHour(keptReminderHour() ?? EVENING), []);
   const save = async () => {
+    keepReminderHour(hour);
     await saveReminder(services, hour, minutes);
     setSaved(true);
     announce('Saved. Open the file to add it to your calendar.');

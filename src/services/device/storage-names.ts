@@ -21,6 +21,7 @@ const plainNames = {
   cramRounds: 'quorum.cram-rounds',
   installDismissed: 'quorum.install-dismissed',
   reminderDismissed: 'quorum.reminder-dismissed',
+  reminderHour: 'quorum.reminder-hour',
   declinedOffers: 'quorum.declined-offers',
   sevenDaysDismissed: 'quorum.seven-days-dismissed',
   offlineDismissed: 'quorum.offline-dismissed',

@@ -21,8 +21,14 @@ test('a result begins with the concepts about which the learner was most often s
 });
 
 test('a learner who had doubts is not called too sure, and a removed question is not named', () => {
-  expect(resultWords([miss('Retry', 'think')], true)).toMatch(/^You were right to have doubts about “Retry”\./);
+  expect(resultWords([miss('Retry', 'think')], false)).toMatch(/^You were right to have doubts about “Retry”\./);
   expect(resultWords([miss(undefined)], false)).toMatch(/^You need 8 right answers/);
+});
+
+test('a pass comes before what the learner misjudged', () => {
+  expect(resultWords([miss('Retry'), hit()], true)).toMatch(
+    /^Well done, you passed! .* overconfident about “Retry”\.$/,
+  );
 });
 
 test('if a high score does not pass, the result says why', () => {

@@ -9,7 +9,7 @@ test('the end of a section counts the sections that were read, and the answers t
     endsModule: false,
     drawing: { kind: 'path', done: [true, false, true], at: 2 },
     extent: '2 of 3 sections',
-    words: 'You recalled 2 of the 3 answers. This section adds 5 cards to your reviews.',
+    words: 'You recalled 2 of the 3 answers. This section adds 5 cards to your reviews. New cards come a few a day.',
   });
 });
 

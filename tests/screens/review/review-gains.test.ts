@@ -12,9 +12,10 @@ const rows = (days: Days) =>
   );
 
 /** The first letter of a card is its concept. */
-function gains(before: Days, after: Days) {
+function gains(before: Days, after: Days, fading: readonly string[] = []) {
+  const memories = new Map(fading.map((concept) => [concept, { isFading: true as const }]));
   const cards = Object.keys(after).map((id) => ({ id, concept: id.charAt(0) }));
-  return biggestGains(cards, new Map(cards.map(({ id }) => [id, 'good'])), rows(before), rows(after)).map(
+  return biggestGains(cards, new Map(cards.map(({ id }) => [id, 'good'])), rows(before), rows(after), memories).map(
     (gain) => `${gain.concept} ${Math.round(gain.before.days)} ${Math.round(gain.after.days)}`,
   );
 }
@@ -27,10 +28,14 @@ test('the end of a review names the three concepts that gained most', () => {
   ]);
 });
 
+test('a concept that is still fading is not named as a gain', () => {
+  expect(gains({ a: 1, b: 1 }, { a: 8, b: 4 }, ['a'])).toEqual(['b 1 4']);
+});
+
 test('one card does not speak for a whole concept, so it is not named as a gain', () => {
   const cards = ['a1', 'a2', 'a3', 'a4', 'b1', 'b2', 'b3'].map((id) => ({ id, concept: id.charAt(0) }));
   const after = rows({ a1: 8, b1: 3, b2: 3, b3: 3 });
-  const found = biggestGains(cards, new Map([...after.keys()].map((id) => [id, 'good'])), rows({}), after);
+  const found = biggestGains(cards, new Map([...after.keys()].map((id) => [id, 'good'])), rows({}), after, new Map());
   expect(found.map((gain) => gain.concept)).toEqual(['b']);
 });
 

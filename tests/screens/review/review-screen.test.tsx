@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { EventBody } from '#progress/event.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
+import { hourWords, keptReminderHour } from '#features/reminder/reminder-hour.ts';
 import { reviewScreen } from '#screens/review/review-screen.tsx';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import type { Fixture } from '#tests/authoring/fixture.ts';
@@ -364,19 +365,26 @@ test('own words that were not saved yet are still there after a reload, unless t
   expect((await reopen()).value).toBe('Question of watch-1?');
 });
 
-test.each(['Add to my calendar', 'Dismiss'])('after "%s", a review does not offer the reminder again', async (name) => {
-  const finish = async () => {
-    cleanup();
-    await begin(withManyCards(1));
-    await show();
-    await card();
-    await answer(/^Good/);
-    await screen.findByRole('link', { name: /^(Read next|Take check)/ });
-  };
-  localStorage.clear();
-  await finish();
-  press(name);
-  await waitFor(() => expect(screen.queryByText(/daily reminder/)).toBeNull());
-  await finish();
-  expect(screen.queryByText(/daily reminder/)).toBeNull();
-});
+test.each(['Add to my calendar', 'Dismiss', 'no answer'])(
+  'after "%s", a review does not offer the reminder again',
+  async (name) => {
+    const finish = async () => {
+      cleanup();
+      await begin(withManyCards(1));
+      await show();
+      await card();
+      await answer(/^Good/);
+      await screen.findByRole('link', { name: /^(Read next|Take check)/ });
+    };
+    localStorage.clear();
+    await finish();
+    const offer = screen.getByText(/daily reminder/).textContent;
+    await waitFor(() => expect(offer).toContain(hourWords(keptReminderHour() ?? -1)));
+    if (name !== 'no answer') {
+      press(name);
+      await waitFor(() => expect(screen.queryByText(/daily reminder/)).toBeNull());
+    }
+    await finish();
+    expect(screen.queryByText(/daily reminder/)).toBeNull();
+  },
+);

@@ -1,0 +1,11 @@
+/** A phone that is held sideways has little height, and the way on must still be in view. */
+import { expect, open, test } from './support/app-test.ts';
+
+test.use({ viewport: { width: 740, height: 360 } });
+
+test('a lesson and the start of a check show their main button without scrolling', async ({ page }) => {
+  await open(page, 'learn/5.1/slow-or-dead/');
+  await expect(page.getByRole('button', { name: 'Next', exact: true })).toBeInViewport({ ratio: 1 });
+  await open(page, 'check/5.1/');
+  await expect(page.getByRole('button', { name: 'Start', exact: true })).toBeInViewport({ ratio: 1 });
+});
