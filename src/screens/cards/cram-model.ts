@@ -8,14 +8,14 @@ import type { StorageFault } from '#services/study/progress-service.ts';
 import { isDoubleTap } from '#features/cards/double-tap.ts';
 import { keepLoading, stateOf } from '#features/page/screen-model.ts';
 import { cardsToCram, TICKED_QUERY } from './cram-round.ts';
-import { keepRound, keptRound, type Round } from './kept-rounds.ts';
+import { keepRound, keptRound, type CramRound } from './kept-rounds.ts';
 
 interface CramState {
   readonly queue: CardList['queue'] | null;
   readonly cards: ReadonlyMap<string, StudyCard>;
-  readonly round: Round | null;
+  readonly round: CramRound | null;
   /** The states before the last answers, the latest last. */
-  readonly past: readonly Round[];
+  readonly past: readonly CramRound[];
   readonly isShown: boolean;
   /** Set between two batches. */
   readonly isResting: boolean;
@@ -40,13 +40,13 @@ export function createCramModel(services: Services) {
   let isOpen = true;
   let query = '';
   let chosen: readonly string[] = [];
-  const keep = (round: Round, past: readonly Round[], isResting = false) => {
+  const keep = (round: CramRound, past: readonly CramRound[], isResting = false) => {
     set({ round, past, isShown: false, isResting });
     keepRound(query, round);
     // With this, the result of a finished round survives a reload too.
     history.replaceState({ ...history.state, cramRound: round }, '');
   };
-  const begin = (ids: readonly string[], followsFilter = false, past: readonly Round[] = []) =>
+  const begin = (ids: readonly string[], followsFilter = false, past: readonly CramRound[] = []) =>
     keep({ ids, cram: startCram(ids.length), followsFilter }, past);
 
   const load = async () => {
@@ -58,7 +58,7 @@ export function createCramModel(services: Services) {
     chosen = cardsToCram(list.value, query);
     const kept = keptRound(query);
     const round =
-      state.value.round ?? (kept ? continued(kept, chosen) : (history.state?.cramRound as Round | undefined));
+      state.value.round ?? (kept ? continued(kept, chosen) : (history.state?.cramRound as CramRound | undefined));
     set({ queue: list.value.queue, cards, fault: null });
     if (!round) begin(chosen, query !== TICKED_QUERY);
     else if (unfinished(round).every((id) => cards.has(id))) {
@@ -122,13 +122,13 @@ export function createCramModel(services: Services) {
 }
 
 /** A kept round goes on with the cards that its address selects now and that it has not asked yet. */
-function continued(round: Round, chosen: readonly string[]): Round {
+function continued(round: CramRound, chosen: readonly string[]): CramRound {
   if (!round.followsFilter) return round;
   const ids = [...new Set([...round.ids, ...chosen])];
   return { ...round, ids, cram: { ...round.cram, size: ids.length } };
 }
 
-const unfinished = ({ ids, cram }: Round): readonly string[] => [
+const unfinished = ({ ids, cram }: CramRound): readonly string[] => [
   ...cram.retries.flatMap(({ place }) => ids[place] ?? []),
   ...ids.slice(cram.next),
 ];

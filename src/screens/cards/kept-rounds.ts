@@ -2,21 +2,21 @@
 import { type Cram, openPlace } from '#scheduling/cram.ts';
 import { keepText, keptText } from '#services/device/kept-text.ts';
 
-export interface Round {
+export interface CramRound {
   readonly ids: readonly string[];
   readonly cram: Cram;
   /** Whether it asks whatever its address selects. The cards that it has not asked yet are then found anew each time. */
   readonly followsFilter?: boolean;
 }
 
-type Kept = readonly [query: string, round: Round];
+type Kept = readonly [query: string, round: CramRound];
 
 const MOST_KEPT = 8;
 
-export const keptRound = (query: string): Round | undefined => keptRounds().find(([each]) => each === query)?.[1];
+export const keptRound = (query: string): CramRound | undefined => keptRounds().find(([each]) => each === query)?.[1];
 
 /** Forgets the round of this address if there is no place to return to, because it is over or has not begun. */
-export function keepRound(query: string, round: Round | null): void {
+export function keepRound(query: string, round: CramRound | null): void {
   const kept = keptRounds().filter(([each]) => each !== query);
   if (round && round.cram.answered > 0 && openPlace(round.cram) !== undefined)
     kept.unshift([query, round.followsFilter ? { ...round, ids: round.ids.slice(0, round.cram.next) } : round]);
