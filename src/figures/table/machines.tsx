@@ -5,13 +5,13 @@ import { machinesIn, type MachineRow } from './machine-rows.ts';
 import { waitingWords } from './message-words.ts';
 import { NodeCard } from './node-card.tsx';
 import css from './table.module.css';
-import type { Controls } from './use-controls.ts';
+import type { TableControls } from './use-controls.ts';
 
 interface MachinesProps {
   readonly row: MachineRow;
   readonly state: TableState;
   readonly before: TableState | undefined;
-  readonly controls: Controls;
+  readonly controls: TableControls;
   /** If it is given, the machines stand below each other, and each is followed by what this returns. */
   readonly below?: (self: number) => ComponentChildren;
 }

@@ -5,7 +5,7 @@ import { isCutBetween } from './message-words.ts';
 import css from './network.module.css';
 import type { TableMove } from './table-move.ts';
 import type { Token } from './tokens.ts';
-import type { Controls } from './use-controls.ts';
+import type { TableControls } from './use-controls.ts';
 
 /** The delivery that a tap on the token makes. A stack, or a message that cannot arrive, opens its menu instead. */
 const tapOf = ({ messages: [first, second] }: Token, moves: readonly TableMove[]): number | undefined =>
@@ -16,7 +16,11 @@ export const hasMore = (token: Token, moves: readonly TableMove[]): boolean =>
   tapOf(token, moves) !== undefined && choicesOn(moves, token.key).length > 1;
 
 /** Whether none of the token's messages can arrive now. */
-export const isStuck = ({ to, senders, messages }: Token, state: TableState, { isPlayed, moves }: Controls): boolean =>
+export const isStuck = (
+  { to, senders, messages }: Token,
+  state: TableState,
+  { isPlayed, moves }: TableControls,
+): boolean =>
   isPlayed
     ? messages.every(({ key }) => !deliveryOf(moves, key))
     : state.nodes[to]?.status !== 'up' || senders.every((from) => isCutBetween(state, from, to));
@@ -24,7 +28,7 @@ export const isStuck = ({ to, senders, messages }: Token, state: TableState, { i
 interface MessageTokenProps {
   readonly token: Token;
   readonly state: TableState;
-  readonly controls: Controls;
+  readonly controls: TableControls;
   readonly style?: CSSProperties;
 }
 

@@ -4,7 +4,7 @@ import type { ForbiddenMove } from '#simulator/table.ts';
 import { Icon } from '#ui/styles/icon.tsx';
 import type { Choice } from './choices.ts';
 import css from './table.module.css';
-import type { Controls } from './use-controls.ts';
+import type { TableControls } from './use-controls.ts';
 
 /** One machine or message, and what can and cannot be done with it. */
 export interface MenuPart {
@@ -21,7 +21,7 @@ interface MoveMenuProps {
   readonly parts: readonly MenuPart[];
   /** The side of the network from which it opens. */
   readonly side: 'above' | 'below';
-  readonly controls: Controls;
+  readonly controls: TableControls;
 }
 
 /** The moves that have no button of their own on the table. A forbidden move stands there too, with its rule. */

@@ -17,7 +17,7 @@ export interface Edge {
   readonly isAbove: boolean;
 }
 
-export interface Frame {
+export interface NetworkFrame {
   readonly width: number;
   readonly height: number;
   readonly tokenHeight: number;
@@ -44,7 +44,7 @@ const COVER_COST = 40;
 /** Stacks messages only as far as it must. With at least `leastHeight`, every message gets a place. */
 export function placeTokens(
   state: TableState,
-  frame: Frame,
+  frame: NetworkFrame,
   widthOf: WidthOf,
   earlier: readonly PlacedToken[] = [],
 ): readonly PlacedToken[] {
@@ -62,27 +62,27 @@ export function placeTokens(
 }
 
 /** The height that the network needs. It does not depend on the height that it has. */
-export function leastHeight(state: TableState, frame: Frame, widthOf: WidthOf): number {
+export function leastHeight(state: TableState, frame: NetworkFrame, widthOf: WidthOf): number {
   if (state.messages.length === 0) return frame.tokenHeight;
   const rowsFor = (stacking: Stacking): number => shelves(tokensOf(state, stacking), frame, widthOf).length;
   const rows = Math.max(1, rowsFor('receiver'), Math.min(rowsFor('none'), MOST_ROWS_CLAIMED));
   return rows * (frame.tokenHeight + GAP) - GAP + 2 * MARGIN;
 }
 
-export function portOf({ edges, height }: Frame, node: number): Point {
+export function portOf({ edges, height }: NetworkFrame, node: number): Point {
   const { left, right, isAbove } = edges[node] as Edge;
   return { x: (left + right) / 2, y: isAbove ? 0 : height };
 }
 
 /** The middle of each row of tokens. */
-function rowsIn({ height, tokenHeight }: Frame): readonly number[] {
+function rowsIn({ height, tokenHeight }: NetworkFrame): readonly number[] {
   const room = height - 2 * MARGIN + GAP;
   const count = Math.max(1, Math.floor((room + 0.5) / (tokenHeight + GAP)));
   return Array.from({ length: count }, (_, row) => MARGIN - GAP / 2 + (room / count) * (row + 0.5));
 }
 
 /** A message that crosses the network waits nearer to its sender, so that a question and its answer do not meet. */
-function idealOf({ senders: [sender = 0], to }: Token, frame: Frame): Point {
+function idealOf({ senders: [sender = 0], to }: Token, frame: NetworkFrame): Point {
   const [start, end] = [portOf(frame, sender), portOf(frame, to)];
   if (start.y !== end.y) {
     const { x, y } = between(start, end, 0.42);
@@ -101,13 +101,13 @@ const between = (one: Point, other: Point, share: number): Point => ({
 });
 
 /** Points along the wire of a token that waits at `place`. */
-const wireThrough = ({ senders: [sender = 0], to }: Token, place: Point, frame: Frame): readonly Point[] =>
+const wireThrough = ({ senders: [sender = 0], to }: Token, place: Point, frame: NetworkFrame): readonly Point[] =>
   [sender, to].flatMap((node) => [0.3, 0.55, 0.8].map((share) => between(place, portOf(frame, node), share)));
 
 /** Gives each token in turn the best place that is still free. `null` if the gaps that remain are too small for one. */
 function nearTheirWires(
   tokens: readonly Token[],
-  frame: Frame,
+  frame: NetworkFrame,
   rows: readonly number[],
   widthOf: WidthOf,
   earlier: readonly PlacedToken[],
@@ -141,7 +141,7 @@ function nearTheirWires(
 function freePlaces(
   ideal: Point,
   width: number,
-  frame: Frame,
+  frame: NetworkFrame,
   rows: readonly number[],
   placed: readonly PlacedToken[],
 ): readonly Point[] {
@@ -157,7 +157,7 @@ function freePlaces(
 }
 
 /** Fills row after row, from the messages that belong at the top to those that belong at the bottom. */
-function shelves(tokens: readonly Token[], frame: Frame, widthOf: WidthOf): readonly (readonly Token[])[] {
+function shelves(tokens: readonly Token[], frame: NetworkFrame, widthOf: WidthOf): readonly (readonly Token[])[] {
   const rows: { readonly tokens: Token[]; room: number }[] = [];
   // With a fixed height, the order and so the number of rows are the same in every frame of this width.
   const depthOf = (token: Token): number => idealOf(token, { ...frame, height: 300 }).y;
@@ -171,7 +171,12 @@ function shelves(tokens: readonly Token[], frame: Frame, widthOf: WidthOf): read
   return rows.map((row) => row.tokens);
 }
 
-function packed(tokens: readonly Token[], frame: Frame, rows: readonly number[], widthOf: WidthOf): PlacedToken[] {
+function packed(
+  tokens: readonly Token[],
+  frame: NetworkFrame,
+  rows: readonly number[],
+  widthOf: WidthOf,
+): PlacedToken[] {
   return shelves(tokens, frame, widthOf).flatMap((shelf, row) => {
     const spare = frame.width + GAP - shelf.reduce((sum, token) => sum + widthOf(token) + GAP, 0);
     const y = rows[row] ?? (rows[0] as number) + row * (frame.tokenHeight + GAP);

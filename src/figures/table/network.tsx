@@ -3,21 +3,21 @@ import { useRef } from 'preact/hooks';
 import type { Handle, TableState } from '#simulator/table.ts';
 import { isStuck, MessageToken } from './message-token.tsx';
 import { isCutBetween } from './message-words.ts';
-import { portOf, type Frame, type PlacedToken, type Point } from './network-layout.ts';
+import { portOf, type NetworkFrame, type PlacedToken, type Point } from './network-layout.ts';
 import css from './network.module.css';
-import type { Controls } from './use-controls.ts';
+import type { TableControls } from './use-controls.ts';
 import { arrowAt, crossAt, cutWires, idleLinks, linkBetween, wiresOf, type Wire } from './wires.ts';
 
-interface NetworkProps {
-  readonly controls: Controls;
+interface NetworkViewProps {
+  readonly controls: TableControls;
   readonly state: TableState;
   readonly before: TableState | undefined;
   readonly lastMove: Handle | undefined;
-  readonly frame: Frame;
+  readonly frame: NetworkFrame;
   readonly tokens: readonly PlacedToken[];
 }
 
-export function Network({ state, before, lastMove, frame, tokens, controls }: NetworkProps) {
+export function NetworkView({ state, before, lastMove, frame, tokens, controls }: NetworkViewProps) {
   const wires = wiresOf(tokens, frame);
   const flight = useFlight(wires, state, before, lastMove);
   /** `away` is where the token comes from or flies to. */

@@ -8,11 +8,11 @@ import { MessageToken } from './message-token.tsx';
 import { messageWords } from './message-words.ts';
 import { MoveList } from './move-list.tsx';
 import { Forbidden, MoveMenu, type MenuPart } from './move-menu.tsx';
-import { Network } from './network.tsx';
+import { NetworkView } from './network.tsx';
 import { WholeRow } from './node-card.tsx';
 import css from './table.module.css';
 import { tokensOf, type Token } from './tokens.ts';
-import { useControls, type Controls, type Playable } from './use-controls.ts';
+import { useControls, type TableControls, type Playable } from './use-controls.ts';
 import { useFrame } from './use-frame.ts';
 import { useTokens } from './use-tokens.ts';
 
@@ -74,7 +74,7 @@ export function Table(props: TableProps) {
         {!isInRows && (
           <>
             {open !== null && <div class={css.outside} onClick={() => controls.toggle(null)} />}
-            <Network {...shared} lastMove={lastMove} frame={frame} tokens={tokens} />
+            <NetworkView {...shared} lastMove={lastMove} frame={frame} tokens={tokens} />
             {isLinking && <p class={css.prompt}>Now tap the other end of the link.</p>}
             {menu}
           </>
@@ -92,7 +92,7 @@ export function Table(props: TableProps) {
 function machinePart(
   self: number,
   { nodes }: TableState,
-  { moves, forbidden }: Controls,
+  { moves, forbidden }: TableControls,
   order: readonly number[],
   columns: number,
 ): MenuPart {
@@ -106,7 +106,11 @@ function machinePart(
   };
 }
 
-const messagePart = (message: TableMessage, state: TableState, { isPlayed, moves, forbidden }: Controls): MenuPart => ({
+const messagePart = (
+  message: TableMessage,
+  state: TableState,
+  { isPlayed, moves, forbidden }: TableControls,
+): MenuPart => ({
   title: messageWords(message, state, isPlayed && !deliveryOf(moves, message.key)),
   choices: choicesOn(moves, message.key),
   forbidden: forbiddenOn(forbidden, message.key),

@@ -5,7 +5,7 @@ import { choicesOn, forbiddenOn, isOn, type Thing } from './choices.ts';
 import type { TableMove } from './table-move.ts';
 
 /** What every part of the table needs to know about the play. */
-export interface Controls {
+export interface TableControls {
   /** False while the table can only be looked at. */
   readonly isPlayed: boolean;
   readonly moves: readonly TableMove[];
@@ -34,7 +34,7 @@ export interface Playable {
 export function useControls(
   { state, moves, forbidden = [], onMove, shown }: Playable,
   table: { readonly current: HTMLElement | null },
-): Controls {
+): TableControls {
   const [chosen, setChosen] = useState<Thing | null>(null);
   const [isLinking, setLinking] = useState(false);
   const choose = (next: Thing | null): void => {

@@ -1,8 +1,8 @@
 /** Measures what the layout of the network needs to know about the page: its room, the machines' edges, and text. */
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { Frame } from './network-layout.ts';
+import type { NetworkFrame } from './network-layout.ts';
 
-export interface Measures extends Frame {
+export interface Measures extends NetworkFrame {
   /** The size of text, where 1 is the usual size. */
   readonly scale: number;
   readonly fontFamily: string;
@@ -41,7 +41,7 @@ export function useFrame(table: ElementRef, count: number): Measures {
 function measured(table: HTMLElement): Measures | null {
   const network = table.querySelector('[data-network]')?.getBoundingClientRect();
   if (!network || network.width === 0) return null;
-  const edges: Frame['edges'][number][] = [];
+  const edges: NetworkFrame['edges'][number][] = [];
   for (const machine of table.querySelectorAll<HTMLElement>('[data-machine]')) {
     const { left, right, top } = machine.getBoundingClientRect();
     edges[Number(machine.dataset['machine'])] = {
@@ -66,8 +66,8 @@ function measured(table: HTMLElement): Measures | null {
 let pen: CanvasRenderingContext2D | null | undefined;
 const widths = new Map<string, number>();
 
-/** The width of a text in pixels. `size` is its font size at the usual size of text. */
-export function textWidth(text: string, weight: number, size: number, { scale, fontFamily }: Measures): number {
+/** The width of a text in pixels, in the font of this device. `size` is its font size at the usual size of text. */
+export function measuredWidth(text: string, weight: number, size: number, { scale, fontFamily }: Measures): number {
   if (fontFamily === '') return text.length * size * 0.6;
   const font = `${weight} ${size * scale}px ${fontFamily}`;
   const known = widths.get(font + text);

@@ -4,7 +4,7 @@ import { hasMore } from './message-token.tsx';
 import { leastHeight, placeTokens, type PlacedToken } from './network-layout.ts';
 import type { TableMove } from './table-move.ts';
 import type { Token } from './tokens.ts';
-import { TARGET, textWidth, type Measures } from './use-frame.ts';
+import { TARGET, measuredWidth, type Measures } from './use-frame.ts';
 
 interface Tokens {
   readonly tokens: readonly PlacedToken[];
@@ -22,7 +22,7 @@ export function useTokens(state: TableState, moves: readonly TableMove[], frame:
     const widthOf = (token: Token): number => {
       const width =
         widths.get(token) ??
-        Math.max(textWidth(token.label, 600, 13, frame), textWidth(token.route, 400, 11, frame), TARGET) +
+        Math.max(measuredWidth(token.label, 600, 13, frame), measuredWidth(token.route, 400, 11, frame), TARGET) +
           (hasMore(token, moves) ? TARGET + PADDING - 4 : PADDING);
       widths.set(token, width);
       return width;

@@ -1,5 +1,5 @@
 /** The curves of the network, as SVG paths: from each sender through its token to the receiver, and along cut links. */
-import { portOf, type Edge, type Frame, type PlacedToken, type Point } from './network-layout.ts';
+import { portOf, type Edge, type NetworkFrame, type PlacedToken, type Point } from './network-layout.ts';
 
 export interface Wire {
   readonly token: PlacedToken;
@@ -15,7 +15,7 @@ export interface Wire {
 const ARROW = 8;
 const PORT_SPACING = 16;
 
-export function wiresOf(tokens: readonly PlacedToken[], frame: Frame): readonly Wire[] {
+export function wiresOf(tokens: readonly PlacedToken[], frame: NetworkFrame): readonly Wire[] {
   const all = tokens.flatMap((token) => token.senders.map((from) => ({ token, from })));
   /** Each wire has its own port on a machine, in the order of the tokens, so that wires do not cross there. */
   const port = (node: number, token: PlacedToken): Point => {
@@ -63,13 +63,13 @@ export function arrowAt({ x, y }: Point): string {
 export const crossAt = ({ x, y }: Point): string => `M${text({ x: x - 6, y: y - 6 })}l12 12m0-12l-12 12`;
 
 /** A wire without a token, and the point half way along it. */
-export interface Link {
+export interface LinkWire {
   readonly path: string;
   readonly middle: Point;
   readonly end: Point;
 }
 
-export function linkBetween(frame: Frame, from: number, to: number): Link {
+export function linkBetween(frame: NetworkFrame, from: number, to: number): LinkWire {
   const [one, other] = [portOf(frame, from), portOf(frame, to)];
   const lean = Math.max(-22, Math.min(22, (other.x - one.x) / (one.y === other.y ? 4 : 10)));
   const [start, end] = [
@@ -85,7 +85,7 @@ export function linkBetween(frame: Frame, from: number, to: number): Link {
 }
 
 /** The working links from one row to the other, as straight lines. They show that an empty network is a network. */
-export function idleLinks(frame: Frame, isCut: (one: number, other: number) => boolean): string {
+export function idleLinks(frame: NetworkFrame, isCut: (one: number, other: number) => boolean): string {
   const rowOf = (isAbove: boolean) => frame.edges.flatMap((edge, node) => (edge.isAbove === isAbove ? [node] : []));
   const line = (one: number, other: number): string =>
     isCut(one, other) ? '' : `M${text(portOf(frame, one))}L${text(portOf(frame, other))}`;
@@ -95,10 +95,10 @@ export function idleLinks(frame: Frame, isCut: (one: number, other: number) => b
 }
 
 /** A machine that has lost all of its several links gets one short stub, because so many lines would hide the rest. */
-export function cutWires(cuts: readonly (readonly [number, number])[], frame: Frame): readonly Link[] {
+export function cutWires(cuts: readonly (readonly [number, number])[], frame: NetworkFrame): readonly LinkWire[] {
   const links = frame.edges.length - 1;
   const isAlone = (node: number): boolean => links > 1 && cuts.filter((cut) => cut.includes(node)).length === links;
-  const stubs = frame.edges.flatMap((_, node): Link[] => {
+  const stubs = frame.edges.flatMap((_, node): LinkWire[] => {
     const port = portOf(frame, node);
     const middle = { x: port.x, y: Math.abs(port.y - 20) };
     return isAlone(node) ? [{ path: `M${text(port)}L${text(middle)}`, middle, end: middle }] : [];

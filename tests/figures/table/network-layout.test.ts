@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { machineRows, machinesIn } from '#figures/table/machine-rows.ts';
-import { leastHeight, placeTokens, type Frame, type PlacedToken } from '#figures/table/network-layout.ts';
+import { leastHeight, placeTokens, type NetworkFrame, type PlacedToken } from '#figures/table/network-layout.ts';
 import type { Token } from '#figures/table/tokens.ts';
 import { wiresOf } from '#figures/table/wires.ts';
 import type { TableNode, TableState } from '#simulator/table.ts';
@@ -25,7 +25,7 @@ const stateOf = (
   messages: sent.map(([from, to, brief = 'vote?'], place) => ({ key: `${place}`, from, to, brief, noun: brief })),
 });
 
-function frameOf(count: number, width: number, height: number): Frame {
+function frameOf(count: number, width: number, height: number): NetworkFrame {
   const above = Math.ceil(count / 2);
   const edges = Array.from({ length: count }, (_, self) => {
     const [place, columns] = self < above ? [self, above] : [self - above, count - above];
