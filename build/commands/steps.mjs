@@ -1,12 +1,14 @@
 // The steps of `npm test` and of `npm run test:long`. Each is a name and a function that resolves to an exit code.
-import { ensureChromium, ensureHeadlessChromium } from '../../tests/support/chromium.mjs';
+import { ensureChromium, ensureHeadlessChromium, ensurePhoneFont } from '../../tests/support/chromium.mjs';
 import { ensureEngine } from '../../tests/support/engines.mjs';
 import { run, runLocal } from './set-up.mjs';
 
 const vitest = (...projects) => runLocal('vitest', ['run', ...projects.flatMap((name) => ['--project', name])]);
 
-const playwright = (folder, words, env) =>
-  runLocal('playwright', ['test', '-c', `tests/${folder}/playwright.config.ts`, ...words], env);
+function playwright(folder, words, env) {
+  ensurePhoneFont();
+  return runLocal('playwright', ['test', '-c', `tests/${folder}/playwright.config.ts`, ...words], env);
+}
 
 const endToEnd = async (project) =>
   playwright('e2e', ['--project', project], { CHROME_PATH: await ensureHeadlessChromium() });

@@ -45,6 +45,11 @@ export async function ensureHeadlessChromium() {
   return found || (installPackages(['chromium-headless-shell']) && shell()) || ensureChromium();
 }
 
+/** Tests that measure whether a text fits a phone need a phone's font, and a bare Debian has only a much wider one. */
+export function ensurePhoneFont() {
+  if (!existsSync('/usr/share/fonts/truetype/noto/NotoSans-Regular.ttf')) installPackages(['fonts-noto-core']);
+}
+
 const installedChromium = () => findProgram(names, places);
 
 async function installPlaywrights() {
