@@ -36,7 +36,7 @@ test('a learner can answer the first question, read a section and get to its car
   await expect(page.getByRole('slider', { name: 'Step' })).toBeFocused();
   await page.keyboard.press('End');
   await expect(page.getByRole('slider', { name: 'Step' })).toBeFocused();
-  await press(page, link(page, 'Start with 5.1'));
+  await press(page, link(page, 'Start the first lesson'));
 
   await expect(heading(page)).toBeFocused();
   await readByKeys(page);

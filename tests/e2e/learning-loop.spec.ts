@@ -65,7 +65,7 @@ async function firstDay(page: Page): Promise<void> {
   await open(page, '');
   await expect(page.getByText('Were you charged?')).toBeVisible();
   await answerHook(page, /^Can.t know$/);
-  await page.getByRole('link', { name: 'Start with 5.1' }).click();
+  await page.getByRole('link', { name: 'Start the first lesson' }).click();
   await expect(page).toHaveURL(new RegExp(`${section}$`));
   await readSection(page, section);
   await page.getByRole('link', { name: 'Stop here' }).click();

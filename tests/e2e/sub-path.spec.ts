@@ -31,7 +31,7 @@ test('a learner gets from the first question to a review, and every request stay
   });
   await open(page, '');
   await answerHook(page, 'Yes');
-  await page.getByRole('link', { name: 'Start with 5.1' }).click();
+  await page.getByRole('link', { name: 'Start the first lesson' }).click();
   await expect(page).toHaveURL(`${site.url}learn/5.1/two-machines-is-enough/`);
   await readSection(page);
   await page.getByRole('link', { name: 'Stop here' }).click();

@@ -38,7 +38,7 @@ test('a learner guesses, reads a section and reviews its cards, and every answer
   const { screen } = await newDevice();
   await screen.open(site.url);
   await answerFirstQuestion(screen);
-  await screen.tap('link', 'Start with 5.1');
+  await screen.tap('link', 'Start the first lesson');
   await readSection(screen);
   await expect.poll(async () => (await logOf(screen)).map(({ kind }) => kind)).toContain('sectionRead');
 

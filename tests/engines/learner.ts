@@ -17,7 +17,7 @@ export async function answerFirstQuestion(screen: Screen): Promise<void> {
   await screen.tap('radio', /^Can.t know$/);
   await screen.tap('button', 'See what happened');
   await playToTheEnd(screen);
-  await screen.waitFor('link', 'Start with 5.1');
+  await screen.waitFor('link', 'Start the first lesson');
 }
 
 /** Reads the open section, from the guess to the end. */

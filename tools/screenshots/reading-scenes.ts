@@ -45,7 +45,7 @@ export const readingScenes: readonly Scene[] = [
       await press(page, 'See what happened');
       await playToEnd(page);
     },
-    shows: 'Start with 5.1',
+    shows: 'Start the first lesson',
   },
   { name: 'today', path: '', study: asUsual, shows: /^You have studied/ },
   { name: 'today-reviewed', path: '', study: (learner) => learner.review(), shows: 'Today’s cards are done' },

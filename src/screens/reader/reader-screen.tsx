@@ -32,7 +32,7 @@ const loadQuestions = async () => (await import('./section-questions.tsx')).Sect
 const loadPrintedSection = async () => (await import('#features/print/printed-reading.tsx')).PrintedSection;
 
 /** The windows in which `Foot` is pinned to the bottom. */
-const PINNED_FOOT = '(max-width: 899px) and (min-height: 481px)';
+const PINNED_FOOT = '(max-width: 899px) and (min-height: 481px), (max-height: 480px) and (min-width: 560px)';
 
 export interface ReaderData {
   readonly content: ReadContent;

@@ -54,7 +54,7 @@ export function FirstVisit({ track: { hook, modules, subject }, answered, onAnsw
   const outcome = <Prose as="p" class="read" text={hook.outcome} />;
   const onward = (
     <Button variant="go" href={start}>
-      Start with {first?.id}
+      Start the first lesson
     </Button>
   );
   const verdict = { isRight: chosen === right[0], answer: options.find(({ id }) => id === right[0])?.text };

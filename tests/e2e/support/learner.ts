@@ -15,7 +15,7 @@ export async function answerHook(page: Page, answer: string | RegExp): Promise<v
   await page.getByRole('radio', { name: answer, exact: true }).check();
   await page.getByRole('button', { name: 'See what happened' }).click();
   await seeToTheEnd(page.getByRole('figure', { name: 'What happened' }));
-  await expect(page.getByRole('link', { name: 'Start with 5.1' })).toBeInViewport();
+  await expect(page.getByRole('link', { name: 'Start the first lesson' })).toBeInViewport();
 }
 
 /** The progress in a section, for example "Step 2 of 7". */

@@ -46,9 +46,9 @@ test('a new learner answers the first question, sees what happened, and gets to 
   expect(await screen.findByRole('figure', { name: 'What happened' })).toBeTruthy();
   await waitFor(() => expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Pause' })));
   expect(screen.getByText('Not quite.').parentElement?.textContent).toMatch(/The answer is “.+”/);
-  expect(screen.getByRole('link', { name: 'Start with 9.1' })).toBeTruthy();
+  expect(screen.getByRole('link', { name: 'Start the first lesson' })).toBeTruthy();
   for (let step = 0; step < 3; step++) fireEvent.click(screen.getByRole('button', { name: 'Next step' }));
-  expect((await screen.findByRole('link', { name: 'Start with 9.1' })).getAttribute('href')).toBe(
+  expect((await screen.findByRole('link', { name: 'Start the first lesson' })).getAttribute('href')).toBe(
     '/learn/9.1/two-harbours/',
   );
   expect(saved).toEqual([{ isReturning: true }]);
@@ -63,7 +63,7 @@ test('a new learner answers the first question, sees what happened, and gets to 
 test('until the learner begins the course, Today shows the first question with its answer and the way on', async () => {
   await record({ kind: 'promptAnswered', prompt: 'hook', choice: 'no', isRight: false });
   await show();
-  expect((await screen.findByRole('link', { name: 'Start with 9.1' })).getAttribute('href')).toBe(
+  expect((await screen.findByRole('link', { name: 'Start the first lesson' })).getAttribute('href')).toBe(
     '/learn/9.1/two-harbours/',
   );
   expect(question()).toBeTruthy();
