@@ -19,6 +19,7 @@ export interface LabSetUp {
   readonly start: World<AnyProtocol>;
   readonly timed: ScheduleOptions<AnyProtocol>;
   readonly invariants: Example<AnyProtocol>['invariants'];
+  readonly observations: Example<AnyProtocol>['observations'];
   readonly names: readonly string[];
   /** Nodes whose clients may ask. */
   readonly askers: readonly number[];
@@ -44,7 +45,7 @@ export function labSetUp(entry: CatalogEntry, settings: LabSettings): Result<Lab
   const isSilent = own.ok && own.value.setup.requests.every((requests) => requests.length === 0);
   const varied = isSilent ? exampleOf(entry, { ...variation, options: { ...entry.options, ...options } }) : own;
   if (!varied.ok) return failed(`${entry.name}: ${variationFaultText(varied.fault)}.`);
-  const { setup: example, timed, invariants } = varied.value;
+  const { setup: example, timed, invariants, observations } = varied.value;
   const askers = example.requests.flatMap((requests, node) => (requests.length > 0 ? [node] : []));
   const asking = new Set(askers.slice(0, settings.clients));
   const requests = example.requests.map((each, node) => (asking.has(node) ? repeated(each, rounds) : []));
@@ -60,6 +61,7 @@ export function labSetUp(entry: CatalogEntry, settings: LabSettings): Result<Lab
     start: initialWorld(setup),
     timed: timedAs(settings, timed, example.size, faults),
     invariants,
+    observations: { ...entry.observations, ...observations },
     names: nodes.map((node) => nodeName(example, node)),
     askers,
     order: [...clients, ...nodes.filter((node) => !clients.includes(node))],

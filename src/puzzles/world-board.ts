@@ -27,7 +27,10 @@ export function worldBoard(entry: CatalogEntry, puzzle: PuzzleSystem): BoardResu
   const { setup, invariants } = example;
   const missing = reductionFault(example, puzzle);
   if (missing !== null) return failed(missing);
-  const scope = { observations: { ...worldObservations(setup), ...entry.observations }, invariants };
+  const scope = {
+    observations: { ...worldObservations(setup), ...entry.observations, ...example.observations },
+    invariants,
+  };
   const within = boundOf(puzzle, scope, initialWorld(setup), example.within ?? (() => true));
   if (!within.ok) return within;
   const namesOf = (move: AnyMove): readonly string[] => namesOfMove(setup, move);

@@ -10,7 +10,7 @@ import {
 } from '#protocols/kit/families/register-history.ts';
 import { search } from '#simulator/search.ts';
 import { systemOf } from '#simulator/system.ts';
-import { noFaults, type Setup, type World } from '#simulator/world.ts';
+import { noFaults, type Setup, initialWorld, type World } from '#simulator/world.ts';
 import { expectSummaries } from '../support/node-summaries.ts';
 import {
   brokenStory,
@@ -130,4 +130,12 @@ describe('a quorum register', () => {
       ),
     ]);
   });
+});
+
+it.each([1, 2, 3, 5, 7])('if only one of %i replicas holds a value, all the others count as behind', (size) => {
+  const { setup, observations } = quorumRegisterEntry.example(undefined, size);
+  const world = initialWorld(setup);
+  const durable = { held: { version: [1, size], value: 'x' }, hints: [] } as const;
+  const nodes = world.nodes.map((node, self) => (self === size - 1 ? { ...node, durable } : node));
+  expect(observations?.['replicasBehind']?.({ ...world, nodes })).toBe(size - 1);
 });

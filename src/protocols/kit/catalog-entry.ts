@@ -18,6 +18,8 @@ export type ExampleOptions = Readonly<Record<string, unknown>>;
 /** A small cluster that runs a protocol, ready for both the search and the timed driver. */
 export interface Example<P extends AnyProtocol> {
   readonly setup: Setup<P>;
+  /** Observations that depend on the size or the options, in addition to those of the catalog entry. */
+  readonly observations?: Observations<World<P>>;
   /** Keeps a search finite: a world for which this returns false is not explored any further. */
   readonly within?: (world: World<P>) => boolean;
   /**

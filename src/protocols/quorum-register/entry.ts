@@ -50,6 +50,12 @@ const linearizability: Invariant<World<QuorumRegister>> = {
   violation: linearizabilityViolation,
 };
 
+/** How many replicas hold an older value than another replica. */
+function replicasBehind({ nodes }: World<QuorumRegister>, replicas: number): number {
+  const held = nodes.slice(0, replicas).map(({ durable }) => durable.held);
+  return held.filter((one) => held.some((other) => isNewer(other, one))).length;
+}
+
 /** How many replicas the example has unless a size is given. They are the first nodes. */
 const USUAL_REPLICAS = 3;
 
@@ -89,11 +95,6 @@ export const quorumRegisterEntry: CatalogEntry<QuorumRegister> = {
   assess: assessQuorums,
   observations: {
     ...observationsOfRegister,
-    /** Replicas that hold an older value than another replica, in a cluster of the usual size. */
-    replicasBehind: ({ nodes }) => {
-      const held = nodes.slice(0, USUAL_REPLICAS).map(({ durable }) => durable.held);
-      return held.filter((one) => held.some((other) => isNewer(other, one))).length;
-    },
     /** How many values stand-ins are still keeping for other replicas. */
     hintsKept: ({ nodes }) => nodes.reduce((sum, { durable }) => sum + durable.hints.length, 0),
   },
@@ -123,6 +124,7 @@ export const quorumRegisterEntry: CatalogEntry<QuorumRegister> = {
       // With stand-ins, the replicas are not interchangeable, because each stand-in stands in for a particular replica.
       ...(standIns === 0 && { symmetry: { groups: [Array.from({ length: replicas }, (_, node) => node)], renaming } }),
       withoutIdlePackets,
+      observations: { replicasBehind: (world) => replicasBehind(world, replicas) },
       timed: { link: { latency: [2, 10], loss: 0.2, duplication: 0.1 }, thinkTime: [0, 20] },
       invariants: [linearizability],
       hasSettled: ({ nodes, waiting }) =>

@@ -53,9 +53,8 @@ describe.each(whatIfs.map((whatIf) => [whatIf.id, whatIf] as const))('%s:', (_, 
     model.guess(whatIf.answer, false);
     const { run, setUp } = progressOf(model);
     expect(run.now()).toBe(whatIf.until);
-    const entry = await catalog[whatIf.protocol]!();
     const scope = {
-      observations: { ...worldObservations(setUp.setup), ...entry.observations },
+      observations: { ...worldObservations(setUp.setup), ...setUp.observations },
       invariants: setUp.invariants,
     };
     expect(conditionFaults(whatIf.shows, scope, run.world())).toEqual([]);
