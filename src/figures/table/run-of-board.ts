@@ -17,18 +17,18 @@ import type { TableMove } from './table-move.ts';
 /** On a board written by hand, messages have no travel time of their own, so each is drawn with this length. */
 const UNITS_A_MESSAGE = 3;
 
-/** `showsUnderWay` adds the messages that have not arrived. While one plays, they are on the table. */
-export function runOfBoard(board: Board, replay: Replay<unknown, unknown>, showsUnderWay = false): Run {
+/** Messages that have not arrived are drawn too. If the round `isOver`, those that its last move has sent are left out. */
+export function runOfBoard(board: Board, replay: Replay<unknown, unknown>, isOver = false): Run {
   const { picture } = board;
   return picture.kind === 'worlds'
-    ? runOfWorlds(picture.setup, replay as Replay<World<AnyProtocol>, Happening<AnyProtocol>['move']>, showsUnderWay)
+    ? runOfWorlds(picture.setup, replay as Replay<World<AnyProtocol>, Happening<AnyProtocol>['move']>, isOver)
     : runOfSteps(board, picture.draw, replay);
 }
 
 function runOfWorlds(
   setup: Setup<AnyProtocol>,
   { states, moves }: Replay<World<AnyProtocol>, Happening<AnyProtocol>['move']>,
-  showsUnderWay: boolean,
+  isOver: boolean,
 ): Run {
   const [start, ...after] = states;
   const happenings = after.flatMap((world, place) => {
@@ -40,11 +40,11 @@ function runOfWorlds(
     scale: 1,
     showsClocks: true,
     showsTimers,
-    hides: showsUnderWay ? [] : ['underWay'],
+    hides: [],
   });
-  // What the last move has sent comes too late to matter, and without it, the run ends with what that move has changed.
+  // What the last move of a round has sent comes too late to matter. Without it, the run ends with what that move has changed.
   const end = moves.length * UNITS_A_MOVE;
-  return { ...run, events: run.events.filter((event) => !isSentAt(event, end)).map(shortened) };
+  return { ...run, events: run.events.filter((event) => !(isOver && isSentAt(event, end))).map(shortened) };
 }
 
 const isSentAt = (event: RunEvent, at: number): boolean =>

@@ -1,6 +1,6 @@
 import { moveSentence } from '#simulator/sentence.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Icon } from '#ui/styles/icon.tsx';
+import { HistoryStrip } from '#features/page/history-strip.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import type { LabModel } from './lab-model.ts';
 import type { RunProgress } from './lab-state.ts';
@@ -10,8 +10,7 @@ import page from '#features/page/table-page.module.css';
 
 /** What has just happened, or what can be done if nothing has. */
 function lastWords(model: LabModel, { setUp, run }: RunProgress): string {
-  if (model.isPlaying.value && !model.isReplaying.value)
-    return 'Tap a server to crash it, or the scissors to cut the network.';
+  if (model.isPlaying.value && !model.isReplaying.value) return 'Tap a server to crash it or cut it off.';
   const kept = run.kept();
   const cursor = model.cursor.value;
   const happening = kept[cursor];
@@ -39,11 +38,10 @@ export function Controls({ model, hasMotion, onHistory }: ControlsProps) {
   });
   return (
     <div class={page.bottom}>
-      <button type="button" class={page.strip} onClick={onHistory}>
+      <HistoryStrip onOpen={onHistory}>
         <span class={styles.last}>{progress && lastWords(model, progress)}</span>
         <span>{progress && momentText(progress.run, model.cursor.value)}</span>
-        <Icon name="up" />
-      </button>
+      </HistoryStrip>
       <div class={page.actions}>
         {hasMotion && (
           <Button variant="go" isOff={isOver} onClick={isPlaying ? model.pause : model.play}>

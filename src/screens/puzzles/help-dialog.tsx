@@ -6,6 +6,7 @@ import { Dialog } from '#ui/controls/dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import type { PlaceProps } from './place-props.ts';
 import styles from './puzzle-screen.module.css';
+import { StartAgain } from './start-again.tsx';
 import { useWay } from './use-way.ts';
 
 interface HelpDialogProps extends PlaceProps {
@@ -58,6 +59,7 @@ export function HelpDialog({ isOpen, onClose, onShowMove, ...place }: HelpDialog
         Show me one move
       </Button>
       <p class="quiet">Each of these counts as a hint. A solution without hints counts as clean.</p>
+      <StartAgain {...place} onClose={onClose} />
     </Dialog>
   );
 }

@@ -1,10 +1,10 @@
 import type { Run } from '#content/figure.ts';
 import { GrowingDiagram } from '#figures/table/growing-diagram.tsx';
 import { OtherWays } from '#figures/table/other-ways.tsx';
-import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import type { PlaceProps } from './place-props.ts';
 import { ShareLink } from './share-link.tsx';
+import { StartAgain } from './start-again.tsx';
 
 interface MovesDialogProps extends PlaceProps {
   readonly run: Run;
@@ -25,15 +25,7 @@ export function MovesDialog({ run, isOpen, onClose, ...place }: MovesDialogProps
           onClose();
         }}
       />
-      <Button
-        isOff={attempt.play.replay.moves.length === 0}
-        onClick={() => {
-          model.apply({ kind: 'goBack', length: 0 });
-          onClose();
-        }}
-      >
-        Start again
-      </Button>
+      <StartAgain {...place} onClose={onClose} />
       <ShareLink {...place} />
     </Dialog>
   );

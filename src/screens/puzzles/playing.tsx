@@ -9,7 +9,7 @@ import { testOf } from '#puzzles/condition.ts';
 import { roundProgress, type RoundProgress } from '#puzzles/judge.ts';
 import { lastState } from '#simulator/replay.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Icon } from '#ui/styles/icon.tsx';
+import { HistoryStrip } from '#features/page/history-strip.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { useIsWide } from '#ui/layout/use-media.ts';
@@ -70,13 +70,12 @@ export function Playing(place: PlaceProps) {
         )}
       </div>
       <div class={page.bottom}>
-        <button type="button" class={page.strip} onClick={() => setDialog('moves')}>
+        <HistoryStrip onOpen={() => setDialog('moves')}>
           <span class={styles.last}>
             {next ? nextWords(next.sentence) : last || 'Tap a machine to let it act, or a message to deliver it.'}
           </span>
           <span>{[moveCount(count), faultsLeft(board, state)].filter(Boolean).join(' · ')}</span>
-          <Icon name="up" />
-        </button>
+        </HistoryStrip>
         <div class={page.actions}>
           {free.map(({ index, verb }) => (
             <Button

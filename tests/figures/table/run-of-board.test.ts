@@ -6,7 +6,7 @@ import { loadBoard } from '#puzzles/load-board.ts';
 import { play, startReplay, lastState } from '#simulator/replay.ts';
 
 /** The picture after the moves that these sentences describe. */
-async function pictureOf(system: PuzzleSystem, moves: readonly string[], showsUnderWay = false): Promise<Run> {
+async function pictureOf(system: PuzzleSystem, moves: readonly string[], isOver = false): Promise<Run> {
   const loaded = await loadBoard(system);
   if (!loaded.ok) throw new Error(loaded.fault.reason);
   const board = loaded.value;
@@ -17,7 +17,7 @@ async function pictureOf(system: PuzzleSystem, moves: readonly string[], showsUn
     expect(said).toContain(wanted);
     replay = play(board.system, replay, said.indexOf(wanted)) ?? replay;
   }
-  return runOfBoard(board, replay, showsUnderWay);
+  return runOfBoard(board, replay, isOver);
 }
 
 test('a charge appears in the picture only once', async () => {
@@ -31,6 +31,12 @@ test('the closing picture ends with what the last move has changed, and not with
   const moves = ['Customer pays 20', 'Customer’s request to pay 20 (try 1) reaches Shop'];
   const { events } = await pictureOf(shop, moves, true);
   expect(events.at(-1)).toMatchObject({ label: 'charged 20' });
+});
+
+test('while one plays, the picture shows the messages that are under way, also the one just sent', async () => {
+  const shop = { protocol: 'request-response', options: { retries: 0, answersLater: false } };
+  const { events } = await pictureOf(shop, ['Customer pays 20']);
+  expect(events.filter(({ kind }) => kind === 'message')).toMatchObject([{ from: 'n0', to: 'n1', isUnderWay: true }]);
 });
 
 const elected = 'S1 wins an election with the votes of S1 and S2';

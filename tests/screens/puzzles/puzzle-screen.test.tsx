@@ -197,6 +197,10 @@ describe('while playing', () => {
     await press(/2 moves$/);
     await press('Start again');
     await screen.findByText('0 moves');
+    await press(/^Customer pays 20/);
+    await press(/^Hint/);
+    await press('Start again');
+    await screen.findByText('0 moves');
   });
 
   test('the player can leave a round and continue it later', async () => {
