@@ -26,6 +26,8 @@ export interface CellRow {
   /** What the cells are, such as "log". */
   readonly name: string;
   readonly cells: readonly Cell[];
+  /** A sentence on how to read a cell, for the menu of the node. */
+  readonly legend?: string;
   readonly isOnDisk?: boolean;
 }
 

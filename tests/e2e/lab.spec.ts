@@ -111,16 +111,22 @@ test('the set-up refuses an impossible quorum, and offers the run that breaks an
   await expect(broken).toContainText('Linearizability');
 });
 
-test('all five servers of a busy cluster stay in view, also when some of them are cut off', async ({ page }) => {
+test('all seven servers of a busy cluster stay in view, also when some of them are cut off', async ({ page }) => {
   // A message that is still leaving its sender is smaller than it will be.
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await open(page, 'lab/#protocol=raft&size=5&seed=1&rounds=50&time=900');
-  await tapMachine(page, 'D', 'Cut off');
-  await tapMachine(page, 'E', 'Crash');
+  await open(page, 'lab/#protocol=raft&size=7&seed=1&rounds=50&time=900');
+  await tapMachine(page, 'F', 'Cut off');
+  await tapMachine(page, 'G', 'Crash');
   await expect(page.locator('[data-cut]')).toHaveCount(1);
-  for (let step = 0; step < 6; step++) {
+  for (let step = 0; step < 12; step++) {
     await button(page, 'Step').tap();
     expect(await flawsOfTable(page)).toEqual([]);
-    for (const name of ['A', 'E']) await expect(machine(page, name)).toBeInViewport({ ratio: 0.99 });
+    for (const name of ['A', 'G']) await expect(machine(page, name)).toBeInViewport({ ratio: 0.99 });
   }
+});
+
+test('on a phone that lies on its side, the run can be paused without scrolling', async ({ page }) => {
+  await page.setViewportSize({ width: phone.height, height: phone.width });
+  await open(page, 'lab/');
+  await expect(button(page, 'Pause and take over')).toBeInViewport({ ratio: 0.99 });
 });

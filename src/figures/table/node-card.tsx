@@ -149,11 +149,17 @@ function Held({ facts, row, most }: Holdings & { readonly most: number }) {
 const mostCells = (columns: number, isCrowded: boolean): number => [8, 6, isCrowded ? 2 : 3][columns - 1] ?? 1;
 const MOST_CELLS_IN_A_MENU = 16;
 
-/** The machine's row of cells, if its card may have too little room for all of them. */
+/** The machine's row of cells, if its card may have too little room for all of them, and how to read the cells. */
 export function WholeRow({ node, columns }: Pick<NodeCardProps, 'node' | 'columns'>) {
   const { onDisk, inMemory } = nodeView(node);
   const row = onDisk.row ?? inMemory.row;
-  return row && row.cells.length > mostCells(columns, true) ? <Row row={row} most={MOST_CELLS_IN_A_MENU} /> : null;
+  if (!row || row.cells.length === 0) return null;
+  return (
+    <>
+      {row.cells.length > mostCells(columns, true) && <Row row={row} most={MOST_CELLS_IN_A_MENU} />}
+      {row.legend !== undefined && <span class={styles.row}>{row.legend}</span>}
+    </>
+  );
 }
 
 function Row({ row: { name, cells, goneCount }, most }: { readonly row: RowView; readonly most: number }) {

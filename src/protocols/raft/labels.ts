@@ -101,6 +101,11 @@ function serverSummary(
   return {
     isInCharge: server?.role === 'leader',
     facts,
-    row: { name: 'log', cells, isOnDisk: true },
+    row: {
+      name: 'log',
+      legend: 'Each log entry shows its term and its value. Committed entries have a frame.',
+      cells,
+      isOnDisk: true,
+    },
   };
 }

@@ -61,9 +61,6 @@ export function VerdictPart({ model, progress: { setUp, run } }: VerdictPartProp
               <History violation={violation.history} names={setUp.names} />
             </Disclosure>
           )}
-          {place >= 0 && model.cursor.value > place && (
-            <Button onClick={() => model.seek(place)}>Show the moment</Button>
-          )}
         </>
       ) : (
         <p ref={words} tabIndex={-1}>
@@ -71,15 +68,20 @@ export function VerdictPart({ model, progress: { setUp, run } }: VerdictPartProp
           {violation ? ' Run it to see what that leads to.' : !warning && ' So far, this has done no harm.'}
         </p>
       )}
-      {warning?.kind === 'unsafe' && !violation && (
-        <Button onClick={() => (model.showUnsafeRun(), focusWords())}>Show the run that breaks it</Button>
-      )}
-      {/* While a run that breaks it is being watched, the table needs the room. */}
-      {missing !== undefined && !model.isPlaying.value && (isSeen || !violation) && (
-        <Button isOff={model.isSearching.value} onClick={() => void findAnother(model).then(focusWords)}>
-          {model.isSearching.value ? 'Trying other runs' : 'Find another run that breaks it'}
-        </Button>
-      )}
+      <div class={styles.buttons}>
+        {isSeen && place >= 0 && model.cursor.value > place && (
+          <Button onClick={() => model.seek(place)}>Show the moment</Button>
+        )}
+        {warning?.kind === 'unsafe' && !violation && (
+          <Button onClick={() => (model.showUnsafeRun(), focusWords())}>Show the run that breaks it</Button>
+        )}
+        {/* While a run that breaks it is being watched, the table needs the room. */}
+        {missing !== undefined && !model.isPlaying.value && (isSeen || !violation) && (
+          <Button isOff={model.isSearching.value} onClick={() => void findAnother(model).then(focusWords)}>
+            {model.isSearching.value ? 'Trying other runs' : 'Find another run that breaks it'}
+          </Button>
+        )}
+      </div>
     </section>
   );
 }
