@@ -8,9 +8,10 @@ import {
   staleReads,
   type RegisterRequest,
 } from '#protocols/kit/families/register-history.ts';
+import { initialWorld } from '#simulator/apply.ts';
 import { search } from '#simulator/search.ts';
 import { systemOf } from '#simulator/system.ts';
-import { noFaults, type Setup, initialWorld, type World } from '#simulator/world.ts';
+import { noFaults, type Setup, type World } from '#simulator/world.ts';
 import { expectSummaries } from '../support/node-summaries.ts';
 import {
   brokenStory,

@@ -36,7 +36,7 @@ test('the closing picture ends with what the last move has changed, and not with
 test('while one plays, the picture shows the messages that are under way, also the one just sent', async () => {
   const shop = { protocol: 'request-response', options: { retries: 0, answersLater: false } };
   const { events } = await pictureOf(shop, ['Customer pays 20']);
-  expect(events.filter(({ kind }) => kind === 'message')).toMatchObject([{ from: 'n0', to: 'n1', isUnderWay: true }]);
+  expect(events.filter(({ kind }) => kind === 'message')).toMatchObject([{ from: 'n1', to: 'n0', isUnderWay: true }]);
 });
 
 const elected = 'S1 wins an election with the votes of S1 and S2';

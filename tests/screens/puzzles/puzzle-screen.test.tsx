@@ -298,7 +298,7 @@ describe('under Hint', () => {
     await press('Show me one move');
     way()?.end({ kind: 'open', next: 0, left: 1 });
     await waitFor(() => expect(spoken()).toMatch(/^A good next move: Customer’s request to pay 20 \(try 1\) reaches/));
-    expect(button(/^A good next move: Customer’s request/)).toBeTruthy();
+    expect(button(/^History A good next move: Customer’s request/)).toBeTruthy();
     expect(screen.queryByRole('dialog', { name: 'Hints' })).toBeNull();
     expect(screen.getByText('2 moves')).toBeTruthy();
     const deliver = screen.getByText('pay 20', { selector: 'button b' }).closest('button')!;
@@ -356,10 +356,10 @@ describe('under Hint', () => {
     await press('Can I still get there?');
     expect(await says('Yes. The shortest way from here takes 2 more moves.')).toBeTruthy();
     await press('Show me one move');
-    expect(await screen.findByRole('button', { name: /^A good next move: / })).toBeTruthy();
+    expect(await screen.findByRole('button', { name: /^History A good next move: / })).toBeTruthy();
     await press(arrive);
     await waitFor(() => expect(goal()).toContain('✓ charged 1 time'));
-    expect(screen.queryByRole('button', { name: /^A good next move: / })).toBeNull();
+    expect(screen.queryByRole('button', { name: /^History A good next move: / })).toBeNull();
     expect(services.searches.ways).toEqual([]);
   });
 
