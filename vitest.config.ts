@@ -2,7 +2,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { cssNames } from './build/css-names.ts';
 
 const root = import.meta.dirname;
 
@@ -39,7 +38,6 @@ function projectOf(file: string): 'source' | 'pages' | 'pure' {
 const testsOf = (project: string): string[] => quickTests.filter((file) => projectOf(file) === project);
 
 export default defineConfig({
-  css: { modules: { generateScopedName: cssNames(root, true) } },
   test: {
     // Both of a small machine's cores: nothing else runs meanwhile.
     maxWorkers: '100%',

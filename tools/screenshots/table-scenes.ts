@@ -77,7 +77,16 @@ export const tableScenes: readonly Scene[] = [
   { name: 'puzzle-hints', path: puzzle, act: after(begin, 'Hint'), shows: 'Can I still get there?' },
   { name: 'puzzle-impossible', path: puzzle, act: after(tryHard, 'Impossible'), shows: 'Choose the reason.' },
   { name: 'puzzle-repair', path: repaired, act: openRepair, shows: 'Which repair do you choose?' },
-  { name: 'puzzle-repair-broken', path: repaired, act: attack(/only once/), shows: 'So one payment is charged twice.' },
+  {
+    name: 'puzzle-repair-broken',
+    path: repaired,
+    act: async (page, course) => {
+      await attack(/only once/)(page, course);
+      // With reduced motion, the run waits for the player.
+      for (let move = 0; move < 4; move++) await press(page, 'Next move');
+    },
+    shows: 'So one payment is charged twice.',
+  },
   { name: 'puzzle-repair-holds', path: repaired, act: attack(/money is taken/), shows: 'Prove it again' },
   {
     name: 'puzzle-moves',

@@ -32,7 +32,8 @@ const loadQuestions = async () => (await import('./section-questions.tsx')).Sect
 const loadPrintedSection = async () => (await import('#features/print/printed-reading.tsx')).PrintedSection;
 
 /** The windows in which `Foot` is pinned to the bottom. */
-const PINNED_FOOT = '(max-width: 899px) and (min-height: 481px), (max-height: 480px) and (min-width: 560px)';
+const UPRIGHT_PHONE = '(max-width: 899px) and (min-height: 481px)';
+const SIDEWAYS_PHONE = '(max-height: 480px) and (min-width: 560px)';
 
 export interface ReaderData {
   readonly content: ReadContent;
@@ -83,7 +84,8 @@ function ReaderView({ data }: { readonly data: ReaderData }) {
   });
 
   const actions = useMemo(() => signal<readonly FigureAction[]>([]), []);
-  const isPinned = useMedia(PINNED_FOOT) && model.step.value.kind === 'screen';
+  const isPinned =
+    [useMedia(UPRIGHT_PHONE), useMedia(SIDEWAYS_PHONE)].includes(true) && model.step.value.kind === 'screen';
   const place = placeOf(content.summary, section.id);
   const step = model.step.value;
   const bookmarks = useBookmarks(at);
