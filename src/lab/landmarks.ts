@@ -1,4 +1,4 @@
-/** The moments of a run that one looks for later: who took charge, what was committed, what broke and what was repaired. */
+/** The moments of a run that one looks for later: who took or lost charge, what was committed, what broke and what was repaired. */
 import type { Move } from '#simulator/move.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';
 import type { Happening } from '#simulator/schedule.ts';
@@ -64,7 +64,7 @@ function markOfLinks({ names, order }: LabSetUp, kind: 'cut' | 'heal', links: re
 function markOf(setUp: LabSetUp, before: AnyWorld, { move, world }: AnyHappening): Mark | null {
   const kind = faultKinds[move.kind];
   if (kind) return { kind, text: moveSentence(setUp.setup, before, move) };
-  return electionIn(setUp, before, world) ?? commitIn(setUp, before, world);
+  return electionIn(setUp, before, world) ?? commitIn(setUp, before, world) ?? stepDownIn(setUp, before, world, move);
 }
 
 const faultKinds: { readonly [Kind in Move<AnyProtocol>['kind']]?: Mark['kind'] } = {
@@ -88,9 +88,25 @@ function electionIn(setUp: LabSetUp, before: AnyWorld, after: AnyWorld): Mark | 
     (node) => summaryOf(setUp, after, node).isInCharge && !summaryOf(setUp, before, node).isInCharge,
   );
   if (self === undefined) return null;
-  const { durable, volatile } = after.nodes[self] as AnyWorld['nodes'][number];
-  const role = setUp.setup.protocol.labels.role(durable, volatile, self);
-  return { kind: 'election', text: `${setUp.names[self]} is in charge now${role === null ? '' : `: ${role}`}` };
+  return { kind: 'election', text: `${setUp.names[self]} is in charge now${roleAfterColon(setUp, after, self)}` };
+}
+
+/** A node that has given up its charge without crashing, with the cause if its protocol knows only one. */
+function stepDownIn(setUp: LabSetUp, before: AnyWorld, after: AnyWorld, move: Move<AnyProtocol>): Mark | null {
+  const self = changedNodes(before, after).find(
+    (node) => summaryOf(setUp, before, node).isInCharge && !summaryOf(setUp, after, node).isInCharge,
+  );
+  if (self === undefined) return null;
+  const sender = 'packet' in move && move.packet.to === self ? setUp.names[move.packet.from] : undefined;
+  const cause = sender && setUp.setup.protocol.labels.stepDownCause?.(sender);
+  const what = cause ? `steps down because ${cause}` : 'is no longer in charge';
+  return { kind: 'election', text: `${setUp.names[self]} ${what}${roleAfterColon(setUp, after, self)}` };
+}
+
+function roleAfterColon({ setup: { protocol } }: LabSetUp, { nodes }: AnyWorld, self: number): string {
+  const { durable, volatile } = nodes[self] as AnyWorld['nodes'][number];
+  const role = protocol.labels.role(durable, volatile, self);
+  return role === null ? '' : `: ${role}`;
 }
 
 /** An entry that no node knew to be committed before. Protocols without such entries have answers to clients instead. */

@@ -72,6 +72,8 @@ export interface Labels<Durable, Volatile, Message, Timer, Request, Response> {
   readonly timer: (timer: Timer) => string;
   /** What happens when the timer fires, if "runs out" does not say it: "Client 1 looks at its clock". */
   readonly timerSentence?: (timer: Timer, node: string) => string;
+  /** What a puzzle counts when it limits how often timers fire, if these are no timeouts. */
+  readonly firings?: readonly [one: string, many: string];
   /** The label on the diagram, such as "write x". */
   readonly request: (request: Request) => string;
   /** The request as a whole sentence without its full stop: "Client 1 writes x", "Add milk on A". */
@@ -87,6 +89,10 @@ export interface Labels<Durable, Volatile, Message, Timer, Request, Response> {
    * node's own.
    */
   readonly summary: (durable: Durable, volatile: Volatile | null, self: NodeId, clock: number) => NodeSummary;
+  /** Whether the role says what the node has been asked for, so that a picture needs no second bar for the request. */
+  readonly doesRoleTellRequest?: boolean;
+  /** Why a message from `sender` ends a node’s time in charge, if there is only one reason: "it sees C’s higher term". */
+  readonly stepDownCause?: (sender: string) => string;
   /** A change at the node that no message shows, such as "charged 20" or "voted for A". `null` for none. */
   readonly change?: (
     before: { readonly durable: Durable; readonly volatile: Volatile },

@@ -19,6 +19,8 @@ export interface TraceOptions {
   readonly showsRows?: boolean;
   /** Labels of the timers that are marked whenever they fire, even if that changes nothing. */
   readonly showsTimers: readonly string[];
+  /** Whether a request gets no bar where the node’s role tells the same, or where it is answered in the same move. */
+  readonly isTerse?: boolean;
   /** Parts to leave out: the bars of roles or of clients’ operations, the marks for changes, or messages under way. */
   readonly hides?: readonly ('roles' | 'operations' | 'changes' | 'underWay')[];
 }
@@ -253,11 +255,18 @@ function followHistory<P extends AnyProtocol>(
   after: World<P>,
 ): void {
   if (isHidden(drawing, 'operations')) return;
-  const { request, response } = drawing.setup.protocol.labels;
+  const { request, response, doesRoleTellRequest } = drawing.setup.protocol.labels;
+  const { isTerse } = drawing.options;
   for (const event of after.history.slice(before.history.length)) {
     const key = `operation ${event.operation}`;
-    if (event.kind === 'invoked') drawing.open.set(key, { node: event.node, label: request(event.request), at });
-    else {
+    const bar = drawing.open.get(key);
+    if (event.kind === 'invoked') {
+      if (isTerse && doesRoleTellRequest) continue;
+      drawing.open.set(key, { node: event.node, label: request(event.request), at });
+    } else if (isTerse && bar?.at === at) {
+      drawing.open.delete(key);
+      drawLocal(drawing, at, event.node, `${bar.label} → ${response(event.response)}`);
+    } else {
       closeBar(drawing, key, at);
       drawLocal(drawing, at, event.node, response(event.response));
     }

@@ -9,14 +9,14 @@ const words: readonly (readonly [kind: keyof Budget, one: string, many: string])
   ['pauses', 'pause', 'pauses'],
   ['cuts', 'link to cut', 'links to cut'],
   ['ticks', 'clock tick', 'clock ticks'],
-  ['fires', 'timeout', 'timeouts'],
 ];
 
 /** What the player can still do a limited number of times, such as "1 crash, 2 links to cut left". Empty if nothing is limited. */
 export function faultsLeft({ picture }: Board, state: unknown): string {
   if (picture.kind !== 'worlds') return '';
   const { budget } = state as World<AnyProtocol>;
-  const left = words.flatMap(([kind, one, many]) => {
+  const firings = picture.setup.protocol.labels.firings ?? ['timeout', 'timeouts'];
+  const left = [...words, ['fires', ...firings] as const].flatMap(([kind, one, many]) => {
     const all = picture.setup.budget[kind];
     if (all === 0 || all === Infinity) return [];
     return [`${budget[kind] === 0 ? 'no' : budget[kind]} ${budget[kind] === 1 ? one : many}`];

@@ -40,6 +40,7 @@ function runOfWorlds(
     scale: 1,
     showsClocks: true,
     showsTimers,
+    isTerse: true,
     hides: [],
   });
   // What the last move of a round has sent comes too late to matter. Without it, the run ends with what that move has changed.

@@ -91,6 +91,7 @@ export function lastWriterWins({ broken }: LastWriterWinsOptions = {}): LastWrit
         noun: `copy of ${value} with timestamp ${stampText(stamp)}`,
       }),
       timer: () => 'sync timer',
+      firings: ['copy to send', 'copies to send'],
       timerSentence: (_, node) => `${node} sends its copy to the others`,
       request: (request) => (request.kind === 'write' ? `write ${request.value}` : 'read'),
       requestSentence: (request, node) => registerRequestSentence(request, `${node}’s user`),

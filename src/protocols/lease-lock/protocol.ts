@@ -197,6 +197,7 @@ export function leaseLock({ duration, broken }: LeaseLockOptions): LeaseLock {
         }
       },
       timer: (timer) => (timer === 'check' ? 'timer to look' : timer === 'write' ? 'timer to write' : 'retry timer'),
+      firings: ['clock check or write', 'clock checks or writes'],
       timerSentence: (timer, node) =>
         `${node} ${{ check: 'looks at its clock', write: 'sends its write', retry: 'tries again' }[timer]}`,
       request: (value) => `write ${value} under the lock`,

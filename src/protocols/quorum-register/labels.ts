@@ -34,6 +34,7 @@ export const quorumRegisterLabels = (replicas: number, clients: number): QuorumR
     return { brief: message.held.value === null ? 'write back' : `write ${value}`, noun: `write of ${value}${home}` };
   },
   timer: (timer) => (timer === 'retry' ? 'retry timer' : 'hand-off timer'),
+  firings: ['retry or hand-off', 'retries or hand-offs'],
   timerSentence: (timer, node) => `${node} ${timer === 'retry' ? 'tries again' : 'hands over its hints'}`,
   request: (request) => (request.kind === 'read' ? 'read' : `write ${request.value}`),
   requestSentence: registerRequestSentence,
@@ -44,6 +45,7 @@ export const quorumRegisterLabels = (replicas: number, clients: number): QuorumR
     if (open.phase === 'store') return `writes ${open.held.value ?? 'nothing'}${isRead ? ' back' : ''}`;
     return isRead ? 'reads' : 'asks for versions';
   },
+  doesRoleTellRequest: true,
   summary: ({ held, hints }, memory, self) => {
     if (self < replicas)
       return { facts: heldFacts('holds', held, clients).map((fact) => ({ ...fact, isOnDisk: true })) };

@@ -62,6 +62,7 @@ export const raftLabels = (servers: number): Raft['labels'] => ({
   response: (response) => response,
   role: (durable, { role }) =>
     role === 'client' || durable.currentTerm === 0 ? null : `${role}, term ${durable.currentTerm}`,
+  stepDownCause: (sender) => `it sees ${sender}’s higher term`,
   summary: (durable, memory, self) => (self < servers ? serverSummary(durable, memory, servers) : {}),
   change: (before, after) => {
     const news: string[] = [];

@@ -166,6 +166,7 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
         };
       },
       timer: (timer) => `${timer} timer`,
+      firings: ['log to send', 'logs to send'],
       timerSentence: (timer, node) => `${node} ${timer === 'replicate' ? 'sends its log' : 'tries again'}`,
       request: requestText,
       requestSentence: (request, node) =>

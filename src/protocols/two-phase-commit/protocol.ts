@@ -162,6 +162,7 @@ export function twoPhaseCommit({ unwilling = [], broken }: TwoPhaseCommitOptions
         if (operation !== null) return 'collects votes';
         return isPrepared ? 'prepared' : null;
       },
+      doesRoleTellRequest: true,
       summary: summaryOf,
       node: (self) => (self === coordinator ? 'Coordinator' : `P${self}`),
     },

@@ -116,6 +116,7 @@ export function versionVectors({ broken }: VersionVectorsOptions = {}): VersionV
         };
       },
       timer: () => 'sync timer',
+      firings: ['state to send', 'states to send'],
       timerSentence: (_, node) => `${node} sends what it has`,
       request: (request) => `${request.client} ${request.kind === 'write' ? `writes ${request.value}` : 'reads'}`,
       requestSentence: (request, node) =>

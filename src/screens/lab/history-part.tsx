@@ -115,7 +115,7 @@ function Still({ model, progress: { setUp, run, count } }: HistoryPartProps) {
   );
 }
 
-/** Marks above the slider: the tallest are elections, the dashed ones are faults, and the short ones are commits. */
+/** Marks above the slider: the tallest are changes of who is in charge, the dashed ones are faults, and the short ones are commits. */
 function Landmarks({ landmarks, last }: { readonly landmarks: readonly Landmark[]; readonly last: number }) {
   return (
     <svg class={styles.landmarks} viewBox={`0 0 ${Math.max(1, last)} 10`} preserveAspectRatio="none" aria-hidden="true">

@@ -68,3 +68,22 @@ test('a replica holds a value once the client’s write has arrived, and not bef
   expect(await holders(asked)).toEqual([]);
   expect(await holders([...asked, 'Client 1’s write of x reaches A'])).toEqual(['n0']);
 });
+
+const labelsOf = ({ events }: Run): readonly string[] =>
+  events.flatMap((event) => (event.kind === 'span' || event.kind === 'local' ? [event.label] : []));
+
+test('a coordinator that has not decided has no “commit” on its line', async () => {
+  const run = await pictureOf({ protocol: 'two-phase-commit' }, ['Coordinator starts the commit']);
+  expect(labelsOf(run)).toEqual(['collects votes']);
+});
+
+test('a request that is answered at once is one mark, with the request before the answer', async () => {
+  const requests = [[{ kind: 'add', element: 'milk' }]];
+  const run = await pictureOf({ protocol: 'two-phase-set', requests }, ['Add milk on A']);
+  expect(labelsOf(run).filter((label) => /add milk|done/.test(label))).toEqual(['add milk → done']);
+});
+
+test('a client of a register has one bar for its write', async () => {
+  const { events } = await pictureOf({ protocol: 'quorum-register' }, ['Client 1 writes x']);
+  expect(events.filter(({ kind }) => kind === 'span')).toHaveLength(1);
+});

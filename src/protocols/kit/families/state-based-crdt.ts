@@ -81,6 +81,7 @@ export function crdtProtocol<State, Update>(crdt: StateBasedCrdt<State, Update>)
         return { brief: text.length > 12 ? `${value.length} elements` : text, noun: `set ${text} ${after}` };
       },
       timer: () => 'sync timer',
+      firings: ['state to send', 'states to send'],
       timerSentence: (_, node) => `${node} sends its state`,
       request: crdt.updateText,
       requestSentence: (update, node) => `${crdt.updateSentence(update)} on ${node}`,

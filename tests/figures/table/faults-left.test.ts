@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { faultsLeft } from '#figures/table/faults-left.ts';
+import { loadBoard } from '#puzzles/load-board.ts';
+
+test.each([
+  ['raft', '2 timeouts left'],
+  ['or-set', '2 states to send left'],
+  ['lease-lock', '2 clock checks or writes left'],
+])('the timers of %s are counted as what they are', async (protocol, words) => {
+  const loaded = await loadBoard({ protocol, budget: { fires: 2 } });
+  if (!loaded.ok) throw new Error(loaded.fault.reason);
+  expect(faultsLeft(loaded.value, loaded.value.system.init())).toContain(words);
+});
