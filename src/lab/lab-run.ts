@@ -25,6 +25,8 @@ interface Kept extends Happening<AnyProtocol> {
 export interface LabRun {
   /** Virtual time. */
   readonly now: () => number;
+  /** Whether time has passed since the last move, in which case no other move is due. */
+  readonly hasWaited: () => boolean;
   /** How many moves have been made, without the ticks of clocks. */
   readonly count: () => number;
   /** The latest happenings, the oldest first. */
@@ -65,12 +67,13 @@ export function createLabRun({ setup, settings, timed, start, invariants }: LabS
   let made: Past['made'] = [];
   let count = 0;
   let now = 0;
+  let movedAt = 0;
   let isIdle = false;
   let violation = violationIn(invariants, start, 0, 0);
 
   /** Returns true if this happening has broken an invariant. */
   const take = (happening: Happening<AnyProtocol>): boolean => {
-    now = happening.at;
+    now = movedAt = happening.at;
     world = happening.world;
     // A clock's tick is seen in the next world. As a happening of its own it would crowd out all others.
     if (happening.move.kind !== 'tick') {
@@ -121,6 +124,7 @@ export function createLabRun({ setup, settings, timed, start, invariants }: LabS
 
   return {
     now: () => now,
+    hasWaited: () => now > movedAt,
     count: () => count,
     kept: () => kept,
     before: () => before,

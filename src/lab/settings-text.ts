@@ -16,7 +16,7 @@ const MOST_LISTED = 300;
 
 export function linkText(settings: LabSettings): string {
   const { protocol, broken, size, options, seed, latency, loss, duplication, thinkTime } = settings;
-  const { clients, rounds, clockRates, faults, requests, names, ask, position } = settings;
+  const { clients, rounds, clockRates, faults, requests, names, ask, time, position } = settings;
   const parts: readonly (readonly [name: string, value: string | number | undefined])[] = [
     ['protocol', protocol],
     ['without', broken],
@@ -34,6 +34,7 @@ export function linkText(settings: LabSettings): string {
     ['requests', requests && JSON.stringify(requests)],
     ['names', names && JSON.stringify(names)],
     ['ask', ask],
+    ['time', position && time],
     ['at', position && positionText(position)],
   ];
   return parts

@@ -42,7 +42,7 @@ export function startLabRun(entries: readonly CatalogEntry[], wanted: LabSetting
   }
   if (script && !playScript(setUp, run, script))
     fault = 'The lab has changed since this link was made, so not all of its moves could be made.';
-  if (time !== undefined) takeTo(run, time);
+  if (time !== undefined && !(position && fault)) takeTo(run, time);
   return { settings: told ? { ...settings, faults: setUp.faults } : settings, started: { setUp, run }, fault };
 }
 

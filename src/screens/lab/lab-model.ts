@@ -51,7 +51,10 @@ function settingsHere(state: LabState): LabSettings {
   const { setUp, run } = shown;
   const place = state.looked.peek();
   const world = place === null ? run.world() : (run.kept()[place]?.world ?? run.before());
-  return { ...state.settings.peek(), position: { ...pastHere(state), end: shortDigest(systemOf(setUp.setup), world) } };
+  const position = { ...pastHere(state), end: shortDigest(systemOf(setUp.setup), world) };
+  // A run that was paused between two moves shows a later time than its last move has.
+  const hasWaited = run.hasWaited() && (place === null || place === run.kept().length - 1);
+  return { ...state.settings.peek(), position, ...(hasWaited && { time: Math.floor(run.now() * 100) / 100 }) };
 }
 
 /** Makes moves of the reader, or repairs the network, at the moment that is looked at. What came after it is forgotten. */

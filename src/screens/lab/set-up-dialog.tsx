@@ -91,7 +91,11 @@ function Rules({ model, entry }: { readonly model: LabModel; readonly entry: Cat
         value={settings.broken ?? SOUND}
         onChange={(rule) => model.change(withRule(settings, rule))}
       />
-      {others !== null && <p>The cluster now has {others}, which is enough to show what goes wrong.</p>}
+      {others !== null && (
+        <p>
+          <b>The cluster now has {others}, which is enough to show what goes wrong.</b>
+        </p>
+      )}
     </>
   );
 }

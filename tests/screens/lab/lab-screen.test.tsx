@@ -289,6 +289,20 @@ test('a link to a moment opens the same moment on another device, and is hidden 
   expect(screen.queryByText(/^The lab has changed/)).toBeNull();
 });
 
+test('a link to a moment between two moves shows the time that its sender saw', async () => {
+  await open('#protocol=raft&size=3&seed=1&time=930');
+  const there = moment();
+  expect(there).toMatch(/^Time 930.0 /);
+  fireEvent.click(button('Copy a link to this moment'));
+  const link = screen.getByText(/\/lab\/#protocol=raft/).textContent!;
+  cleanup();
+  await open(link.slice(link.indexOf('#')));
+  expect(moment()).toBe(there);
+  cleanup();
+  await open(link.slice(link.indexOf('#')).replace(/\.[0-9a-f]{8}/, '.00000000'));
+  expect(moment()).toBe('Time 0.00 · move 0');
+});
+
 test('a set-up can be saved under a name, opened again and deleted', async () => {
   const services = await open('#protocol=paxos&seed=8');
   fireEvent.click(button('Set-up'));
