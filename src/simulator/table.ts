@@ -200,7 +200,7 @@ export function handlesOf<P extends AnyProtocol>(setup: Setup<P>, world: World<P
   }
 }
 
-const messageVerbs = { deliver: 'Deliver', drop: 'Lose', duplicate: 'Copy' } as const;
+const messageVerbs = { deliver: 'Deliver', drop: 'Lose', duplicate: 'Deliver a copy' } as const;
 const nodeVerbs = {
   tick: 'Tick the clock',
   crash: 'Crash',

@@ -1,7 +1,7 @@
 /** A puzzle on a phone by touch, and with the keyboard alone. The long tests play all of them. */
 import type { Page } from '@playwright/test';
 import { expect, open, test } from './support/app-test.ts';
-import { machine, messages, tapMachine, tapMessage } from './support/board.ts';
+import { machine, messages, reachOf, tapMachine, tapMessage } from './support/board.ts';
 import { press, tabTo } from './support/keyboard.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
@@ -34,7 +34,7 @@ test('a learner practises on the table, solves a round by touch, and proves that
   await button(page, 'Story').tap();
   await dialog(page).getByRole('button', { name: 'Round 3' }).tap();
   await button(page, 'Play without a guess').tap();
-  await expect(page.getByText('Impossible? First try 5 moves.')).toBeVisible();
+  await expect(page.getByText('To call it impossible, try 5 moves first.')).toBeVisible();
   await tapMachine(page, 'Customer', 'Pays 20');
   await tapMessage(page, 'Lose');
   await tapMachine(page, 'Customer', /times out/);
@@ -114,4 +114,28 @@ test('a message that is delivered is seen to travel to its receiver, unless the 
   expect(Math.abs(shop - (await middleAt(379)))).toBeLessThan(10);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await expect(flight).toHaveCSS('opacity', '0');
+});
+
+test('all logs stay in view while a move is chosen', async ({ page }) => {
+  await open(page, 'puzzles/committed-and-gone/');
+  await button(page, 'Skip this').tap();
+  await button(page, 'Story').tap();
+  await dialog(page).getByRole('button', { name: 'Round 2' }).tap();
+  await button(page, 'Play without a guess').tap();
+  const moves = [
+    ['S1', 'Win term 1 with S2'],
+    ['S1', 'Append an entry'],
+    ['S3', 'Win term 2 with S2'],
+    ['S3', 'Append an entry'],
+    ['S1', 'Win term 3 with S2'],
+    ['S1', 'Copy entry to S2'],
+  ] as const;
+  for (const [name, verb] of moves) {
+    await tapMachine(page, name, verb);
+    await page.locator('[data-menu]').waitFor();
+    for (const server of ['S1', 'S2', 'S3']) expect((await reachOf(machine(page, server))).isInView).toBe(true);
+    for (const move of await page.locator('[data-menu] [data-makes]').all())
+      expect((await reachOf(move)).isInView).toBe(true);
+    await page.locator('[data-close]').tap();
+  }
 });

@@ -64,19 +64,25 @@ export function MoveMenu({ parts, side, controls: { shown, makeMove, toggle, beg
               Cut one link
             </button>
           )}
-          {forbidden.map((move, place) => (
-            <Forbidden key={place} move={move} />
-          ))}
+          <Forbidden moves={forbidden} />
         </div>
       ))}
     </div>
   );
 }
 
-export function Forbidden({ move: { handle, rule } }: { readonly move: ForbiddenMove }) {
+/** Each rule stands once, after all the moves that it forbids. */
+export function Forbidden({ moves }: { readonly moves: readonly ForbiddenMove[] }) {
   return (
-    <p class={css.forbidden} data-forbidden>
-      <b>Not allowed{'verb' in handle && `: ${handle.verb}`}.</b> {rule}
-    </p>
+    <>
+      {[...new Set(moves.map(({ rule }) => rule))].map((rule) => {
+        const verbs = moves.flatMap((move) => (move.rule === rule && 'verb' in move.handle ? [move.handle.verb] : []));
+        return (
+          <p key={rule} class={css.forbidden} data-forbidden>
+            <b>Not allowed{verbs.length > 0 && `: ${verbs.join('; ')}`}.</b> {rule}
+          </p>
+        );
+      })}
+    </>
   );
 }

@@ -20,6 +20,9 @@ interface NetworkViewProps {
 export function NetworkView({ state, before, lastMove, frame, tokens, controls }: NetworkViewProps) {
   const wires = wiresOf(tokens, frame);
   const flight = useFlight(wires, state, before, lastMove);
+  // Clients never talk to each other.
+  const isLinked = (one: number, other: number): boolean =>
+    !isCutBetween(state, one, other) && !(state.nodes[one]?.isClient && state.nodes[other]?.isClient);
   /** `away` is where the token comes from or flies to. */
   const box = ({ x, y, width }: PlacedToken, away: Point) => ({
     left: `${x - width / 2}px`,
@@ -31,9 +34,7 @@ export function NetworkView({ state, before, lastMove, frame, tokens, controls }
   return (
     <>
       <svg class={css.wires}>
-        {tokens.length === 0 && (
-          <path class={css.idle} d={idleLinks(frame, (one, other) => isCutBetween(state, one, other))} />
-        )}
+        {tokens.length === 0 && <path class={css.idle} d={idleLinks(frame, isLinked)} />}
         {[...new Map(state.trails?.map((trail) => [trail.join(), trail])).values()].map(([from, to]) => {
           const { path, end } = linkBetween(frame, from, to);
           return (

@@ -56,13 +56,17 @@ export function Table(props: TableProps) {
     typeof open === 'number'
       ? [machinePart(open, state, controls, order, isInRows ? 1 : columns)]
       : stack?.messages.map((message) => messagePart(message, state, controls));
-  const menu = parts && !isLinking && <MoveMenu parts={parts} side={isAbove ? 'above' : 'below'} controls={controls} />;
+  const menu = parts && !isLinking && (
+    <MoveMenu parts={parts} side={isAbove || isInRows ? 'above' : 'below'} controls={controls} />
+  );
+  // Logs are compared while a move is chosen, so their menu stands below all of them and scrolls by itself.
+  const isMenuLast = isInRows && state.isInRows === true && state.nodes.some(({ summary }) => summary.row);
   const below = (self: number) => (
     <>
       <div class={css.waiting} aria-hidden="true">
         {loose.map((token) => token.to === self && <MessageToken key={token.key} {...{ token, state, controls }} />)}
       </div>
-      {(open === self || stack?.to === self) && menu}
+      {!isMenuLast && (open === self || stack?.to === self) && menu}
     </>
   );
   const shared = { state, before, controls };
@@ -70,7 +74,8 @@ export function Table(props: TableProps) {
     <div class={css.table} ref={table} data-board data-rows={isInRows} onMouseDown={keepFocus}>
       {distances}
       {isInRows ? <Machines {...shared} row={rows.flat()} below={below} /> : <Machines {...shared} row={rows[0]} />}
-      <div class={css.network} data-network aria-hidden="true" style={{ minHeight: isInRows ? 0 : `${height}px` }}>
+      <div class={css.network} data-network aria-hidden="true" style={{ minHeight: isInRows ? '' : `${height}px` }}>
+        {isMenuLast && menu}
         {!isInRows && (
           <>
             {open !== null && <div class={css.outside} onClick={() => controls.toggle(null)} />}
@@ -82,7 +87,7 @@ export function Table(props: TableProps) {
       </div>
       {!isInRows && <Machines {...shared} row={rows[1]} />}
       <div aria-hidden="true">
-        {forbidden.map((move, place) => move.handle.on === 'table' && <Forbidden key={place} move={move} />)}
+        <Forbidden moves={forbidden.filter(({ handle }) => handle.on === 'table')} />
       </div>
       {isPlayed && <MoveList moves={moves} forbidden={forbidden} onMove={controls.makeMove} />}
     </div>

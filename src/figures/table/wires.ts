@@ -84,13 +84,17 @@ export function linkBetween(frame: NetworkFrame, from: number, to: number): Link
   return { path: start.y === end.y ? sent + ahead : across, middle, end };
 }
 
-/** The working links from one row to the other, as straight lines. They show that an empty network is a network. */
-export function idleLinks(frame: NetworkFrame, isCut: (one: number, other: number) => boolean): string {
-  const rowOf = (isAbove: boolean) => frame.edges.flatMap((edge, node) => (edge.isAbove === isAbove ? [node] : []));
-  const line = (one: number, other: number): string =>
-    isCut(one, other) ? '' : `M${text(portOf(frame, one))}L${text(portOf(frame, other))}`;
-  return rowOf(true)
-    .flatMap((one) => rowOf(false).map((other) => line(one, other)))
+/** The working links, straight between the rows and as bows within one. They show that an empty network is a network. */
+export function idleLinks(frame: NetworkFrame, isLinked: (one: number, other: number) => boolean): string {
+  const line = (one: number, other: number): string => {
+    const [start, end] = [portOf(frame, one), portOf(frame, other)];
+    if (start.y !== end.y) return `M${text(start)}L${text(end)}`;
+    const pull = Math.min(frame.height / 2, 12 + Math.abs(start.x - end.x) / 5);
+    return `M${text(start)}Q${text({ x: (start.x + end.x) / 2, y: Math.abs(start.y - pull) })} ${text(end)}`;
+  };
+  const nodes = [...frame.edges.keys()];
+  return nodes
+    .flatMap((one) => nodes.filter((other) => one < other && isLinked(one, other)).map((other) => line(one, other)))
     .join('');
 }
 

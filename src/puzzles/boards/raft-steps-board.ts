@@ -74,10 +74,10 @@ export const raftStepsBoard: BoardEntry<RaftStepsState, RaftStep> = {
         })),
         messages: [],
       }),
-      handles: (state, step) => [{ on: 'node', node: step.leader, verb: sentenceOf(state, step) }],
+      handles: (state, step) => [{ on: 'node', node: step.leader, verb: verbOf(state, step) }],
       forbidden: (state) =>
         refused(state).map(({ step, rule: why }) => ({
-          handle: { on: 'node', node: step.leader, verb: sentenceOf(state, step) },
+          handle: { on: 'node', node: step.leader, verb: verbOf(state, step) },
           rule: why,
         })),
       draw: drawStep,
@@ -97,6 +97,27 @@ function sentenceOf(state: RaftStepsState, step: RaftStep): string {
         : `${name(step.leader)} tells ${name(step.follower)} about its term`;
     case 'commit':
       return `${name(step.leader)} declares its log committed`;
+    default:
+      return unreachable(step);
+  }
+}
+
+/** The words on a button, which are short and begin differently for each kind of step. */
+function verbOf(state: RaftStepsState, step: RaftStep): string {
+  switch (step.action) {
+    case 'elect': {
+      const term = 1 + Math.max(...step.voters.map((voter) => state.terms[voter] ?? 0));
+      const others = step.voters.filter((voter) => voter !== step.leader);
+      return `Win term ${term} with ${others.map(name).join(', ')}`;
+    }
+    case 'append':
+      return 'Append an entry';
+    case 'replicate':
+      return lacksEntry(state, step.leader, step.follower)
+        ? `Copy entry to ${name(step.follower)}`
+        : `Tell ${name(step.follower)} the term`;
+    case 'commit':
+      return 'Commit';
     default:
       return unreachable(step);
   }

@@ -96,8 +96,9 @@ export function Playing(place: PlaceProps) {
             <Button onClick={() => setDialog('claim')}>Impossible</Button>
           ) : (
             <p class={styles.toTry}>
-              Impossible? First try {toTry} {count > 0 && 'more '}
-              {toTry === 1 ? 'move' : 'moves'}.
+              To call it impossible, try {toTry} {count > 0 && 'more '}
+              {toTry === 1 ? 'move' : 'moves'}
+              {count === 0 && ' first'}.
             </p>
           )}
         </div>

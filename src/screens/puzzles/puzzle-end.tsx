@@ -85,7 +85,7 @@ export function PuzzleEnd(props: PuzzleEndProps) {
           </Button>
         ) : puzzle.repair ? (
           <Button variant="go" onClick={model.openRepair}>
-            Last round: you repair it
+            Next: you repair it
           </Button>
         ) : (
           <NextPuzzleButton model={model} puzzles={props.puzzles} />

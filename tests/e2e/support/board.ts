@@ -26,7 +26,7 @@ export async function tapMachine(page: Page, name: string, verb: string | RegExp
 }
 
 /** Delivers or loses the first message that has a token of its own. */
-export async function tapMessage(page: Page, verb: 'Deliver' | 'Lose' | 'Copy'): Promise<void> {
+export async function tapMessage(page: Page, verb: 'Deliver' | 'Lose' | 'Deliver a copy'): Promise<void> {
   if (verb === 'Deliver') return messages(page).first().click();
   await page.locator('[data-more]').first().click();
   await inMenu(page, verb).click();

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { machineRows, machinesIn } from '#figures/table/machine-rows.ts';
 import { leastHeight, placeTokens, type NetworkFrame, type PlacedToken } from '#figures/table/network-layout.ts';
 import type { Token } from '#figures/table/tokens.ts';
-import { wiresOf } from '#figures/table/wires.ts';
+import { idleLinks, wiresOf } from '#figures/table/wires.ts';
 import type { TableNode, TableState } from '#simulator/table.ts';
 
 const node = (name: string, more: Partial<TableNode> = {}): TableNode => ({
@@ -122,4 +122,15 @@ test('clients face their servers if both rows have room, and a zone stays in one
   expect(rowsOf(servers('ABCDEFGH'))).toEqual(['ABCD', 'EFGH']);
   const zoned = [client('1'), node('A', { zone: 'x' }), node('B', { zone: 'y' }), node('C', { zone: 'y' })];
   expect(rowsOf(zoned)).toEqual(['1A', 'BC']);
+});
+
+test('an idle network has a wire for every working link, also within a row', () => {
+  const edges = [
+    { left: 0, right: 100, isAbove: true },
+    { left: 110, right: 210, isAbove: true },
+    { left: 50, right: 150, isAbove: false },
+  ];
+  const frame = { width: 210, height: 120, tokenHeight: 44, edges };
+  expect(idleLinks(frame, () => true).match(/M/g)).toHaveLength(3);
+  expect(idleLinks(frame, (_, other) => other === 1)).toMatch(/^M50 0Q105 \d+ 160 0$/);
 });

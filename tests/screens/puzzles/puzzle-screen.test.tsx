@@ -382,13 +382,13 @@ describe('whoever says that a round is impossible', () => {
 
   test('first has to try five moves, and reads how many are left', async () => {
     await play();
-    expect(screen.getByText('Impossible? First try 5 moves.')).toBeTruthy();
+    expect(screen.getByText('To call it impossible, try 5 moves first.')).toBeTruthy();
     expect(screen.queryByRole('button', { name: 'Impossible' })).toBeNull();
     await press(/^Customer pays 20/);
-    expect(await screen.findByText('Impossible? First try 4 more moves.')).toBeTruthy();
+    expect(await screen.findByText('To call it impossible, try 4 more moves.')).toBeTruthy();
     await openRound(3);
     await press('Play without a guess');
-    expect(await screen.findByText('Impossible? First try 5 moves.')).toBeTruthy();
+    expect(await screen.findByText('To call it impossible, try 5 moves first.')).toBeTruthy();
     await tryHard();
     expect(await screen.findByRole('button', { name: 'Impossible' })).toBeTruthy();
   });
