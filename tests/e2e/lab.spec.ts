@@ -36,6 +36,7 @@ test('a learner can harm a running cluster, take over, go back, and share the mo
   const here = await position(page);
   await button(page, 'Back').tap();
   expect(await position(page)).not.toEqual(here);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phone.width);
   await button(page, 'Step').tap();
   expect(await position(page)).toEqual(here);
 
