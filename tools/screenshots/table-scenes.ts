@@ -80,8 +80,8 @@ export const tableScenes: readonly Scene[] = [
   {
     name: 'puzzle-repair-broken',
     path: repaired,
-    act: async (page, course) => {
-      await attack(/only once/)(page, course);
+    act: async (page, host) => {
+      await attack(/only once/)(page, host);
       // With reduced motion, the run waits for the player.
       for (let move = 0; move < 4; move++) await press(page, 'Next move');
     },
