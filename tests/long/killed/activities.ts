@@ -69,7 +69,13 @@ const reviewing: Activity = {
   path: () => 'review/',
   promise: { selector: 'main header p', words: /^\d+ of \d+( · retry \d+)?/ },
   longestMs: 2000,
-  begin: (page) => expect(openCard(page)).toBeVisible(),
+  begin: async (page) => {
+    // After a check, the review starts with a question that was missed.
+    const instead = page.getByRole('button', { name: 'Show the card instead' });
+    await expect(openCard(page).or(instead)).toBeVisible();
+    if (await instead.isVisible()) await instead.click();
+    await expect(openCard(page)).toBeVisible();
+  },
   go: ({ page, random }) => hurry(page, random),
   lost: ({ shown, before, after }) => {
     // The counter moves with each grade and with each undo, once they are saved.
