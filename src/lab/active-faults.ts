@@ -8,7 +8,7 @@ import type { LabSetUp } from './lab-set-up.ts';
 import type { Past } from './settings.ts';
 
 export interface ActiveFault {
-  /** Such as "B is down". For a cut, what stands on each side of the scissors. */
+  /** Such as "B is down". For a cut, what stands on each side of it. */
   readonly text: string | readonly [string, string];
   /** What the reader does by repairing it, such as "Restart B". */
   readonly repair: string;
