@@ -3,6 +3,7 @@ import { failed, ok, type Result } from '#base/result.ts';
 import type { WrittenItem, WrittenNumeric, WrittenSingle } from '#content/check-file.ts';
 import type { Item, ItemOf } from '#content/item.ts';
 import { plainText } from '#content/markup.ts';
+import { withUnit } from '#content/with-unit.ts';
 import { issueAt, partAt, type ContentIssue, type Located } from '../issue.ts';
 import { decidedOptions } from './decided-answers.ts';
 import type { RunSimulation } from './simulated-runs.ts';
@@ -73,6 +74,6 @@ function paired(written: Located<unknown>, first: Twinned, answered: Twinned, ch
 }
 
 function answerOf(item: Twinned): string {
-  if (item.kind === 'numeric') return `${item.answer.toLocaleString('en')} ${item.unit}`.trim();
+  if (item.kind === 'numeric') return withUnit(item.answer.toLocaleString('en'), item.unit);
   return item.options.find(({ isRight }) => isRight)?.text ?? '';
 }

@@ -111,9 +111,7 @@ export function AskedItem({
       </span>
       {given && <Verdict {...{ item, given, comesBack, hintId }} id={`${id}-verdict`} elementRef={verdict} />}
       {isGridAnswer ? <RowOptions {...props} grid={grid} /> : <Answer {...props} />}
-      {given?.isRight === false && item.twin && (
-        <ChangedFact twin={item.twin} unit={item.kind === 'numeric' ? item.unit : undefined} />
-      )}
+      {given?.isRight === false && item.twin && <ChangedFact twin={item.twin} />}
       {given && <QuestionActions item={item} isMissed={!given.isRight} />}
     </article>
   );

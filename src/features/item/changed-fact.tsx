@@ -1,16 +1,9 @@
 import type { Twin } from '#content/item.ts';
 import { Prose } from '#figures/prose.tsx';
 import styles from './item.module.css';
-import { withUnit } from './with-unit.ts';
-
-interface ChangedFactProps {
-  readonly twin: Twin;
-  /** Only a question that asks for a number has one. */
-  readonly unit: string | undefined;
-}
 
 /** After a miss: the fact on which the answer depends, and what the answer would be with another one. */
-export function ChangedFact({ twin: { fact, instead, answer }, unit }: ChangedFactProps) {
+export function ChangedFact({ twin: { fact, instead, answer } }: { readonly twin: Twin }) {
   return (
     <div class={styles.twin} role="note" aria-label="With one fact changed">
       <p class="kicker" aria-hidden="true">
@@ -19,7 +12,7 @@ export function ChangedFact({ twin: { fact, instead, answer }, unit }: ChangedFa
       <dl>
         <Row name="Instead of" text={bare(fact)} />
         <Row name="Suppose" text={bare(instead)} />
-        <Row name="Answer" text={unit && answer === `1 ${unit}` ? withUnit('1', unit) : answer} />
+        <Row name="Answer" text={answer} />
       </dl>
     </div>
   );

@@ -2,13 +2,13 @@ import type { AnswerTo } from '#assessment/kinds.ts';
 import { findTrap, numericRules } from '#assessment/kinds/numeric.ts';
 import type { Confidence } from '#assessment/response.ts';
 import type { ItemOf } from '#content/item.ts';
+import { withUnit } from '#content/with-unit.ts';
 import { Prose } from '#figures/prose.tsx';
 import { AnsweredOptions } from '#ui/answers/answered-options.tsx';
 import { NumberField } from '#ui/controls/number-field.tsx';
 import { numberTyped } from '#ui/controls/number-typed.ts';
 import { chosenNote } from '../answer-words.ts';
 import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';
-import { withUnit } from '../with-unit.ts';
 
 export const drawnNumeric: DrawnKind<ItemOf<'numeric'>, AnswerTo<'numeric'>> = {
   Answer: NumericAnswer,

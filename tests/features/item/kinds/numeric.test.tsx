@@ -1,7 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, render, screen } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
-import { ChangedFact } from '#features/item/changed-fact.tsx';
 import { emptyDraft } from '#features/item/draft.ts';
 import { drawnNumeric } from '#features/item/kinds/numeric.tsx';
 import { samples } from '#tests/assessment/sample-items.ts';
@@ -54,6 +53,4 @@ test.each([
   ['ms', '1 ms'],
 ])('a 1 in %s is shown as “%s”', (unit, words) => {
   expect(answered('1', unit)).toContain(`Wrong: ${words}\u00A0You answered 1 and were sure. `);
-  render(<ChangedFact twin={{ id: 'twin', fact: 'two', instead: 'three', answer: `1 ${unit}` }} unit={unit} />);
-  expect(screen.getByText('Answer').nextElementSibling?.textContent).toBe(words);
 });
