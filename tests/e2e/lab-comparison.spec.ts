@@ -25,7 +25,7 @@ test('a learner says which side new servers join, taps a moment, and sends the c
   await expectFocusOn(page, 'Which side does F join?');
   await button(page, 'F joins the client, A and B').tap();
   const finding =
-    'At 600 ms the runs part: the cluster cannot commit in yours, but the cluster can commit in the changed one.';
+    'At 600 ms the runs part. In yours, the cluster cannot commit. In the changed one, the cluster can commit.';
   await expectFocusOn(page, finding);
   await expect(button(page, 'See that moment')).toBeInViewport({ ratio: 1 });
   expect(await page.getByRole('dialog').evaluate((dialog) => dialog.scrollWidth - dialog.clientWidth)).toBe(0);

@@ -101,7 +101,7 @@ test('a link that half fails can be made and cured with the keyboard alone, and 
   await press('Again, with one change');
   await press('Turn on Pre-Vote and CheckQuorum');
   await expect(page.locator(':focus')).toContainText(
-    'the cluster cannot commit in yours, but the cluster can commit in the changed one',
+    'In yours, the cluster cannot commit. In the changed one, the cluster can commit.',
   );
   await expect(page.getByRole('row', { name: /^Leaders that stepped down [1-9]\d* 0$/ })).toBeVisible();
   await press('Watch: Changed run');

@@ -42,7 +42,7 @@ export function findingOf(comparison: Comparison): Finding {
   const { at, endsAt, side } = parting;
   const when =
     endsAt === null ? `At ${time(at)} the runs part` : `At ${time(at)} the runs part for ${time(endsAt - at)}`;
-  const sentence = `${when}: ${parting.own.clause} in yours, but ${parting.changed.clause} in the changed one.`;
+  const sentence = `${when}. In yours, ${parting.own.clause}. In the changed one, ${parting.changed.clause}.`;
   const { cause } = parting[side];
   return {
     sentence,

@@ -65,7 +65,7 @@ test('with Pre-Vote, a follower that returns does not depose the leader', async 
   expect(total(comparison, 'Leaders that stepped down')).toEqual(['1', '0']);
   expect(total(comparison, UNABLE)).toEqual([expect.stringMatching(/^[1-9]\d+ ms$/), '0 ms']);
   expect(findingOf(comparison).sentence).toMatch(
-    /^At 2,0\d\d ms the runs part for \d+ ms: the cluster cannot commit in yours, but the cluster can commit in the changed one\.$/,
+    /^At 2,0\d\d ms the runs part for \d+ ms\. In yours, the cluster cannot commit\. In the changed one, the cluster can commit\.$/,
   );
   expect(caveatsOf(comparison)).toEqual([]);
 });
