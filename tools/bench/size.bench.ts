@@ -15,7 +15,7 @@ import { inTurns, ratioWords } from './turns.ts';
 
 const sizes = [
   { reviews: 0, cards: 0 },
-  // The ratio to this twin of the first device shows how much of the other ratios is chance.
+  // The ratio to this copy of the first device shows how much of the other ratios is chance.
   { reviews: 0, cards: 0 },
   { reviews: 6_000, cards: 0 },
   { reviews: 60_000, cards: 0 },
@@ -46,7 +46,7 @@ export async function* benchSize({ root, patience: { loads, scale } }: Bench): A
           size.hasSync && 'sync',
         ];
         devices.push({
-          name: words.filter(Boolean).join(', ') || (devices.length === 0 ? 'a small log' : 'its twin'),
+          name: words.filter(Boolean).join(', ') || (devices.length === 0 ? 'a small log' : 'its copy'),
           page,
         });
       }

@@ -30,12 +30,12 @@ export interface Site {
 }
 
 /**
- * The builds whose starts are compared. This version takes part twice, because the ratio to its twin shows how much of
+ * The builds whose starts are compared. This version takes part twice, because the ratio to its copy shows how much of
  * any other ratio is chance. A single turn could not show that.
  */
 export function sitesOf(bench: Bench): readonly Site[] {
   const root = join(bench.root, 'dist');
-  const twins = bench.patience.loads > 1 ? [{ name: 'its unchanged twin', root }] : [];
+  const copies = bench.patience.loads > 1 ? [{ name: 'its unchanged copy', root }] : [];
   const [, ...commits] = versionsOf(bench, LAST_RELEASE);
-  return [{ name: THIS_VERSION, root }, ...twins, ...commits.map(({ name }) => ({ name, root: siteOfCommit(name) }))];
+  return [{ name: THIS_VERSION, root }, ...copies, ...commits.map(({ name }) => ({ name, root: siteOfCommit(name) }))];
 }
