@@ -125,7 +125,10 @@ export function createCheckModel(services: Services, bank: CheckBank) {
       if (attempts === null) return;
       const { drillOf } = state.value;
       const attempt = startAttempt(usableBank(state.value), attempts, services.newSeed(), clock.now().at, drillOf);
-      void queue.write([{ kind: 'checkStarted', attempt: attempt.attempt, module, items: attempt.items }]);
+      // A check that is only begun also makes a returning learner, whose next start must not show the welcome.
+      void queue.write([{ kind: 'checkStarted', attempt: attempt.attempt, module, items: attempt.items }], () =>
+        services.device.saveFirstPaint({ isReturning: true }),
+      );
       apply(beginAttempt(state.value, attempt, clock.now().at));
     },
     canResume,

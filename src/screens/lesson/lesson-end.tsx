@@ -43,9 +43,7 @@ export function LessonEnd({ content, section, model, place, onOnePage }: LessonE
   const later = (place?.isDeeper ? content.summary.deeper : content.summary.sections).slice(at + 1);
   const next = later.find(({ id }) => readBefore.includes(section.id) || !readBefore.includes(id));
   useEffect(() => {
-    if (!isRead) return;
-    device.saveFirstPaint({ isReturning: true });
-    void device.persist();
+    if (isRead) void device.persist();
   }, [isRead]);
   return (
     <>

@@ -51,9 +51,16 @@ export function createLessonModel(services: Services, content: ReadContent, sect
     if (error !== state.value.error) set({ error });
   });
 
+  let hasWritten = false;
   const write = async ([next, ...events]: LessonChange, onWritten?: (written: readonly ProgressEvent[]) => void) => {
     state.value = next;
-    if (events.length > 0) await queue.write(events, onWritten);
+    if (events.length === 0) return;
+    await queue.write(events, (written) => {
+      // A section that is only begun also makes a returning learner, whose next start must not show the welcome.
+      if (!hasWritten) services.device.saveFirstPaint({ isReturning: true });
+      hasWritten = true;
+      onWritten?.(written);
+    });
   };
   const apply = (change: LessonChange) => void write(change);
 

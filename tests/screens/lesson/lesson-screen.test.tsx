@@ -323,7 +323,7 @@ test('updates wait while a recall prompt is open or something is not saved yet',
   await waitFor(() => expect(services.holds()).toBe(0));
 });
 
-test('after the first finished section, the app asks the browser to protect the storage, and remembers the visit', async () => {
+test('a begun section is remembered as a visit, and after a finished one the browser is asked to protect the storage', async () => {
   const asked: string[] = [];
   const device = {
     ...services.device,
@@ -332,7 +332,7 @@ test('after the first finished section, the app asks the browser to protect the 
   };
   services = { ...services, device };
   await toRecall();
-  expect(asked).toEqual([]);
+  await waitFor(() => expect(asked).toEqual(['saveFirstPaint']));
   for (let prompt = 0; prompt < 2; prompt++) {
     seeAnswer();
     press('Got it');
