@@ -34,7 +34,9 @@ export function keepFocus(): void {
 function handOn({ target, nextSibling, previousSibling }: MutationRecord, changes: readonly MutationRecord[]): void {
   const added = changes.flatMap(({ addedNodes }) => [...addedNodes]).filter((node) => target.contains(node));
   const title = () => document.querySelector('main h1');
-  focusFirst(added.some((node) => node.contains(title())) ? [title()] : added);
+  // A screen with this mark places the focus in the next frame, and focusing anything now would only force a layout.
+  if (!document.querySelector('[data-awaits-focus]'))
+    focusFirst(added.some((node) => node.contains(title())) ? [title()] : added);
   clearTimeout(waiting);
   waiting = setTimeout(() => {
     if (document.activeElement === document.body) focusFirst([nextSibling, previousSibling, target, title()]);

@@ -9,4 +9,20 @@ fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: 20_261_122 });
 if (typeof document !== 'undefined') {
   const { configure } = await import('@testing-library/preact');
   configure({ asyncUtilTimeout: 20_000 });
+  // happy-dom's observer never reports. A browser's reports once for each element, as soon as the page is laid out.
+  globalThis.ResizeObserver = class {
+    private isConnected = false;
+    private readonly report: ResizeObserverCallback;
+    constructor(report: ResizeObserverCallback) {
+      this.report = report;
+    }
+    observe(target: Element) {
+      this.isConnected = true;
+      queueMicrotask(() => this.isConnected && this.report([{ target } as ResizeObserverEntry], this));
+    }
+    unobserve() {}
+    disconnect() {
+      this.isConnected = false;
+    }
+  };
 }

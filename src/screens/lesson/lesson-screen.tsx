@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { isExperiment } from '#content/minutes.ts';
 import type { Block, Section } from '#content/section.ts';
 import { PinnedActions, type FigureAction } from '#figures/player/main-action.tsx';
@@ -16,7 +16,6 @@ import type { Screen } from '#features/page/screen.ts';
 import { useAddress } from '#features/page/use-address.ts';
 import { placeOf, type SectionPlace } from '#features/reading/section-place.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
-import { moveFocus } from '#ui/layout/focus.ts';
 import { BookmarkButton } from './bookmark-button.tsx';
 import { useBookmarks, type Bookmarks } from './bookmarks.tsx';
 import { ModuleContents } from './module-contents.tsx';
@@ -32,6 +31,7 @@ import { StepBar } from './step-bar.tsx';
 import { RecallPrompts } from './recall-prompts.tsx';
 import styles from './lesson-screen.module.css';
 import { GuessFirst, LessonPage } from './lesson-page.tsx';
+import { useShownStep } from './use-shown-step.ts';
 import { useStepsBack } from './use-steps-back.ts';
 
 const loadQuestions = async () => (await import('./section-questions.tsx')).SectionQuestions;
@@ -74,7 +74,8 @@ function LessonView({ data }: { readonly data: LessonData }) {
   // We do not ask the learner to reload in the middle of a card, or while something cannot be saved.
   const isHeld = error !== null || model.step.value.kind === 'recall';
   useEffect(() => (isHeld ? navigation.holdUpdates() : undefined), [isHeld]);
-  useShownStep(model);
+  const page = useRef<HTMLDivElement>(null);
+  useShownStep(model, page);
 
   const turnPage = (turn: () => void) => {
     // Otherwise the next step would open at the footnote or paragraph that the address names.
@@ -106,7 +107,6 @@ function LessonView({ data }: { readonly data: LessonData }) {
   const isPhone = [useMedia(UPRIGHT_PHONE), useMedia(SIDEWAYS_PHONE)].includes(true);
   const place = placeOf(content.summary, section.id);
   const isPinned = step.kind === 'screen' && (isPhone || hasOnlyText(step.screen.blocks));
-  const page = useRef<HTMLDivElement>(null);
   const pageWidthPx = useExpectedWidth(page);
   const bookmarks = useBookmarks(at);
   // The list is the same on every step, so a step does not render it again.
@@ -198,30 +198,6 @@ function usePreparedSteps({ steps, state }: LessonModel) {
       if (step.kind === 'questions') loadAhead(loadQuestions).catch(() => {});
     }
   }, [at]);
-}
-
-/**
- * After a step forward or back, scrolls to the top and moves the focus there. Focusing lays the step out at once, which
- * spares the frame that work. Waiting for the frame is no faster, and would leave the focus on the document until then.
- */
-function useShownStep(model: LessonModel) {
-  const { navigation } = useServices();
-  const { at, isLoaded, isOnePage, isMoved } = model.state.value;
-  useLayoutEffect(() => {
-    // The one page loads later, and takes the focus itself.
-    if (!isLoaded || isOnePage) return;
-    const isWorked = model.step.value.kind === 'worked';
-    const { fragment } = navigation.address();
-    const named = isWorked ? null : document.getElementById(fragment);
-    // The steps share their heading, so after a move or a link, their own words say what is new.
-    const words = isMoved || fragment ? document.querySelector<HTMLElement>('[data-opens-step]') : null;
-    const focus = named ?? words ?? document.querySelector<HTMLElement>('main h1, main h2');
-    if (!focus) return;
-    // A recall prompt takes the focus itself, so that its question is spoken.
-    if (model.step.value.kind !== 'recall') moveFocus(focus);
-    if (named) named.scrollIntoView({ block: 'center' });
-    else window.scrollTo(0, 0);
-  }, [at, isLoaded, isOnePage]);
 }
 
 interface OpenStepProps {

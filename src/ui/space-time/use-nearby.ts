@@ -1,5 +1,6 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
+import { afterLayout } from '#ui/layout/after-layout.ts';
 
 /** The part of the picture between two heights, in the picture's own coordinates. */
 export interface Nearby {
@@ -29,6 +30,6 @@ export function useNearby(frame: RefObject<HTMLElement | null>, heightPx: number
     const bottom = Math.ceil(((scrollTop + clientHeight) / scale + BEYOND_PX) / LEAP_PX) * LEAP_PX;
     setNearby((before) => (before.top === top && before.bottom === bottom ? before : { top, bottom }));
   };
-  useLayoutEffect(follow, [heightPx]);
+  useLayoutEffect(() => afterLayout(follow), [heightPx]);
   return [nearby, follow];
 }

@@ -1,0 +1,42 @@
+import type { RefObject } from 'preact';
+import { useLayoutEffect } from 'preact/hooks';
+import { useServices } from '#services/services.ts';
+import { afterLayout } from '#ui/layout/after-layout.ts';
+import { moveFocus } from '#ui/layout/focus.ts';
+import type { LessonModel } from './lesson-model.ts';
+
+/** After a step forward or back, scrolls to the top and moves the focus there, before the step is painted. */
+export function useShownStep(model: LessonModel, page: RefObject<HTMLElement | null>): void {
+  const { navigation } = useServices();
+  const { at, isLoaded, isOnePage, isMoved } = model.state.value;
+  useLayoutEffect(() => {
+    // The one page loads later, and takes the focus itself.
+    if (!isLoaded || isOnePage) return undefined;
+    const { kind } = model.step.value;
+    const { fragment } = navigation.address();
+    // A recall prompt takes the focus itself, so that its question is spoken.
+    const movesFocus = kind !== 'recall';
+    // The mark keeps `app/keep-focus.ts` from handing the focus to something else meanwhile.
+    const markAwaiting = (isAwaiting: boolean) => page.current?.toggleAttribute('data-awaits-focus', isAwaiting);
+    markAwaiting(movesFocus);
+    // A heading changes its box when it loses the focus, so that has to happen before the layout.
+    if (movesFocus) (document.activeElement as HTMLElement | null)?.blur();
+
+    const cancel = afterLayout(() => {
+      markAwaiting(false);
+      const named = kind === 'worked' ? null : document.getElementById(fragment);
+      // The steps share their heading, so after a move or a link, their own words say what is new.
+      const words = isMoved || fragment ? document.querySelector<HTMLElement>('[data-opens-step]') : null;
+      const focus = named ?? words ?? document.querySelector<HTMLElement>('main h1, main h2');
+      if (!focus) return;
+      if (named) named.scrollIntoView({ block: 'center' });
+      else window.scrollTo(0, 0);
+      // On a busy phone, the learner may have acted before the frame, and the focus then stays where that has put it.
+      if (movesFocus && document.activeElement?.matches('body, h1')) moveFocus(focus);
+    });
+    return () => {
+      cancel();
+      markAwaiting(false);
+    };
+  }, [at, isLoaded, isOnePage]);
+}
