@@ -23,6 +23,7 @@ async function walkThrough(page: Page, { steps = [] }: Section): Promise<void> {
     const look = async (when: string) => expect.soft(await flawsOfStep(page), `${step.id}, ${when}`).toEqual([]);
     await stepIsReady(page, step);
     await look('before its answer');
+    if (step.ask?.kind === 'predict') await expect(page.getByText('your prediction')).toBeInViewport({ ratio: 1 });
     if (step.ask) {
       await answerStep(page, step, false);
       await look('after a wrong answer');

@@ -39,9 +39,9 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
   const width = useWidth(frame, run.nodes.length);
   const layout = useMemo(() => layOut(run, width, spots), [run, width, spots]);
   const height = isOpen ? heightOf(layout, until) + QUESTION_PX : layout.height;
-  useKeptInView(frame, layout, selected);
+  useKeptInView(frame, layout, selected, isOpen);
   const scrolls = useOverflow(frame, [layout, height]);
-  const [nearby, followScroll] = useNearby(frame, layout.height + layout.headHeight);
+  const [nearby, followScroll] = useNearby(frame, height + layout.headHeight);
 
   const choose = (event: MouseEvent) => {
     const target = event.target instanceof Element ? event.target : null;
@@ -160,20 +160,25 @@ function Spots({ layout, selected, right }: SpotsProps) {
   );
 }
 
-/** Scrolls the selected event into view inside the frame of a long picture, without scrolling the page. */
+/** Scrolls the selected event, or the open question, into view inside the frame of a long picture, but not the page. */
 function useKeptInView(
   frame: { readonly current: HTMLDivElement | null },
   layout: DiagramLayout,
   index: number | null,
+  isOpen: boolean,
 ): void {
   useEffect(() => {
     const element = frame.current;
     const mark = index === null ? undefined : layout.marks[index];
     if (!element || !mark || element.scrollHeight <= element.clientHeight) return;
+    if (isOpen) {
+      element.scrollTop = element.scrollHeight;
+      return;
+    }
     const scale = element.scrollHeight / (layout.height + layout.headHeight);
     const lower = Math.max(mark.y, mark.line?.y2 ?? 0) + layout.headHeight + 40;
     const isAbove = mark.y * scale < element.scrollTop;
     const isBelow = lower * scale > element.scrollTop + element.clientHeight;
     if (isAbove || isBelow) element.scrollTop = lower * scale - element.clientHeight * (isAbove ? 0.3 : 1);
-  }, [layout, index]);
+  }, [layout, index, isOpen]);
 }

@@ -1,6 +1,5 @@
 import type { RefObject } from 'preact';
-import { useLayoutEffect, useState } from 'preact/hooks';
-import { afterLayout } from '#ui/layout/after-layout.ts';
+import { useEffect, useState } from 'preact/hooks';
 
 /** The part of the picture between two heights, in the picture's own coordinates. */
 export interface Nearby {
@@ -30,6 +29,6 @@ export function useNearby(frame: RefObject<HTMLElement | null>, heightPx: number
     const bottom = Math.ceil(((scrollTop + clientHeight) / scale + BEYOND_PX) / LEAP_PX) * LEAP_PX;
     setNearby((before) => (before.top === top && before.bottom === bottom ? before : { top, bottom }));
   };
-  useLayoutEffect(() => afterLayout(follow), [heightPx]);
+  useEffect(follow, [heightPx]);
   return [nearby, follow];
 }
