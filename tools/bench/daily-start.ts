@@ -36,8 +36,14 @@ function watchDailyStart(): void {
     show.click();
     await until(() => usable('Good'));
     const grades = await painted();
-    const [paint] = performance.getEntriesByName('first-contentful-paint');
-    return { firstPaint: paint?.startTime ?? Number.NaN, today, card, grades };
+    // The bare page can get here before the browser has reported its first paint.
+    const firstPaint = await new Promise<number>((resolve) => {
+      const observer = new PerformanceObserver((list) => {
+        for (const paint of list.getEntriesByName('first-contentful-paint')) resolve(paint.startTime);
+      });
+      observer.observe({ type: 'paint', buffered: true });
+    });
+    return { firstPaint, today, card, grades };
   };
   Object.assign(globalThis, { dailyStart: watch() });
 }
