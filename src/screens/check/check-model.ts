@@ -125,7 +125,7 @@ export function createCheckModel(services: Services, bank: CheckBank) {
       if (attempts === null) return;
       const { drillOf } = state.value;
       const attempt = startAttempt(usableBank(state.value), attempts, services.newSeed(), clock.now().at, drillOf);
-      // A check that is only begun also makes a returning learner, whose next start must not show the welcome.
+      // Somebody who leaves in the middle of the check must not see the welcome at their next start.
       void queue.write([{ kind: 'checkStarted', attempt: attempt.attempt, module, items: attempt.items }], () =>
         services.device.saveFirstPaint({ isReturning: true }),
       );

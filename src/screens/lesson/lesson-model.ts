@@ -56,7 +56,7 @@ export function createLessonModel(services: Services, content: ReadContent, sect
     state.value = next;
     if (events.length === 0) return;
     await queue.write(events, (written) => {
-      // A section that is only begun also makes a returning learner, whose next start must not show the welcome.
+      // Somebody who leaves in the middle of the section must not see the welcome at their next start.
       if (!hasWritten) services.device.saveFirstPaint({ isReturning: true });
       hasWritten = true;
       onWritten?.(written);

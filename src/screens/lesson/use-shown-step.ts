@@ -31,7 +31,8 @@ export function useShownStep(model: LessonModel, page: RefObject<HTMLElement | n
       if (!focus) return;
       if (named) named.scrollIntoView({ block: 'center' });
       else window.scrollTo(0, 0);
-      // On a busy phone, the learner may have acted before the frame, and the focus then stays where that has put it.
+      // On a busy phone, the learner may have moved the focus before the frame, and then it stays where it is.
+      // The title does not count, because the router focuses it on arrival.
       if (movesFocus && document.activeElement?.matches('body, h1')) moveFocus(focus);
     });
     return () => {

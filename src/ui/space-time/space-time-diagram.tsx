@@ -160,7 +160,7 @@ function Spots({ layout, selected, right }: SpotsProps) {
   );
 }
 
-/** Scrolls the selected event, or the open question, into view inside the frame of a long picture, but not the page. */
+/** Scrolls the frame of a long picture to the selected event or the open question. The page stays where it is. */
 function useKeptInView(
   frame: { readonly current: HTMLDivElement | null },
   layout: DiagramLayout,
