@@ -18,7 +18,7 @@ import type { EventBody } from '#progress/event.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { writeBackup } from '#storage/backup-text.ts';
 import { studyDayOf, type Instant } from '#scheduling/study-day.ts';
-import { promptOfStep } from '#screens/lesson/lesson-state.ts';
+import { promptOfStep } from '#screens/lesson/lesson-answers.ts';
 import type { ContentService } from '#services/content/content-service.ts';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';

@@ -11,7 +11,7 @@ import { Foot } from '#ui/layout/foot.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';
 import type { LessonModel } from './lesson-model.ts';
 import styles from './lesson-screen.module.css';
-import { isSummaryLookedUp } from './lesson-state.ts';
+import { isSummaryLookedUp } from './lesson-moves.ts';
 import { repeatWords, stepsToRepeat } from './second-round.ts';
 import type { Exits } from './step/step-frame.tsx';
 

@@ -1,6 +1,8 @@
 /** After the summary, the steps that were missed are asked once more. The saved place stays where it is meanwhile. */
 import { isJudged } from '#content/step-answers.ts';
-import { askAgain, goToStep, recallAt, type LessonChange, type LessonState } from './lesson-state.ts';
+import { askAgain } from './lesson-answers.ts';
+import { goToStep } from './lesson-moves.ts';
+import { recallAt, type LessonChange, type LessonState } from './lesson-state.ts';
 
 /** The indexes of the steps that were wrong at the first try, or whose answer was shown without one. */
 export const missedSteps = ({ section: { steps = [] }, firstTries }: LessonState): readonly number[] =>

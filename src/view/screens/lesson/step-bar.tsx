@@ -1,7 +1,8 @@
 import { useId } from 'preact/hooks';
 import { Beads } from '#ui/drawing/beads.tsx';
 import type { LessonModel } from './lesson-model.ts';
-import { isSummaryLookedUp, recallAt } from './lesson-state.ts';
+import { isSummaryLookedUp } from './lesson-moves.ts';
+import { recallAt } from './lesson-state.ts';
 import type { LessonPart } from './lesson-steps.ts';
 import styles from './lesson-screen.module.css';
 import { wrongSteps } from './second-round.ts';

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { followReturning } from '#app/follow-returning.ts';
 import type { ModelsBlock } from '#content/models.ts';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
-import { gradeOf } from '#screens/lesson/lesson-state.ts';
+import { gradeOf } from '#screens/lesson/lesson-answers.ts';
 import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
 import { deepen } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';

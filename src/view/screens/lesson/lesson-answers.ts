@@ -1,0 +1,95 @@
+/** The transitions that answer the questions of a section: its guess, steps, predictions and those in one's own words. */
+import { predictionOf } from '#content/minutes.ts';
+import type { OwnWords } from '#content/own-words.ts';
+import { majorOf } from '#content/revision.ts';
+import type { Block, Section } from '#content/section.ts';
+import type { Step } from '#content/step.ts';
+import type { Grade } from '#scheduling/memory.ts';
+import type { PendingEvent } from '#services/journal/pending-event.ts';
+import { SHOWN, without, type LessonChange, type LessonState, type StepAnswer } from './lesson-state.ts';
+import type { ReadContent } from './lesson-steps.ts';
+
+/** The second half of a section goes on storing its answers where they were before the split. */
+export const promptIn = ({ id, splitFrom }: Section, prompt: string): string => `${splitFrom ?? id}#${prompt}`;
+
+function choose(state: LessonState, prompt: string, choice: string, isRight: boolean): LessonChange {
+  return [
+    { ...state, choices: { ...state.choices, [prompt]: choice } },
+    { kind: 'promptAnswered', prompt: promptIn(state.section, prompt), choice, isRight },
+  ];
+}
+
+export const answerGuess = (state: LessonState, choice: string): LessonChange =>
+  choose(state, 'guess', choice, state.section.guess?.options.find(({ id }) => id === choice)?.isRight === true);
+
+/** The prefix keeps a step's answer apart from that of a released figure with the same id, which had other options. */
+export const promptOfStep = ({ id }: Step): string => `step:${id}`;
+
+/** A miss leaves the question open if `hasAnotherTry`. Only the first try goes into the log, so that none hides a miss. */
+export function answerStep(state: LessonState, step: Step, answer: StepAnswer, hasAnotherTry = false): LessonChange {
+  if (state.answers[step.id]) return [state];
+  const { choice } = answer;
+  const isRight = answer.isRight === true;
+  const earlier = state.misses[step.id] ?? [];
+  const next = {
+    ...withTry(state, step, answer),
+    answers: isRight || !hasAnotherTry ? { ...state.answers, [step.id]: answer } : state.answers,
+    misses: isRight ? state.misses : { ...state.misses, [step.id]: [...without(earlier, choice), choice] },
+  };
+  // Until the log has been read, nobody knows whether this is the first try.
+  if (state.firstTries[step.id] || !state.isLoaded) return [next];
+  return [next, ...firstTryLogged(state.section, step, answer)];
+}
+
+export const firstTryLogged = (
+  section: Section,
+  step: Step,
+  { choice, isRight }: StepAnswer,
+): readonly PendingEvent[] =>
+  isRight === null ? [] : [{ kind: 'promptAnswered', prompt: promptIn(section, promptOfStep(step)), choice, isRight }];
+
+/** Notes the first try of the reading, and the first of the second round. */
+function withTry(state: LessonState, { id }: Step, answer: StepAnswer): LessonState {
+  const { firstTries, secondRound, repeated } = state;
+  if (repeated.length > 0) return { ...state, secondRound: { [id]: answer.isRight === true, ...secondRound } };
+  return { ...state, firstTries: { [id]: answer, ...firstTries } };
+}
+
+export const showAnswer = (state: LessonState, step: Step): LessonState => ({
+  ...withTry(state, step, SHOWN),
+  answers: { ...state.answers, [step.id]: SHOWN },
+});
+
+export const keepDraft = (state: LessonState, { id }: Pick<Step, 'id'>, draft: string | undefined): LessonState => ({
+  ...state,
+  drafts: { ...state.drafts, [id]: draft },
+});
+
+export const askAgain = (state: LessonState, { id }: Step): LessonState => ({
+  ...state,
+  answers: { ...state.answers, [id]: undefined },
+  misses: { ...state.misses, [id]: undefined },
+  drafts: { ...state.drafts, [id]: undefined },
+});
+
+export const predictRun = (state: LessonState, block: Block, choice: string): LessonChange =>
+  choose({ ...state, awaitsVerdict: true }, block.id, choice, choice === predictionOf(block)?.answer);
+
+/** Grades the card of a question that the learner has answered in writing, by how many points the answer had. */
+export function answerInOwnWords(
+  state: LessonState,
+  { id, points }: OwnWords,
+  card: ReadContent['recallCards'][number] | undefined,
+  had: number,
+  elapsedMs: number,
+): LessonChange {
+  const chosen = choose(state, id, String(had), had === points.length);
+  const grade = gradeOf(had, points.length);
+  return card ? [...chosen, { kind: 'recallAnswered', card: card.id, major: majorOf(card), grade, elapsedMs }] : chosen;
+}
+
+/** All points are a good answer, at least half of them a hesitant one, and fewer a miss. */
+export function gradeOf(had: number, of: number): Grade {
+  if (had === of) return 'good';
+  return had >= of / 2 ? 'hard' : 'again';
+}

@@ -1,0 +1,50 @@
+/** The transitions that end a section, either through its recall prompts or by skipping it. */
+import type { EventBody } from '#progress/event.ts';
+import type { PendingEvent } from '#services/journal/pending-event.ts';
+import { idsOf, recallAt, without, type LessonChange, type LessonState } from './lesson-state.ts';
+
+/** Grades one of the section's `prompts` recall prompts. Usually this is the first grade of its card. */
+export function answerRecall(
+  state: LessonState,
+  answer: Extract<PendingEvent, { readonly kind: 'recallAnswered' }>,
+  prompts: number,
+): LessonChange {
+  const { card, grade } = answer;
+  if (state.recalled.some((each) => each.card === card)) return [state];
+  const next = { ...state, isCardShown: false, recalled: [...state.recalled, { card, grade, reversal: null }] };
+  return next.recalled.length < prompts ? [next, answer] : finishSection(next, answer);
+}
+
+export function recallSaved(state: LessonState, card: string, reversal: readonly EventBody[]): LessonState {
+  return { ...state, recalled: state.recalled.map((each) => (each.card === card ? { ...each, reversal } : each)) };
+}
+
+/** Undoes the last grade of this visit, and asks the card again. The section still counts as read. */
+export function undoRecall(state: LessonState): LessonChange {
+  const reversal = state.recalled.at(-1)?.reversal;
+  return reversal
+    ? [{ ...state, at: recallAt(state), isCardShown: false, recalled: state.recalled.slice(0, -1) }, ...reversal]
+    : [state];
+}
+
+/**
+ * Goes on after the recall prompts. On each visit, the first call also records that the section was read, in one
+ * transaction with the grade of the last recall prompt. The section shows as read once that is saved.
+ */
+export function finishSection(state: LessonState, ...answer: PendingEvent[]): LessonChange {
+  const events = state.isFinished ? answer : [...answer, { kind: 'sectionRead', ...idsOf(state) } as const];
+  const next = { ...state, at: recallAt(state) + 1, isMoved: true, isFinished: true };
+  if (events.length === 0) return [next];
+  return [{ ...next, isRead: false, markedKnown: without(state.markedKnown, state.section.id) }, ...events];
+}
+
+/** Skips the section as already known, or takes that back. */
+export function markSection(state: LessonState, isKnown: boolean): LessonChange {
+  const { id } = state.section;
+  const markedKnown = [...without(state.markedKnown, id), ...(isKnown ? [id] : [])];
+  const at = isKnown ? state.steps.length - 1 : 0;
+  return [
+    { ...state, at, isMoved: true, isRead: isKnown, markedKnown, readBefore: without(state.readBefore, id) },
+    { kind: 'sectionMarked', ...idsOf(state), isKnown },
+  ];
+}
