@@ -19,7 +19,7 @@ test('each wrong answer plays out beside its reason, and only the first try is l
     await expectFocusOn(page, plainText(why));
     await expect(page.locator('[data-verdict]')).toBeInViewport({ ratio: 1 });
     await expect(page.getByRole('img', { name: drawing!.meaning })).toBeInViewport({ ratio: 1 });
-    await expect(page.getByRole('button', { name: 'Show the answer' })).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('button', { name: 'Show answer' })).toBeInViewport({ ratio: 1 });
     await expect(page.locator('[data-right=true], figure')).toHaveCount(0);
   }
   expect(files.filter((file) => /assets\/(lesson|pictures)/.test(file))).toEqual([]);

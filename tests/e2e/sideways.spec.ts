@@ -11,7 +11,7 @@ test('a lesson and the start of a check show their main button without scrolling
   const step = await openStep(page, ({ ask }) => ask?.kind === 'choose' && ask.options.length > 2);
   await answerStep(page, step, false);
   await expect(verdictOf(page)).toBeInViewport();
-  await expect(page.getByRole('button', { name: 'Show the answer' })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('button', { name: 'Show answer' })).toBeInViewport({ ratio: 1 });
   await answerStep(page, step, true);
   await expect(verdictOf(page)).toBeInViewport();
   await expect(page.getByRole('button', { name: 'Next' })).toBeInViewport({ ratio: 1 });

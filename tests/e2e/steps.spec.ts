@@ -223,7 +223,7 @@ test('moves are made on the stage by touch, and a miss is told where it went wro
   await button(page, 'Try again').click();
   await expect(page.getByText('You have 3 moves.')).toBeVisible();
   await expect(page.locator('[data-moves] button:focus')).toBeAttached();
-  await button(page, 'Show the answer').click();
+  await button(page, 'Show answer').click();
   await expect(page.getByText(/now leads term 2/).first()).toBeVisible();
 });
 
@@ -235,7 +235,7 @@ test('a reload comes back to the same step with its miss, and the one page leads
   await page.reload();
   await expect(verdictOf(page)).toContainText('Not quite.');
   await atStep(page, 5);
-  await button(page, 'Show the answer').click();
+  await button(page, 'Show answer').click();
   await button(page, 'Ask me again').click();
   await button(page, 'Read as one page').click();
   await expect(page.getByText('Two servers in one role are called')).toBeVisible();
@@ -255,7 +255,7 @@ test('on a laptop, the picture stands beside the words', async ({ page }) => {
 
 test('the core’s step on retries leads to the storm once it is answered, and Back returns to it', async ({ page }) => {
   await openStep(page, ({ id }) => id === 'budget-must-fit');
-  await button(page, 'Show the answer').click();
+  await button(page, 'Show answer').click();
   await page.getByRole('link', { name: 'The storm that feeds itself' }).last().click();
   await expect(page).toHaveURL(/the-storm-that-feeds-itself\/$/);
   await expect(page.locator('#ten-seconds-of-stall')).toBeVisible();

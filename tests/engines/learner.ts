@@ -23,7 +23,7 @@ export async function answerFirstQuestion(screen: Screen): Promise<void> {
 /** Works through the open section, with the first answer to each question. */
 export async function readSection(screen: Screen): Promise<void> {
   await screen.waitFor('img', /^Step 1 of \d+$/);
-  for (let step = 2; !(await screen.has('button', 'Show answer')); step++) {
+  for (let step = 2; !/From memory · 1 of/i.test(await screen.text()); step++) {
     await answerStep(screen);
     await screen.tap('button', (await screen.has('button', 'On to the cards')) ? 'On to the cards' : 'Next');
     await screen.waitFor('img', new RegExp(`^Step ${step} of `));
@@ -48,14 +48,14 @@ async function answerStep(screen: Screen): Promise<void> {
       ),
     )
     .toBe(true);
-  if (await screen.has('button', 'Show the answer')) await tryFirstAnswer(screen);
+  if (await screen.has('button', 'Show answer')) await tryFirstAnswer(screen);
 }
 
 /** Gives the first answer on offer, if a tap can give one, and has the right one shown if the question stays open. */
 async function tryFirstAnswer(screen: Screen): Promise<void> {
   await screen.tapAny('[data-scene] button, [data-option] > button');
   await delay(SHORTEST_READING_MS);
-  for (const name of ['Check', 'Show the answer']) {
+  for (const name of ['Check', 'Show answer']) {
     if (!(await screen.has('button', name))) continue;
     await screen.tap('button', name);
     await delay(SHORTEST_READING_MS);

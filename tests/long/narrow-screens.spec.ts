@@ -18,7 +18,7 @@ test.describe('on a screen of 320 px, nothing scrolls sideways', () => {
           expect.soft(await overflow(page), `${id}, step ${step}`).toEqual([]);
           await answerAnyhow(page);
           expect.soft(await overflow(page), `${id}, step ${step}, answered`).toEqual([]);
-          const show = page.getByRole('button', { name: 'Show the answer', exact: true });
+          const show = page.getByRole('button', { name: 'Show answer', exact: true });
           if (await show.isVisible()) {
             await show.click();
             expect.soft(await overflow(page), `${id}, step ${step}, with its answer shown`).toEqual([]);

@@ -59,7 +59,7 @@ export const tabScenes: readonly Scene[] = [
   { name: 'learn', path: 'learn/', study: halfWay, shows: 'min left' },
   { name: 'learn-complete', path: 'learn/', study: passedAll, shows: 'You have passed every check' },
   { name: 'learn-unfolded', path: 'learn/', act: unfold, shows: 'START HERE' },
-  { name: 'module', path: 'learn/5.1/', study: asUsual, shows: 'Read: Clocks and the order of events' },
+  { name: 'module', path: 'learn/5.1/', study: asUsual, shows: /^(Start|Continue): Clocks and the order of events/ },
   { name: 'module-unfolded', path: 'learn/5.2/', act: unfold, shows: 'Print this module' },
   { name: 'module-passed', path: 'learn/5.2/', study: passedAll, shows: 'You passed this module' },
   { name: 'practise-first', path: 'practise/', shows: 'in all' },

@@ -17,7 +17,7 @@ export async function answerHook(page: Page, isRight: boolean): Promise<void> {
   await firstAnswer(page, isRight).click();
   await expectFocusOn(page, isRight ? /^Right\./ : /^Not quite\./);
   if (!isRight) {
-    await page.getByRole('button', { name: 'Show the answer', exact: true }).click();
+    await page.getByRole('button', { name: 'Show answer', exact: true }).click();
     await expectFocusOn(page, /^The answer is/);
   }
   await seeToTheEnd(page.getByRole('figure', { name: 'What happened' }));

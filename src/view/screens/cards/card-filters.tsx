@@ -11,7 +11,7 @@ import styles from './cards-screen.module.css';
 import { YourCards } from './your-cards.tsx';
 
 const stateNames: Readonly<Record<CardState, string>> = {
-  due: 'Due today',
+  due: 'For today',
   missed: 'Often missed',
   new: 'Still to start',
   started: 'In your reviews',

@@ -133,7 +133,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
                 </Button>
               ) : (
                 <Button variant="go" href={href(next ? `/learn/${module.id}/${next.id}/` : `/check/${module.id}/`)}>
-                  {next ? `Read: ${next.title}` : 'Take the check'}
+                  {next ? `${marks.get(next.id) === 'open' ? 'Continue' : 'Start'}: ${next.title}` : 'Take the check'}
                 </Button>
               )}
             </Foot>

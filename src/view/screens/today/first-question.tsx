@@ -71,7 +71,7 @@ export function FirstQuestion({ hook, start, answered, onAnswer }: FirstQuestion
   );
   const show = (
     <Button variant="quiet" onClick={() => setShown(true)}>
-      {earlier ? 'See it again' : 'Show the answer'}
+      {earlier ? 'See it again' : 'Show answer'}
     </Button>
   );
   return (

@@ -69,7 +69,7 @@ test('the filters find often missed cards and exactly the cards of today’s rev
   await open('/cards/?show=missed');
   await count('1 card');
   expect(lines()).toEqual(['Question of watch-2? Crossing · missed on 2 days · due today']);
-  await press('Due today');
+  await press('For today');
   expect(lines()).toHaveLength((await valueOf(todaysQueue(services))).entries.length);
   await press(/^Question of watch-2/);
   expect(

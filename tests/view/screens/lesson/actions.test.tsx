@@ -116,7 +116,7 @@ describe.each(markedSamples)('the marked action $kind', (sample) => {
   test('shows its answer to whoever asks for it', async () => {
     const { ask, open } = await lessonWith(sample);
     await open();
-    await reader.press('Show the answer');
+    await reader.press('Show answer');
     await hasVerdict('shown');
     for (const text of [SAMPLE_WHY, wordsOf(plainText(rightAnswerOf(ask)))]) expect(shown()).toContain(text);
     expect(screen.getByRole('button', { name: 'Next' })).toBeTruthy();

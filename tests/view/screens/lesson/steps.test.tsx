@@ -148,7 +148,7 @@ describe.each(kinds)('in the step $id,', ({ id, right, wrong, told, retry }) => 
 
   test('the answer can be shown, and the question asked again', async () => {
     await openAt(id);
-    await press('Show the answer');
+    await press('Show answer');
     await hasVerdict(new RegExp(`^The answer is: .*${why}`));
     await waitFor(() => expect(document.activeElement).toBe(verdict()));
     await again();
@@ -182,7 +182,7 @@ test('the picture and the readings follow the dial, which stays where a wrong an
   await press('Check');
   await hasVerdict(/^Not quite/);
   expect(screen.getByRole('radio', { checked: true, name: /^Wrong: ?3\sm/ })).toBe(position);
-  await press('Show the answer');
+  await press('Show answer');
   await screen.findByRole('radio', { checked: true, name: /^Right: ?4\sm/ });
   await shows('The ferry floats.');
 });
@@ -251,7 +251,7 @@ test('moves are counted, and whoever has missed the goal can have the solution s
   const list = screen.getByRole('group', { name: 'Possible moves' });
   fireEvent.click(within(list).getByRole('button', { name: (name) => name !== solution[1] }));
   await hasVerdict(/^Not quite\. The goal was out of reach after your second move/);
-  await press('Show the answer');
+  await press('Show answer');
   await waitFor(() => expect(verdict()?.textContent).toContain(solution.join('. ')));
 });
 

@@ -53,7 +53,7 @@ test('the main button leads to the first unread section, even if the log cannot 
   const services = fakeServices();
   services.breakStorage({ kind: 'lost' });
   await show(services);
-  expect(screen.getByRole('link', { name: 'Read: Two harbours' }).getAttribute('href')).toBe(
+  expect(screen.getByRole('link', { name: 'Start: Two harbours' }).getAttribute('href')).toBe(
     '/learn/9.1/two-harbours/',
   );
 });
@@ -62,6 +62,7 @@ test('each section shows whether it is open or read, and the check comes after t
   const services = await show();
   await append(services, { kind: 'sectionReached', section: 'two-harbours', module: '9.1', screen: 1 });
   expect(await screen.findByText('Next · in progress')).toBeTruthy();
+  expect(screen.getByRole('link', { name: 'Continue: Two harbours' })).toBeTruthy();
   await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
   expect(await screen.findByText('read')).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Take the check' }).getAttribute('href')).toBe('/check/9.1/');
@@ -71,5 +72,5 @@ test('an outline says that its sections are not written yet, and offers none', a
   const content = fixtureContent((fixture) => void (fixture.module.status = 'outline'));
   await show(fakeServices(content));
   expect(screen.getByText(/not written yet/)).toBeTruthy();
-  expect(screen.queryByRole('link', { name: /Read:|Take the check/ })).toBeNull();
+  expect(screen.queryByRole('link', { name: /Start:|Take the check/ })).toBeNull();
 });

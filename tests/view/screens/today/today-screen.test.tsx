@@ -86,7 +86,7 @@ test('if the log cannot be read, a learner who answers the first question still 
   services.breakStorage({ kind: 'denied' });
   const { container } = await show();
   tap('Yes');
-  tap('Show the answer');
+  tap('Show answer');
   expect(focused()).toBe('The answer is “Nobody knows”. There was fog.');
   expect(await screen.findByRole('figure', { name: 'What happened' })).toBeTruthy();
   expect(container.querySelector('[data-visitor=first]')).toBeTruthy();

@@ -107,7 +107,7 @@ function OpenFoot({ exits: { onBack, onSkipSection, onOnePage }, confirm, mistak
       {quiet('Back', onBack)}
       {quiet('Skip section', onSkipSection)}
       {!confirm && !mistake && quiet('Read as one page', onOnePage)}
-      {quiet('Show the answer', onShowAnswer)}
+      {quiet('Show answer', onShowAnswer)}
       {confirm && <div class={css.main}>{confirm}</div>}
     </div>
   );
