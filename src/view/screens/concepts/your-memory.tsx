@@ -9,6 +9,7 @@ import type { ConceptState } from './concept-model.ts';
 export function YourMemory({ state: { cards, today } }: { readonly state: ConceptState }) {
   const histories = cards.filter(({ status }) => status.kind === 'learning').map(({ history }) => history);
   const curve = recallCurve(histories, today);
+  const toStart = cards.filter(({ card, status }) => status.kind === 'new' && !card.isDeeper).length;
   return (
     <section class="stack">
       <h2>Your memory</h2>
@@ -21,6 +22,13 @@ export function YourMemory({ state: { cards, today } }: { readonly state: Concep
           </p>
           <CurveChart curve={curve} />
           <p class="quiet">Each dot is a review, and the dashed line is the forecast.</p>
+          {toStart > 0 && (
+            <p class="quiet">
+              How long your memory lasts is worked out over all cards of the concept, so it stays shorter while you have{' '}
+              {counted(toStart, 'card')} still to start. That includes cards which a newer version of the course has
+              added.
+            </p>
+          )}
         </>
       ) : (
         <p class="quiet">Your forgetting curve will appear here once you have answered one of this concept’s cards.</p>

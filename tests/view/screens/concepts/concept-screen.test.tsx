@@ -141,3 +141,16 @@ test('after the first grade, the page shows how long the memory lasts and how it
   await screen.findByText(/about 100 % today\. Without a review, it would be 81 % in 7 days/);
   expect(screen.getByRole('link', { name: /^Your memory/ }).textContent).toContain('a few hours');
 });
+
+test('the page says that cards which are still to start shorten the memory, until all are started', async () => {
+  const services = await show();
+  const cards = (await services.content.deck()).cards.filter(
+    ({ concept, isDeeper }) => concept === 'crossing' && !isDeeper,
+  );
+  const start = async (id: string) =>
+    append(services, cardGraded(await valueOf(previewGrades(services, id, 1)), 'good', 'review', 0));
+  await start(cards[0]!.id);
+  await screen.findByText(new RegExp(`shorter while you have ${cards.length - 1} cards? still to start`));
+  for (const { id } of cards.slice(1)) await start(id);
+  await waitFor(() => expect(screen.queryByText(/still to start/)).toBeNull());
+});
