@@ -79,10 +79,13 @@ export function filteredQueue(list: CardList, filter: CardFilter, found = filter
  */
 function countIntroduced(list: CardList, filter: CardFilter, found: ReadonlySet<string>): number {
   const { cards, queue } = list;
+  const introduced = cards.filter(({ card }) => queue.rows.get(card.id)?.introducedDay === queue.today);
+  const inScope = new Set(filterCards({ ...list, cards: introduced }, { ...filter, q: '', show: '' }));
+  const outside = introduced.filter((listed) => !inScope.has(listed));
+  // This runs for each key that is typed into the search, and naming the decks of thousands of cards is slow.
+  if (outside.length === 0) return inScope.size;
   const deckKeyOf = ({ card }: CardList['cards'][number]): string =>
     isOwnCardId(card.id) ? `own ${deckOf(card)}` : '';
   const decks = new Set(cards.filter(({ card }) => found.has(card.id)).map(deckKeyOf));
-  const introduced = cards.filter(({ card }) => queue.rows.get(card.id)?.introducedDay === queue.today);
-  const inScope = new Set(filterCards({ ...list, cards: introduced }, { ...filter, q: '', show: '' }));
-  return introduced.filter((listed) => inScope.has(listed) || decks.has(deckKeyOf(listed))).length;
+  return inScope.size + outside.filter((listed) => decks.has(deckKeyOf(listed))).length;
 }
