@@ -25,6 +25,7 @@ const plainNames = {
   typedWords: 'quorum.typed',
   ownWords: 'quorum.own-words',
   cramRounds: 'quorum.cram-rounds',
+  labRun: 'quorum.lab-run',
   installDismissed: 'quorum.install-dismissed',
   reminderDismissed: 'quorum.reminder-dismissed',
   reminderHour: 'quorum.reminder-hour',

@@ -5,6 +5,7 @@ import { catalog } from '#protocols/catalog.ts';
 import { useServices } from '#services/services.ts';
 import { useMedia } from '#ui/layout/use-media.ts';
 import { Workspace } from './workspace.tsx';
+import { settingsOnArrival, useKeptRun } from './kept-run.ts';
 import { createLabModel, type LabModel } from './lab-model.ts';
 import { settingsIn } from './settings-link.ts';
 import { guideOf } from '#lab/guides/guides.ts';
@@ -27,7 +28,7 @@ export function Lab({ onProtocol }: LabProps) {
         Promise.all(Object.values(catalog).map((entry) => entry())),
         content.whatIfs(),
       ]);
-      const given = settingsIn(navigation.address().fragment);
+      const given = settingsOnArrival(navigation);
       const model = createLabModel(entries, given);
       const question = whatIfs.find(({ id }) => id === given?.ask);
       if (question) model.ask(question);
@@ -38,6 +39,7 @@ export function Lab({ onProtocol }: LabProps) {
     load().catch(() => setUnavailable(true));
   }, []);
   useSettingsInAddress(loaded?.model);
+  useKeptRun(loaded?.model);
   const name = loaded ? nameOf(loaded.model) : undefined;
   useEffect(() => onProtocol(name), [name]);
   if (isUnavailable) return <p>The protocols are not on this device, and there is no network to fetch them.</p>;

@@ -1,0 +1,43 @@
+/**
+ * The address names only the set-up, because a run changes in every frame. So the tab keeps a link to the moment at
+ * which the reader left the lab, and the browser's buttons or a reload lead there again.
+ */
+import { useLayoutEffect } from 'preact/hooks';
+import type { LabSettings } from '#lab/settings.ts';
+import { linkText } from '#lab/settings-text.ts';
+import { keepText, keptText } from '#services/device/kept-text.ts';
+import type { EntryKey, NavigationService } from '#services/device/navigation-service.ts';
+import { useServices } from '#services/services.ts';
+import { onWindowEvents } from '#ui/layout/window-event.ts';
+import type { LabModel } from './lab-model.ts';
+import { settingsIn } from './settings-link.ts';
+
+/** A link opens a new entry of the history, which does not have this mark, so it always gives its own run. */
+const HAS_RUN: EntryKey<boolean> = { name: 'hasLabRun' };
+
+/** The run that the reader has left in this entry of the history, or else the one that the address names. */
+export function settingsOnArrival(navigation: NavigationService): LabSettings | undefined {
+  const named = settingsIn(navigation.address().fragment);
+  if (named === undefined || navigation.entryState(HAS_RUN) !== true) return named;
+  const [setUp, moment = ''] = (keptText('sessionStorage', 'labRun') ?? '').split(' ');
+  return setUp === linkText(named) ? settingsIn(moment) : named;
+}
+
+export function useKeptRun(model: LabModel | undefined): void {
+  const { navigation } = useServices();
+  const settings = model?.settings.value;
+  useLayoutEffect(() => {
+    if (settings && !navigation.entryState(HAS_RUN)) navigation.setEntryState(HAS_RUN, true);
+  }, [settings]);
+  useLayoutEffect(() => {
+    if (!model) return undefined;
+    const keep = (): void =>
+      void keepText('sessionStorage', 'labRun', `${linkText(model.settings.peek())} ${linkText(model.settingsHere())}`);
+    // A phone may discard a hidden tab without any further event.
+    const stop = onWindowEvents({ pagehide: keep, visibilitychange: keep });
+    return () => {
+      stop();
+      keep();
+    };
+  }, [model]);
+}
