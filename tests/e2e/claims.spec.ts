@@ -65,7 +65,7 @@ test('in a possible round the same tap is wrong, the first step is shown, and no
   await button(page, 'B: voted for A').tap();
   await expect(verdict(page)).toBeFocused();
   await expect(verdict(page)).toHaveText(/^No, it can be done\. That vote is only in the server’s memory/);
-  await button(page, 'Show me the first step').click();
+  await button(page, 'Show me one move').click();
   await expect(page.locator('[data-inbox=B]')).toHaveAttribute('data-shown', 'true');
   await tapMessage(page, 'Deliver');
   await tapMessage(page, 'Deliver');

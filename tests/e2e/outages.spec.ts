@@ -97,7 +97,7 @@ test('an outage is heard step by step, and its card returns in the next review',
   await open(page, 'review/');
   await expect(openCard(page)).toContainText('none of your alerts fires');
   await press(page, 'Show answer');
-  await page.getByRole('link', { name: 'Where it is taught' }).click();
+  await page.getByRole('link', { name: 'Show me where' }).click();
   await expect(page.getByText(/^Retries multiply the load/)).toBeInViewport();
 });
 

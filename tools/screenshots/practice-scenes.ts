@@ -126,7 +126,7 @@ export const practiceScenes: readonly Scene[] = [
     path: 'review/',
     study: asUsual,
     act: (page) => press(page, 'Show answer'),
-    shows: 'Where it is taught',
+    shows: 'Show me where',
   },
   {
     name: 'review-figure',
@@ -141,7 +141,7 @@ export const practiceScenes: readonly Scene[] = [
       await press(page, 'Show answer');
       await page.getByRole('group', { name: 'Card' }).getByRole('img').waitFor();
     },
-    shows: 'Where it is taught',
+    shows: 'Show me where',
   },
   {
     name: 'review-card-menu',

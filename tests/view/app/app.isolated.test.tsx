@@ -191,9 +191,9 @@ test('a lesson that was opened from a review leads back to the card as the learn
   await start('/review/');
   fireEvent.click(await screen.findByRole('button', { name: 'Show answer' }));
   const card = screen.getByRole('group', { name: 'Card' }).textContent;
-  const lesson = (await screen.findByRole<HTMLAnchorElement>('link', { name: 'Where it is taught' })).href;
+  const lesson = (await screen.findByRole<HTMLAnchorElement>('link', { name: 'Show me where' })).href;
   const review = history.state;
-  follow('Where it is taught');
+  follow('Show me where');
   await screen.findByRole('button', { name: 'Back to the review' });
   // A footnote that the learner taps in the lesson adds an entry to the history, but the way back must still work.
   history.pushState(null, '', '#source-harbour-1999');

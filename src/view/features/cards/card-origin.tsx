@@ -36,7 +36,7 @@ export function CardOrigin({ card, row, sources, isShown, onLeave }: CardOriginP
       {isEdited && <p>You have edited this card.</p>}
       <div class={styles.links}>
         <a href={href(path)} onClick={onLeave}>
-          Where it is taught
+          Show me where
         </a>
         {cited.length > 0 && (
           <details>

@@ -125,7 +125,7 @@ function PausedDiagram({ model, progress: { setUp, run, count } }: HistoryPartPr
           onInput={(event) => model.seek(Number(event.currentTarget.value))}
         />
         <Button variant="quiet" isPressed={isText} onClick={() => setText(!isText)}>
-          Diagram as text
+          As text
         </Button>
       </div>
     </>

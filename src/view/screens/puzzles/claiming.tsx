@@ -50,7 +50,7 @@ export function Claiming({ model, roundInPlay: { game, round }, claim, onWatch, 
   };
   const pointing: Pointing = { missed: miss?.words, onPoint: answer };
   const isRefuted = miss !== null && !isClaimRight(round);
-  const wayBack = isRefuted ? 'Show me the first step' : 'Back to the board';
+  const wayBack = isRefuted ? 'Show me one move' : 'Back to the board';
   return (
     <>
       <Goal round={round} note="A good try ends here." />

@@ -79,7 +79,7 @@ test('in a possible round, the claim ends with the first step, and the round wit
   await press('Impossible');
   await press(/^Shop: charged/);
   await waitFor(() => expect(focused()).toBe('No, it can be done. That fact decides nothing.'));
-  await press('Show me the first step');
+  await press('Show me one move');
   await screen.findAllByText('A good next move: Customer pays 20.');
   for (const move of [/^Customer pays 20/, /reaches Shop/, /times out/]) await press(move);
   await screen.findByText(/It counts as solved with help/);
@@ -91,7 +91,7 @@ test('a player who has gone astray is led back to where the goal was in reach', 
   for (const move of [/^Customer pays 20/, /reaches Shop/, /reaches Customer/]) await press(move);
   await press('Impossible');
   await press('No message can be lost');
-  await press('Show me the first step');
+  await press('Show me one move');
   await waitFor(() => expect(services.searches.paths).toHaveLength(1));
   services.searches.paths[0]?.end({ kind: 'lost', openUntil: 2 });
   await press('Go back to before move 3');

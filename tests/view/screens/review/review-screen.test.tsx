@@ -78,7 +78,7 @@ test('the answer is hidden until the learner asks for it, and then each grade bu
   expect(screen.getByRole('button', { name: /^Again soon/ })).toBeTruthy();
   for (const word of ['Hard', 'Good', 'Easy'])
     expect(screen.getByRole('button', { name: new RegExp(`^${word} (tomorrow|in \\d+ (days|weeks))`) })).toBeTruthy();
-  expect((await screen.findByRole('link', { name: 'Where it is taught' })).getAttribute('href')).toBe(
+  expect((await screen.findByRole('link', { name: 'Show me where' })).getAttribute('href')).toBe(
     '/learn/9.1/two-harbours/#two-are-enough',
   );
 });
