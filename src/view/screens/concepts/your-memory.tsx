@@ -1,12 +1,13 @@
 import { counted } from '#base/counted.ts';
 import { recallCurve, type RecallCurve, type RecallPoint } from '#scheduling/recall-curve.ts';
 import chart from '#ui/charts/chart.module.css';
+import { lengthWords } from '#features/memory/memory-words.ts';
 import { dateWords } from '#features/words/date-words.ts';
 import { percent } from './card-status.ts';
 import type { ConceptState } from './concept-model.ts';
 
 /** How the cards of a concept have faded and been refreshed, and how they would fade from now on. */
-export function YourMemory({ state: { cards, today } }: { readonly state: ConceptState }) {
+export function YourMemory({ state: { cards, memory, today } }: { readonly state: ConceptState }) {
   const histories = cards.filter(({ status }) => status.kind === 'learning').map(({ history }) => history);
   const curve = recallCurve(histories, today);
   const toStart = cards.filter(({ card, status }) => status.kind === 'new' && !card.isDeeper).length;
@@ -24,9 +25,9 @@ export function YourMemory({ state: { cards, today } }: { readonly state: Concep
           <p class="quiet">Each dot is a review, and the dashed line is the forecast.</p>
           {toStart > 0 && (
             <p class="quiet">
-              How long your memory lasts is worked out over all cards of the concept, so it stays shorter while you have{' '}
-              {counted(toStart, 'card')} still to start. That includes cards which a newer version of the course has
-              added.
+              Your memory of the concept lasts {lengthWords(memory.days)}. That figure also counts{' '}
+              {counted(toStart, 'card')} of the core sections that you have not started, so it can fall when a newer
+              version of the course adds cards.
             </p>
           )}
         </>

@@ -150,7 +150,9 @@ test('the page says that cards which are still to start shorten the memory, unti
   const start = async (id: string) =>
     append(services, cardGraded(await valueOf(previewGrades(services, id, 1)), 'good', 'review', 0));
   await start(cards[0]!.id);
-  await screen.findByText(new RegExp(`shorter while you have ${cards.length - 1} cards? still to start`));
+  await screen.findByText(
+    new RegExp(`lasts a few hours. That figure also counts ${cards.length - 1} cards? of the core`),
+  );
   for (const { id } of cards.slice(1)) await start(id);
-  await waitFor(() => expect(screen.queryByText(/still to start/)).toBeNull());
+  await waitFor(() => expect(screen.queryByText(/That figure also counts/)).toBeNull());
 });
