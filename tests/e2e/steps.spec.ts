@@ -277,3 +277,14 @@ test('Today counts to the open step, even if that shares its saved screen with e
   await open(page, '');
   await expect(page.getByRole('img', { name: new RegExp(`^Step ${at + 1} of`) })).toBeVisible();
 });
+
+test('on a laptop, a step that fits does not make the page scroll', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await open(page, 'learn/5.1/the-second-machine/');
+  await atStep(page, 1);
+  const height = () => page.evaluate(() => document.documentElement.scrollHeight);
+  expect(await height()).toBe(800);
+  await button(page, 'Show answer').click();
+  await expect(button(page, 'Next')).toBeVisible();
+  expect(await height()).toBe(800);
+});
