@@ -35,6 +35,12 @@ export const cardsScreen: Screen<TrackIndex> = {
   View: CardsView,
 };
 
+/** What an empty list says, by the query of its filter. */
+const emptyTitles: Readonly<Record<string, string>> = {
+  '?from=mine': 'You have no cards of your own yet',
+  '?show=due': 'No cards are left in today’s review',
+};
+
 function CardsView({ data: { modules } }: { readonly data: TrackIndex }) {
   const { navigation } = useServices();
   const model = useWatched(createCardsModel);
@@ -95,7 +101,7 @@ function CardsView({ data: { modules } }: { readonly data: TrackIndex }) {
           )}
           {list && found.length === 0 && (
             <EmptyState
-              title={query === '?from=mine' ? 'You have no cards of your own yet' : 'No card matches'}
+              title={emptyTitles[query] ?? 'No card matches'}
               action={<Button onClick={() => change(noFilter)}>Show all cards</Button>}
             />
           )}

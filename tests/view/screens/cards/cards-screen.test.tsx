@@ -77,6 +77,11 @@ test('the filters find often missed cards and exactly the cards of today’s rev
   ).not.toEqual([]);
 });
 
+test('the filter for today says so if the review has no cards', async () => {
+  await open('/cards/?show=due');
+  expect(await screen.findByText('No cards are left in today’s review')).toBeTruthy();
+});
+
 test('a new card says what is missing, survives a closed dialog, and is asked in the review as plain text', async () => {
   await open('/cards/');
   await press('New card');
