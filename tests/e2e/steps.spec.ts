@@ -280,7 +280,7 @@ test('Today counts to the open step, even if that shares its saved screen with e
 
 test('on a laptop, a step that fits does not make the page scroll', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
-  await open(page, 'learn/5.1/the-second-machine/');
+  await open(page, 'learn/5.1/two-machines-is-enough/');
   await atStep(page, 1);
   const height = () => page.evaluate(() => document.documentElement.scrollHeight);
   expect(await height()).toBe(800);

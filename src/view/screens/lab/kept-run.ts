@@ -33,10 +33,12 @@ export function useKeptRun(model: LabModel | undefined): void {
     if (!model) return undefined;
     const keep = (): void =>
       void keepText('sessionStorage', 'labRun', `${linkText(model.settings.peek())} ${linkText(model.settingsHere())}`);
+    const stop = onWindowEvents({ pagehide: keep });
     // A phone may discard a hidden tab without any further event.
-    const stop = onWindowEvents({ pagehide: keep, visibilitychange: keep });
+    document.addEventListener('visibilitychange', keep);
     return () => {
       stop();
+      document.removeEventListener('visibilitychange', keep);
       keep();
     };
   }, [model]);
