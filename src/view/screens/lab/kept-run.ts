@@ -17,10 +17,10 @@ const HAS_RUN: EntryKey<boolean> = { name: 'hasLabRun' };
 
 /** The run that the reader has left in this entry of the history, or else the one that the address names. */
 export function settingsOnArrival(navigation: NavigationService): LabSettings | undefined {
-  const named = settingsIn(navigation.address().fragment);
-  if (named === undefined || navigation.entryState(HAS_RUN) !== true) return named;
+  const { fragment } = navigation.address();
   const [setUp, moment = ''] = (keptText('sessionStorage', 'labRun') ?? '').split(' ');
-  return setUp === linkText(named) ? settingsIn(moment) : named;
+  const isReturn = navigation.entryState(HAS_RUN) === true && setUp === fragment;
+  return settingsIn(isReturn ? moment : fragment);
 }
 
 export function useKeptRun(model: LabModel | undefined): void {
