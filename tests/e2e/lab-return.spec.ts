@@ -51,6 +51,19 @@ test('a link to the same set-up starts at its own moment', async ({ page }) => {
   await expect(moment(page)).toHaveText(/move 0$/);
 });
 
+test('a link that changes only the fragment starts at its own moment too', async ({ page }) => {
+  await open(page, 'lab/#protocol=raft&size=5&seed=3');
+  await play(page);
+  const link = page.url();
+  await page.reload();
+  await expect(labNode(page, 'E')).toBeVisible();
+  await page.goto(link.replace('size=5', 'size=3'));
+  await expect(labNode(page, 'E')).toBeHidden();
+  await page.goto(link);
+  await expect(labNode(page, 'E')).toBeVisible();
+  await expect(moment(page)).toHaveText(/move 0$/);
+});
+
 test('a reload keeps the moment that a link has led to', async ({ page }) => {
   await open(page, 'lab/#protocol=raft&size=5&seed=3&time=900');
   await expect(moment(page)).toHaveText(/900/);

@@ -1,16 +1,14 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import type { WhatIf } from '#content/what-if.ts';
 import { labScreen } from '#screens/lab/lab-screen.tsx';
 import { settingsIn } from '#screens/lab/settings-link.ts';
 import { firstSettings } from '#lab/settings.ts';
+import { arriveAt } from '#tests/support/arrive-at.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
-beforeEach(() => {
-  location.hash = '';
-});
 afterEach(() => {
   cleanup();
   vi.restoreAllMocks();
@@ -55,7 +53,7 @@ const whatIf: WhatIf = {
 };
 
 async function open(link = '', question = whatIf) {
-  location.hash = link;
+  arriveAt(link);
   const services = fakeServices({ ...fixtureContent(), whatIfs: async () => ({ whatIfs: [question] }) });
   await renderScreen(labScreen, {}, services);
   await screen.findByRole('button', { name: 'Set-up' });

@@ -5,12 +5,11 @@ import { conceptScreen } from '#screens/concepts/concept-screen.tsx';
 import { labScreen } from '#screens/lab/lab-screen.tsx';
 import { referenceScreen } from '#screens/reference/reference-screen.tsx';
 import { soundReferencePage } from '#tests/authoring/sound-reference-page.ts';
+import { arriveAt } from '#tests/support/arrive-at.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
-beforeEach(() => {
-  location.hash = '';
-});
+beforeEach(() => arriveAt(''));
 afterEach(cleanup);
 
 const content = fixtureContent(({ referencePages }) => {
@@ -73,7 +72,7 @@ test('the link of a rule opens the lab without that rule, and the lab links back
   await open();
   const link = hrefOf('See it in the lab') ?? '';
   cleanup();
-  location.hash = link.slice(link.indexOf('#'));
+  arriveAt(link);
   await renderScreen(labScreen, {}, fakeServices(content));
   fireEvent.click(await screen.findByRole('button', { name: 'Set-up' }));
   expect(screen.getByLabelText<HTMLSelectElement>('Rules').value).toBe('participantAbortsAlone');
