@@ -101,8 +101,10 @@ test('the last release syncs pairs and rows, and what it imports is found again'
     await apply(page);
     await open(page, 'cards/import/');
     await choose(page, 'locks.md', locks('lock'));
-    await expect(headline(page)).toHaveText('Found 2 cards: 1 new and 1 unchanged.');
+    await expect(headline(page)).toHaveText('Found 2 cards: 1 new or reworded and 1 unchanged.');
     await expect(button(page, 'Import 1 card')).toBeDisabled();
+    await page.getByRole('radio', { name: 'No, it is another deck' }).check();
+    await expect(headline(page)).toHaveText('Found 2 cards: 1 new and 1 unchanged.');
     await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
     await expect(headline(page)).toHaveText('Found 2 cards: 1 changed and 1 unchanged.');
     await apply(page);

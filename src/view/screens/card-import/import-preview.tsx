@@ -40,9 +40,11 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
   const schedules = useMemo(() => schedulesOf(chosen), [chosen]);
   const pictures = useMemo(() => imagesOfPlan(chosen, preview.images).length, [chosen]);
   const { updated, kept } = useMemo(() => countCards(chosen.texts), [chosen]);
-  const found = useMemo(() => previewWords(plan, remarks.filter(isLeftOut).length, source), [plan]);
-  const unmatched = unmatchedOf(step).flatMap(({ cards }) => cards).length;
   const isUnanswered = plan.doubt !== undefined && model.choices.value.continues === undefined;
+  // Without an answer, every reworded card would be added a second time.
+  const awaitsAnswer = isUnanswered && plan.doubt.reworded > 0;
+  const found = useMemo(() => previewWords(plan, remarks.filter(isLeftOut).length, source, awaitsAnswer), [plan]);
+  const unmatched = unmatchedOf(step).flatMap(({ cards }) => cards).length;
   const changesGaps = plan.texts.some(({ mine, outcome }) => mine && outcome.edit?.texts?.['prompt']?.includes('{{c'));
   const [startsOpen] = useState(plan.texts.length === 0);
   return (
@@ -101,7 +103,7 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
       )}
       {!guesses && <FileChoices model={model} step={step} />}
       <PreviewCards step={step} />
-      <PreviewFoot model={model} step={step} plan={final} />
+      <PreviewFoot model={model} step={step} plan={final} awaitsAnswer={awaitsAnswer} />
     </>
   );
 }

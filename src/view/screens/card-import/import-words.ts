@@ -201,15 +201,22 @@ export function lossWords(
 export const shortened = (text: string, length: number): string =>
   text.length > length ? `${text.slice(0, length).replace(/[\ud800-\udbff]$/, '')}…` : text;
 
-export function previewWords({ texts }: ImportPlan, leftOutRows: number, { kind }: Source): string {
+/** While the preview awaits the learner's answer, the plan holds the cards that look reworded among the new ones. */
+export function previewWords(
+  { texts }: ImportPlan,
+  leftOutRows: number,
+  { kind }: Source,
+  awaitsAnswer: boolean,
+): string {
   const total = texts.reduce((sum, { cards }) => sum + cards, 0);
   const { added, restored, updated, unchanged, kept, deleted } = countCards(texts.filter(({ conflict }) => !conflict));
   const rows =
     leftOutRows === 0 ? '' : ` ${counted(leftOutRows, `${units[kind]} is`, `${units[kind]}s are`)} left out.`;
   if (total === 0) return `Found no cards to import.${rows}`;
-  if (total === added) return `Found ${counted(added, 'new card')}.${rows}`;
+  const unknown = awaitsAnswer ? 'new or reworded' : 'new';
+  if (total === added) return `Found ${counted(added, `${unknown} card`)}.${rows}`;
   const parts = Object.entries({
-    new: added,
+    [unknown]: added,
     'that you had removed': restored,
     changed: updated,
     unchanged,

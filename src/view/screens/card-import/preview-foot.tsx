@@ -12,12 +12,11 @@ interface PreviewFootProps {
   readonly step: PreviewStep;
   /** With all of the learner's choices. */
   readonly plan: ImportPlan;
+  readonly awaitsAnswer: boolean;
 }
 
-export function PreviewFoot({ model, step, plan }: PreviewFootProps) {
+export function PreviewFoot({ model, step, plan, awaitsAnswer }: PreviewFootProps) {
   const isBusy = useComputed(() => model.work.value !== null).value;
-  // Without an answer, every reworded card would be added a second time.
-  const awaitsAnswer = model.choices.value.continues === undefined && (plan.doubt?.reworded ?? 0) > 0;
   const label = labelOf(plan);
   return (
     <Foot>
