@@ -1,7 +1,37 @@
 // `node build/run.mjs build/<command>.ts` runs a command that is written in TypeScript, which Node 20 cannot do itself.
 // The file has to export `main(root)`, which returns the exit code or a promise of it.
-import { resolve } from 'node:path';
-import { runnerImport } from 'vite';
+import { randomUUID } from 'node:crypto';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { build } from 'vite';
 
-const { module } = await runnerImport(resolve(process.argv[2]), { configFile: false, logLevel: 'error' });
-process.exitCode = await module.main(process.cwd());
+const project = dirname(import.meta.dirname);
+// One bundle loads many times faster than hundreds of modules. It lies inside node_modules, so that it finds the packages,
+// and its name is random, because commands in containers or namespaces can have the same process id.
+const bundle = join(project, `node_modules/.cache/quorum-command-${randomUUID()}.mjs`);
+
+/** Each module keeps its own place in `import.meta`, because many of them look for files beside themselves. */
+const ownPlaces = {
+  name: 'quorum:own-places',
+  transform: {
+    filter: { code: /import\.meta\.(dirname|url)/ },
+    handler: (code, file) =>
+      code
+        .replaceAll('import.meta.dirname', () => JSON.stringify(dirname(file)))
+        .replaceAll('import.meta.url', () => JSON.stringify(pathToFileURL(file).href)),
+  },
+};
+
+const { output } = await build({
+  root: project,
+  configFile: false,
+  envDir: false,
+  logLevel: 'error',
+  plugins: [ownPlaces],
+  build: { ssr: resolve(process.argv[2]), write: false, rolldownOptions: { output: { codeSplitting: false } } },
+});
+mkdirSync(dirname(bundle), { recursive: true });
+writeFileSync(bundle, output[0].code);
+const { main } = await import(pathToFileURL(bundle).href).finally(() => rmSync(bundle));
+process.exitCode = await main(process.cwd());
