@@ -53,14 +53,8 @@ function spreadIssues({ module, items }: CourseModule, keyConcepts: readonly str
 
 function guessIssues({ module, items }: CourseModule, known: Known): readonly ContentIssue[] {
   const bank = items.map((item) => item.value);
-  const textsTaughtWith = (item: Item) => {
-    const place = item.teaches.split('#')[0] ?? '';
-    return [...known.paragraphs.values()]
-      .filter((paragraph) => paragraph.ref.startsWith(`${place}#`))
-      .flatMap((paragraph) => paragraph.texts);
-  };
   const longest = longestIsRightShare(bank) ?? 0;
-  const likesFamiliar = likesFamiliarWords(textsTaughtWith);
+  const likesFamiliar = likesFamiliarWords(wordsTaughtWith(known));
   const guessers = [
     { picks: 'the longest option', strategy: likesLongOptions, below: lengthGuessBelow },
     { picks: 'the shortest option', strategy: opposite(likesLongOptions), below: lengthGuessBelow },
@@ -86,6 +80,19 @@ function guessIssues({ module, items }: CourseModule, known: Known): readonly Co
       return issueIf(score >= below, module, '', reason);
     }),
   ];
+}
+
+/** The words of the section or page that teaches an item. They are gathered once for all the items that it teaches. */
+function wordsTaughtWith({ paragraphs }: Known): (item: Item) => ReadonlySet<string> {
+  const byPlace = new Map<string, ReadonlySet<string>>();
+  return ({ teaches }) => {
+    const place = `${teaches.split('#')[0]}#`;
+    const words =
+      byPlace.get(place) ??
+      meaningfulWords([...paragraphs.values()].flatMap(({ ref, texts }) => (ref.startsWith(place) ? texts : [])));
+    byPlace.set(place, words);
+    return words;
+  };
 }
 
 /** If two questions share more than this part of their words, we treat them as the same question. */
@@ -119,16 +126,20 @@ function repeatIssues(module: CourseModule, known: Known): readonly ContentIssue
       .slice(0, index)
       .filter((other) => other.value.id !== item.value.twin?.id)
       .map((other): Asked => ({ where: `the item ${other.value.id}`, prompt: other.value.prompt }));
-    const isLike = (least: number) => (asked: Asked) =>
-      likeness(words.get(asked.prompt), words.get(item.value.prompt)) >= least;
+    const own = words.get(item.value.prompt);
+    const isLike = (least: number) => (asked: Asked) => isAlike(least, words.get(asked.prompt), own);
     const repeated = inReading.find(isLike(sameQuestion)) ?? inBank.find(isLike(sameItem));
     return repeated === undefined ? [] : [issueAt(item, 'prompt', `it asks the same as ${repeated.where}`)];
   });
 }
 
-/** The number of shared words divided by the number of words in either text, from 0 to 1. */
-function likeness(ones: ReadonlySet<string> = new Set(), others: ReadonlySet<string> = new Set()): number {
-  const shared = [...ones].filter((word) => others.has(word)).length;
-  const all = ones.size + others.size - shared;
-  return all === 0 ? 0 : shared / all;
+/** Whether the shared words are at least this part of the words in either text. */
+function isAlike(
+  least: number,
+  ones: ReadonlySet<string> = new Set(),
+  others: ReadonlySet<string> = new Set(),
+): boolean {
+  let shared = 0;
+  for (const word of ones) if (others.has(word)) shared++;
+  return shared > 0 && shared / (ones.size + others.size - shared) >= least;
 }

@@ -34,14 +34,10 @@ export const opposite =
 export const likesLongOptions: GuessingStrategy = (option) => plainText(option.text).length;
 
 /** Picks the option that shares the most words with the text that teaches it. */
-export function likesFamiliarWords(textsTaughtWith: (item: Item) => readonly string[]): GuessingStrategy {
-  const heard = new Map<Item, ReadonlySet<string>>();
-  return (option, item) => {
-    const words = heard.get(item) ?? meaningfulWords(textsTaughtWith(item));
-    heard.set(item, words);
-    return [...meaningfulWords([option.text])].filter((word) => words.has(word)).length;
-  };
-}
+export const likesFamiliarWords =
+  (wordsTaughtWith: (item: Item) => ReadonlySet<string>): GuessingStrategy =>
+  (option, item) =>
+    [...meaningfulWords([option.text])].filter((word) => wordsTaughtWith(item).has(word)).length;
 
 /**
  * The share of items in which no option is longer than the right one, or `null` if there are no items with a single

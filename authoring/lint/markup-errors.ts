@@ -14,12 +14,12 @@ const leftovers: readonly (readonly [RegExp, string])[] = [
   [/^#+ |^- |\n/m, 'headings, dashes and line breaks are not understood'],
 ];
 
-export function markupErrors(text: string): readonly string[] {
-  const plain = markupNodes(text).flatMap((node) => (node.kind === 'text' ? [node.text] : []));
-  return leftovers.filter(([pattern]) => plain.some((each) => pattern.test(each))).map(([, reason]) => reason);
-}
+export const markupErrors = (text: string, nodes = markupNodes(text)): readonly string[] =>
+  leftovers
+    .filter(([pattern]) => nodes.some((node) => node.kind === 'text' && pattern.test(node.text)))
+    .map(([, reason]) => reason);
 
 export const markupIsBalanced: Rule = (course) =>
   allTexts(course)
     .filter((text) => text.isMarkup)
-    .flatMap((text) => markupErrors(text.value).map((reason) => issueAt(text, '', reason)));
+    .flatMap((text) => markupErrors(text.value, text.nodes).map((reason) => issueAt(text, '', reason)));

@@ -1,6 +1,5 @@
 import { allCards, allItems, allSections, itemsOf, sectionsOf, type Course, type CourseModule } from '../course.ts';
 import { type ContentIssue, type Located, issueAt } from '../issue.ts';
-import { markupNodes } from '#content/markup.ts';
 import { blocksOf } from '#content/minutes.ts';
 import { allBlocks } from '../paragraphs.ts';
 import type { Section } from '#content/section.ts';
@@ -180,7 +179,7 @@ function linkReferences(course: Course, known: Known): readonly ContentIssue[] {
   const sections = new Set(allSections(course).map(({ value }) => `${value.module}/${value.id}`));
   return allTexts(course).flatMap((text) => {
     if (!text.isMarkup) return [];
-    return markupNodes(text.value).flatMap((node) => {
+    return text.nodes.flatMap((node) => {
       if (node.kind === 'concept') return unresolved(text, '', node.concept, known.concepts, 'concept');
       if (node.kind === 'section') return unresolved(text, '', node.section, sections, 'section');
       return node.kind === 'citation' ? unresolved(text, '', node.source, known.sources, 'source') : [];

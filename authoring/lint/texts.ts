@@ -2,9 +2,12 @@ import * as z from 'zod';
 import { card } from '#content/card.ts';
 import { allCards, allItems, allSections, type Course } from '../course.ts';
 import { schemaOfOutage } from '../earlier-formats/outage-file.ts';
-import { partAt, type Located } from '../issue.ts';
+import type { Located } from '../issue.ts';
+import { joinedPath } from '../json-path.ts';
+import { remembered } from '../remembered.ts';
 import { designText } from '#content/design.ts';
 import { markup } from '#content/ids.ts';
+import { markupNodes, type MarkupNode } from '#content/markup.ts';
 import { item } from '#content/item.ts';
 import { puzzle } from '#content/puzzle.ts';
 import { recordFile } from '#content/record.ts';
@@ -18,82 +21,110 @@ import { workedExample } from '#content/worked-example.ts';
 export interface LocatedText extends Located<string> {
   /** `false` for titles and labels, where markup has no meaning. */
   readonly isMarkup: boolean;
+  /** The text as markup, with parents before their children. */
+  readonly nodes: readonly MarkupNode[];
 }
 
-interface Part extends Located<unknown> {
-  readonly schema: z.core.$ZodType;
+type Schema = z.core.$ZodType;
+
+interface Parts {
+  readonly texts: LocatedText[];
+  readonly objects: (Located<unknown> & { readonly schema: Schema })[];
 }
 
 /** Every text of the course, except for the list of sources, because other people wrote their titles. */
-export function allTexts(course: Course): readonly LocatedText[] {
-  return [
-    ...ownParts(course).flatMap(asText),
-    // Without the lines that the servers printed, because we do not choose their words.
-    ...course.records.flatMap((each) => textsOf(recordFile, each)).filter(({ isMarkup }) => isMarkup),
-  ];
-}
+export const allTexts = remembered((course: Course): readonly LocatedText[] => [
+  ...ownParts(course).flatMap(({ texts }) => texts),
+  // Without the lines that the servers printed, because we do not choose their words.
+  ...course.records.flatMap((each) => textsOf(recordFile, each)).filter(({ isMarkup }) => isMarkup),
+]);
 
-export const textsOf = (schema: z.core.$ZodType, located: Located<unknown>): readonly LocatedText[] =>
-  partsOf(schema, located).flatMap(asText);
+export const textsOf = (schema: Schema, located: Located<unknown>): readonly LocatedText[] =>
+  partsOf(schema)(located).texts;
 
-/** Every value of the course that this very schema describes. */
+/** Every object of the course that this very schema describes. */
 export const allParts = <Value>(course: Course, wanted: z.ZodType<Value>): readonly Located<Value>[] =>
-  ownParts(course).filter(({ schema }) => isSame(schema, wanted)) as readonly Located<Value>[];
+  ownParts(course).flatMap(({ objects }) => objects.filter(({ schema }) => isSame(schema, wanted))) as Located<Value>[];
 
-const ownParts = (course: Course): readonly Part[] => [
-  ...partsOf(track, course.track),
-  ...course.modules.flatMap((each) => partsOf(moduleFile, each.module)),
-  ...allSections(course).flatMap((each) => partsOf(section, each)),
-  ...allCards(course).flatMap((each) => partsOf(card, each)),
-  ...allItems(course).flatMap((each) => partsOf(item, each)),
-  ...course.concepts.flatMap((each) => partsOf(concept, each)),
-  ...course.questions.flatMap((each) => partsOf(question, each)),
-  ...course.puzzles.flatMap((each) => partsOf(puzzle, each)),
-  ...course.workedExamples.flatMap((each) => partsOf(workedExample, each)),
-  ...course.referencePages.flatMap((each) => partsOf(referencePage, each)),
-  ...course.designs.flatMap((each) => partsOf(designText, each)),
-  ...course.outages.flatMap((each) => partsOf(schemaOfOutage(each.value), each)),
-  ...course.whatIfs.flatMap((each) => partsOf(whatIf, each)),
+const ownParts = (course: Course): readonly Parts[] => [
+  partsOf(track)(course.track),
+  ...course.modules.map((each) => partsOf(moduleFile)(each.module)),
+  ...allSections(course).map(partsOf(section)),
+  ...allCards(course).map(partsOf(card)),
+  // The texts of twins are left out, because released courses have some that would not pass.
+  ...allItems(course)
+    .filter(({ value }) => !value.twin)
+    .map(partsOf(item)),
+  ...course.concepts.map(partsOf(concept)),
+  ...course.questions.map(partsOf(question)),
+  ...course.puzzles.map(partsOf(puzzle)),
+  ...course.workedExamples.map(partsOf(workedExample)),
+  ...course.referencePages.map(partsOf(referencePage)),
+  ...course.designs.map(partsOf(designText)),
+  ...course.outages.map((each) => partsOf(schemaOfOutage(each.value))(each)),
+  ...course.whatIfs.map(partsOf(whatIf)),
 ];
+
+const partsOf = remembered((schema: Schema) =>
+  remembered((located: Located<unknown>): Parts => {
+    const parts: Parts = { texts: [], objects: [] };
+    walkerOf(schema)(located, parts);
+    return parts;
+  }),
+);
+
+/** Adds the parts of a value to those that were found so far. */
+type Walker = (located: Located<unknown>, found: Parts) => void;
 
 /**
  * Walks through the value and its schema together, so that the texts and drawings in a new field are checked as soon as
- * it is added to the schema.
+ * it is added to the schema. Asking zod what kind a schema has is slow, so that happens once for each schema.
  */
-function partsOf(schema: z.core.$ZodType, located: Located<unknown>): readonly Part[] {
-  const { value } = located;
-  if (schema instanceof z.ZodOptional || schema instanceof z.ZodDefault)
-    return value === undefined ? [] : partsOf(schema.unwrap(), located);
-  if (schema instanceof z.ZodArray) {
-    return listOf(value).flatMap((each, index) => partsOf(schema.element, partAt(located, `[${index}]`, each)));
-  }
+const walkerOf: (schema: Schema) => Walker = remembered((schema: Schema): Walker => {
+  if (schema instanceof z.ZodOptional || schema instanceof z.ZodDefault) return walkerOf(schema.unwrap());
+  if (schema instanceof z.ZodArray)
+    return (located, found) =>
+      listOf(located.value).forEach((each, index) => walkInto(schema.element, located, `[${index}]`, each, found));
   if (schema instanceof z.ZodObject) {
-    const fields = Object.entries(schema.shape).flatMap(([key, inner]) =>
-      partsOf(inner, partAt(located, key, fieldOf(value, key))),
-    );
-    return [{ ...located, schema }, ...fields];
+    const fields = Object.entries<Schema>(schema.shape);
+    return (located, found) => {
+      found.objects.push({ ...located, schema });
+      for (const [key, inner] of fields) walkInto(inner, located, key, fieldOf(located.value, key), found);
+    };
   }
-  if (schema instanceof z.ZodRecord) {
-    return Object.entries(value as object).flatMap(([key, each]) =>
-      partsOf(schema.valueType, partAt(located, key, each)),
-    );
-  }
-  if (schema instanceof z.ZodDiscriminatedUnion) {
-    const member = schema.options.find((option) => z.safeParse(option, value).success);
-    return member === undefined ? [] : partsOf(member, located);
-  }
-  return [{ ...located, schema }];
+  if (schema instanceof z.ZodRecord)
+    return (located, found) =>
+      Object.entries(located.value as object).forEach(([key, each]) =>
+        walkInto(schema.valueType, located, key, each, found),
+      );
+  if (schema instanceof z.ZodDiscriminatedUnion) return unionWalker(schema);
+  return schema instanceof z.ZodString ? textWalker(schema) : () => {};
+});
+
+function walkInto(schema: Schema, { file, path }: Located<unknown>, key: string, value: unknown, found: Parts): void {
+  if (value !== undefined) walkerOf(schema)({ value, file, path: joinedPath(path, key) }, found);
 }
 
-function asText({ schema, value, file, path }: Part): readonly LocatedText[] {
-  if (!(schema instanceof z.ZodString) || typeof value !== 'string') return [];
-  if (isSame(schema, markup)) return [{ value, file, path, isMarkup: true }];
+function unionWalker(union: z.ZodDiscriminatedUnion): Walker {
+  const key = union.def.discriminator;
+  return (located, found) => {
+    const kind = fieldOf(located.value, key) as z.core.util.Primitive;
+    const member = union.options.find((option) => option._zod.propValues?.[key]?.has(kind));
+    if (member) walkerOf(member)(located, found);
+  };
+}
+
+function textWalker(schema: z.ZodString): Walker {
+  const isMarkup = isSame(schema, markup);
   // A string with further checks in the schema is an id, a revision or code, and not a text.
-  return (schema.def.checks ?? []).length === 0 ? [{ value, file, path, isMarkup: false }] : [];
+  if (!isMarkup && (schema.def.checks ?? []).length > 0) return () => {};
+  return ({ value, file, path }, { texts }) => {
+    if (typeof value === 'string') texts.push({ value, file, path, isMarkup, nodes: markupNodes(value) });
+  };
 }
 
 /** `describe` makes a copy of a schema, but that copy shares the definition of the original. */
-const isSame = (one: z.core.$ZodType, other: z.core.$ZodType): boolean => one._zod.def === other._zod.def;
+const isSame = (one: Schema, other: Schema): boolean => one._zod.def === other._zod.def;
 
 const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 const fieldOf = (value: unknown, key: string): unknown => (value as Readonly<Record<string, unknown>>)[key];

@@ -1,35 +1,34 @@
 import { allItems } from '../course.ts';
 import { issueAt } from '../issue.ts';
-import { markupNodes } from '#content/markup.ts';
+import { markupNodes, type MarkupNode } from '#content/markup.ts';
 import { optionsOf } from './item-parts.ts';
 import type { Rule } from './known.ts';
 import { doubleNegatives, everywhere, inOptions, negation, negativeStem, type Phrase } from './phrases.ts';
 import { allTexts } from './texts.ts';
 
 export const wordingIsPlain: Rule = (course) => [
-  ...allTexts(course).flatMap((text) => reasons(text.value, everywhere).map((reason) => issueAt(text, '', reason))),
+  ...allTexts(course).flatMap((text) =>
+    reasons(proseOf(text.nodes), everywhere).map((reason) => issueAt(text, '', reason)),
+  ),
   ...allItems(course).flatMap((item) => {
-    const isNegative = negativeStem.test(proseWithoutCode(item.value.prompt));
+    const prompt = proseOf(markupNodes(item.value.prompt));
+    const isNegative = negativeStem.test(prompt);
     return [
-      ...reasons(item.value.prompt, doubleNegatives).map((reason) => issueAt(item, 'prompt', reason)),
+      ...reasons(prompt, doubleNegatives).map((reason) => issueAt(item, 'prompt', reason)),
       ...optionsOf(item.value).flatMap((option, index) => {
-        const said = reasons(option.text, [...inOptions, ...doubleNegatives]);
+        const prose = proseOf(markupNodes(option.text));
+        const said = reasons(prose, [...inOptions, ...doubleNegatives]);
         const twice =
-          isNegative && negation.test(proseWithoutCode(option.text))
-            ? ['no double negative: the question already asks what is not true']
-            : [];
+          isNegative && negation.test(prose) ? ['no double negative: the question already asks what is not true'] : [];
         return [...said, ...twice].map((reason) => issueAt(item, `options[${index}].text`, reason));
       }),
     ];
   }),
 ];
 
-function reasons(text: string, phrases: readonly Phrase[]): readonly string[] {
-  const prose = proseWithoutCode(text);
-  return phrases.filter(({ pattern }) => pattern.test(prose)).map(({ reason }) => reason);
-}
+const reasons = (prose: string, phrases: readonly Phrase[]): readonly string[] =>
+  phrases.filter(({ pattern }) => pattern.test(prose)).map(({ reason }) => reason);
 
-function proseWithoutCode(text: string): string {
-  const words = markupNodes(text).map((node) => (node.kind === 'text' || node.kind === 'blank' ? node.text : ''));
-  return words.join('');
-}
+/** Without code and citations. */
+const proseOf = (nodes: readonly MarkupNode[]): string =>
+  nodes.map((node) => (node.kind === 'text' || node.kind === 'blank' ? node.text : '')).join('');

@@ -20,5 +20,4 @@ export function withQuotedFacts(json: unknown, records: readonly RecordedRun[]):
 }
 
 /** The quotations that are left in a text, because they name a record or a fact that does not exist. */
-export const unknownQuotationsIn = (text: string): readonly string[] =>
-  [...text.matchAll(quotation)].map(([quoted]) => quoted);
+export const unknownQuotationsIn = (text: string): readonly string[] => text.match(quotation) ?? [];

@@ -1,10 +1,12 @@
 import type { Claim, Round } from '#content/puzzle.ts';
-import { claimBoard } from '#figures/play/claim-board.ts';
-import { messagePhrase } from '#figures/play/final-board.ts';
+import { finalBoard, messagePhrase } from '#figures/play/final-board.ts';
+import { sceneryOf } from '#figures/stage/scenery.ts';
 import { targetsOn } from '#figures/stage/target-words.ts';
 import { testOf } from '#puzzles/condition.ts';
 import type { Game } from '#puzzles/game.ts';
 import { entryFor, reasonFor } from '#puzzles/judge.ts';
+import { nearMissOf } from '#puzzles/start.ts';
+import { replayAll } from '#simulator/replay.ts';
 import { type ContentIssue, type Located, issueIf } from '../issue.ts';
 
 /** The try of a claim must fail, and the facts that the claim names must be on the board where the try ends. */
@@ -14,7 +16,11 @@ export function claimBoardIssues(
   game: Game,
   hides: readonly string[] | undefined,
 ): readonly ContentIssue[] {
-  const { replay, state, scenery } = claimBoard(game, round.value, hides);
+  // This is the board of `claimBoard`, without the random games that tell the stage how much room it needs.
+  const { replay } = replayAll(game.system, nearMissOf(game, round.value));
+  const { state: last } = finalBoard(game, replay, claim.evidence);
+  const state = { ...last, messages: last.messages.filter(({ isIdle }) => !isIdle) };
+  const scenery = sceneryOf([{ board: game.board(replay.states[0]) }], claim.hides ?? hides);
   const targets = targetsOn(state, scenery.hides);
   const right = targets.filter((words) => reasonFor(claim, words).why === undefined);
   return [

@@ -1,7 +1,7 @@
 import type { Course } from '../course.ts';
 import { isConverted } from '../earlier-formats/first-puzzles.ts';
 import { type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
-import type { Round } from '#content/puzzle.ts';
+import type { Puzzle, Round } from '#content/puzzle.ts';
 import type { Game } from '#puzzles/game.ts';
 import { conditionErrors, liveErrors, testOf } from '#puzzles/condition.ts';
 import { MOST_STATES, moveSentences, reaches } from '#puzzles/prove.ts';
@@ -10,6 +10,7 @@ import { finalBoard, messagePhrase } from '#figures/play/final-board.ts';
 import { hasMark } from '#figures/play/marks.ts';
 import { lastState, replayAll } from '#simulator/replay.ts';
 import { gameFor } from '../loaded-protocols.ts';
+import { remembered } from '../remembered.ts';
 import { claimBoardIssues } from './claim-board-issues.ts';
 import { repairIssues } from './prove-repair.ts';
 
@@ -17,13 +18,14 @@ import { repairIssues } from './prove-repair.ts';
  * Finds the mistakes in puzzles that show only when their games are loaded: unknown names of protocols and
  * observations, and stored solutions that no longer reach the goal. It is quick, because it does not search.
  */
-export const puzzleIssues = ({ puzzles }: Course): readonly ContentIssue[] =>
-  puzzles.flatMap((puzzle) => [
-    ...puzzle.value.rounds.flatMap((round, index) =>
-      roundIssues(partAt(puzzle, `rounds[${index}]`, round), puzzle.value.hides),
-    ),
-    ...(puzzle.value.repair ? repairIssues(partAt(puzzle, 'repair', puzzle.value.repair)) : []),
-  ]);
+export const puzzleIssues = ({ puzzles }: Course): readonly ContentIssue[] => puzzles.flatMap(issuesOfPuzzle);
+
+const issuesOfPuzzle = remembered((puzzle: Located<Puzzle>): readonly ContentIssue[] => [
+  ...puzzle.value.rounds.flatMap((round, index) =>
+    roundIssues(partAt(puzzle, `rounds[${index}]`, round), puzzle.value.hides),
+  ),
+  ...(puzzle.value.repair ? repairIssues(partAt(puzzle, 'repair', puzzle.value.repair)) : []),
+]);
 
 /** `hides` are those of the puzzle. */
 export function roundIssues(located: Located<Round>, hides?: readonly string[]): readonly ContentIssue[] {

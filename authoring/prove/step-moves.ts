@@ -8,6 +8,7 @@ import type { Game } from '#puzzles/game.ts';
 import { startOf } from '#puzzles/start.ts';
 import { lastState, replayAll } from '#simulator/replay.ts';
 import { gameFor } from '../loaded-protocols.ts';
+import { remembered } from '../remembered.ts';
 
 type Solution = NonNullable<AskOf<'move'>['solution']>;
 
@@ -31,7 +32,7 @@ export function missOf(ask: AskOf<'move'>): Solution {
   return tried.ok ? tried.value.miss : [];
 }
 
-function tryEveryWay(ask: AskOf<'move'>): Result<Record<'solution' | 'miss', Solution>, string> {
+const tryEveryWay = remembered((ask: AskOf<'move'>): Result<Record<'solution' | 'miss', Solution>, string> => {
   const loaded = gameFor(ask.system);
   if (!loaded.ok) return failed(`system.${loaded.error.path}: ${loaded.error.reason}`);
   const game = loaded.value;
@@ -54,7 +55,7 @@ function tryEveryWay(ask: AskOf<'move'>): Result<Record<'solution' | 'miss', Sol
   const seen = [...replayAll(game.system, path).replay.states, missed.state];
   const wrongFacts = showsError(ask, game, seen);
   return wrongFacts === null ? ok({ solution: shortest.moves, miss: missed.moves }) : failed(wrongFacts);
-}
+});
 
 function showsError({ shows, hides }: AskOf<'move'>, game: Game, states: readonly unknown[]): string | null {
   if (shows === undefined) return null;

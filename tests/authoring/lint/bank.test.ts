@@ -94,7 +94,7 @@ test('a strategy that cannot tell options apart scores by chance', () => {
   expect(
     guesserScore(
       items,
-      likesFamiliarWords(() => []),
+      likesFamiliarWords(() => new Set()),
     ),
   ).toBeCloseTo(1 / 3);
 });
