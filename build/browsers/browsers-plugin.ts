@@ -17,12 +17,15 @@ const testedByLibraries: readonly (readonly [string, string])[] = [
   ['sqlite-wasm/', 'grow'],
 ];
 
-/** For every program that runs in a browser: the pages, each worker and the service worker. */
+/**
+ * For every program that runs in a browser: the pages, each worker and the service worker. The check changes nothing in
+ * the site, so a build that is never shipped can leave it out with `SKIP_BROWSER_CHECK=1`.
+ */
 export function browserCheck(root: string): Plugin {
   const styles: Finding[] = [];
   return {
     name: 'quorum:browser-check',
-    apply: 'build',
+    apply: (_, { command }) => command === 'build' && !process.env['SKIP_BROWSER_CHECK'],
     enforce: 'pre',
     applyToEnvironment: ({ config }) => config.consumer === 'client',
     transform: {

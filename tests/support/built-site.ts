@@ -33,7 +33,14 @@ export function buildSite({
   const { status } = spawnSync(process.execPath, [vite, 'build', ...options], {
     cwd: root,
     stdio: ['ignore', 2, 2],
-    env: { ...process.env, NODE_ENV: 'production', BASE_PATH: base, BUILD_ID: id, ...(course && { COURSE: course }) },
+    env: {
+      ...process.env,
+      NODE_ENV: 'production',
+      BASE_PATH: base,
+      BUILD_ID: id,
+      SKIP_BROWSER_CHECK: outDir === dist ? '' : '1',
+      ...(course && { COURSE: course }),
+    },
   });
   if (status !== 0) throw new Error(`The build into ${outDir} failed.`);
 }
