@@ -21,14 +21,15 @@ export interface ContentVisit {
 export function contentFromDisk(root: string): DiskContent {
   const { files, issues } = compiledContent(root);
   if (files.length === 0) throw new Error(issueReport(issues));
-  const byName = new Map(files.map((file) => [file.name, file]));
+  // As in the app, all pages share one parsed copy of each file.
+  const byName = new Map(files.map(({ name, url, json }) => [name, { url, value: JSON.parse(json) as unknown }]));
   const visit = (): ContentVisit => {
     const urls = new Set<string>();
     const read = async (name: string): Promise<unknown> => {
       const file = byName.get(name);
       if (file === undefined) throw new Error(`No content file is named ${name}.`);
       urls.add(file.url);
-      return JSON.parse(file.json);
+      return file.value;
     };
     return { content: namedContent(new Set(byName.keys()), read), urls: () => [...urls] };
   };

@@ -1,5 +1,5 @@
 /** Finds the part of the stylesheet that a page needs before the app runs. The app then loads the whole stylesheet. */
-import postcss, { type AtRule, type ChildNode, type Container, type Root, type Rule } from 'postcss';
+import postcss, { type AtRule, type ChildNode, type Rule } from 'postcss';
 
 /**
  * `criticalOf` leaves out every rule that cannot match anything in a page, because it needs a class that is not there.
@@ -10,17 +10,13 @@ export interface Stylesheet {
   readonly criticalOf: (html: string, added?: readonly string[]) => string;
 }
 
+/** What a page with these classes needs of one part of the stylesheet. */
+type Part = (classes: ReadonlySet<string>) => string;
+
+/** Reads the stylesheet only once, because hundreds of pages ask for their parts of it. */
 export function stylesheetOf(whole: string): Stylesheet {
-  const parsed = postcss.parse(whole);
-  return {
-    whole,
-    criticalOf: (html, added = []) => {
-      const classes = new Set([...classesIn(html), ...added]);
-      const critical = parsed.clone();
-      leaveOut(critical, classes);
-      return critical.toString();
-    },
-  };
+  const needed = joined(postcss.parse(whole).nodes);
+  return { whole, criticalOf: (html, added = []) => needed(new Set([...classesIn(html), ...added])) };
 }
 
 function classesIn(html: string): ReadonlySet<string> {
@@ -28,22 +24,35 @@ function classesIn(html: string): ReadonlySet<string> {
   return new Set(lists.flatMap((list) => list.split(/\s+/)));
 }
 
-function leaveOut(container: Root | AtRule, classes: ReadonlySet<string>): void {
-  // Loop over a copy, because the loop removes nodes from the list.
-  for (const node of [...(container.nodes ?? [])]) {
-    if (node.type === 'rule') keepSelectors(node, classes);
-    else if (isConditional(node)) {
-      leaveOut(node, classes);
-      if (isEmpty(node)) node.remove();
-    }
-  }
+function joined(nodes: readonly ChildNode[]): Part {
+  const parts = nodes.map(partOf);
+  return (classes) => parts.map((part) => part(classes)).join('');
 }
 
-/** Removes the selectors that cannot match, and the whole rule if none is left. Nested rules stay with their parent. */
-function keepSelectors(rule: Rule, classes: ReadonlySet<string>): void {
-  const kept = rule.selectors.filter((selector) => classesOf(selector).every((name) => classes.has(name)));
-  if (kept.length === 0) rule.remove();
-  else if (kept.length < rule.selectors.length) rule.selectors = kept;
+function partOf(node: ChildNode): Part {
+  if (node.type === 'rule') return partOfRule(node);
+  if (isConditional(node)) return partOfConditional(node);
+  const isStatement = node.type === 'atrule' && node.nodes === undefined;
+  const text = node.toString() + (isStatement ? ';' : '');
+  return () => text;
+}
+
+/** Leaves out the selectors that cannot match, and the whole rule if none is left. Nested rules stay with their parent. */
+function partOfRule(rule: Rule): Part {
+  const selectors = rule.selectors.map((text) => ({ text, needs: classesOf(text) }));
+  const block = rule.toString().slice(rule.selector.length);
+  return (classes) => {
+    const kept = selectors.filter(({ needs }) => needs.every((name) => classes.has(name)));
+    return kept.length === 0 ? '' : kept.map(({ text }) => text).join(',') + block;
+  };
+}
+
+function partOfConditional({ name, params, raws, nodes = [] }: AtRule): Part {
+  const inside = joined(nodes);
+  return (classes) => {
+    const rules = inside(classes);
+    return rules === '' ? '' : `@${name}${raws.afterName ?? ' '}${params}{${rules}}`;
+  };
 }
 
 /**
@@ -54,5 +63,3 @@ const classesOf = (selector: string): readonly string[] =>
 
 const isConditional = (node: ChildNode): node is AtRule =>
   node.type === 'atrule' && ['layer', 'media', 'supports', 'container'].includes(node.name) && node.nodes !== undefined;
-
-const isEmpty = ({ nodes }: Container): boolean => nodes?.length === 0;

@@ -34,9 +34,20 @@ export function filesLoadedWith(root: string, entry: string): readonly string[] 
   return [...files].toSorted();
 }
 
+/** A build asks about the same files several times, and parsing a file takes far longer than reading it. */
+const parsedFiles = new Map<string, { readonly text: string; readonly imports: readonly Import[] }>();
+
 /** The imports of one file. */
 export function importsOf(root: string, from: string): readonly Import[] {
   const text = readFileSync(join(root, from), 'utf8');
+  const known = parsedFiles.get(from);
+  if (known?.text === text) return known.imports;
+  const imports = importsInText(from, text);
+  parsedFiles.set(from, { text, imports });
+  return imports;
+}
+
+function importsInText(from: string, text: string): readonly Import[] {
   const { module, errors } = parseSync(from, text);
   if (errors.length > 0) throw new Error(`${from} cannot be parsed: ${errors[0]?.message}`);
   const found = (specifier: string, isType: boolean, isDynamic = false) => ({

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { injectManifest } from 'workbox-build';
+// The package's entry would also load Rollup and Babel, which only its other functions need.
+import { injectManifest } from 'workbox-build/build/inject-manifest.js';
 
 /** Prerendered pages that are kept on the device, so that they start fastest: the four tabs and the daily review. */
 const keptPages: readonly string[] = ['/', '/learn/', '/practise/', '/review/', '/you/'];

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { minifySync, type Plugin, type ResolvedConfig } from 'vite';
 import { courseFolder } from '#authoring/course-folder.ts';
 import { takeClientBundle, type ClientBundle } from './client-bundle.ts';
-import { contentFromDisk } from './content-from-disk.ts';
+import { contentFromDisk, type DiskContent } from './content-from-disk.ts';
 import { drawIcon, icons } from './icons.ts';
 import { prerender } from './prerender.ts';
 import { writeServiceWorker } from './service-worker.ts';
@@ -13,6 +13,7 @@ import { screenshotsOf, webManifest } from './web-manifest.ts';
 export function site(id: string): Plugin {
   let config: ResolvedConfig;
   let client: ClientBundle | undefined;
+  let content: DiskContent | undefined;
   // The folder is inside node_modules, so that the renderer finds its packages. Its name contains the process id, so
   // that two builds at the same time do not overwrite each other.
   const cache = `node_modules/.cache/quorum-${process.pid}`;
@@ -68,7 +69,8 @@ export function site(id: string): Plugin {
         const folder = courseFolder(config.root);
         for (const { file, png } of screenshotsOf(folder))
           this.emitFile({ type: 'asset', fileName: file, source: png });
-        const manifest = webManifest(config.base, folder, await contentFromDisk(config.root).visit().content.track());
+        content = contentFromDisk(config.root);
+        const manifest = webManifest(config.base, folder, await content.visit().content.track());
         this.emitFile({ type: 'asset', fileName: 'manifest.webmanifest', source: JSON.stringify(manifest) });
         // Lets us look up what a folder or a deployed site was built from.
         const version = { id, base: config.base, mode: config.mode };
@@ -85,13 +87,13 @@ export function site(id: string): Plugin {
       const outDir = resolve(config.root, config.build.outDir);
       try {
         await build('client');
-        if (!client) throw new Error('the app was not built');
+        if (!client || !content) throw new Error('the app was not built');
         for (const script of ['boot.js', 'repair.js']) minifyInPlace(join(outDir, script));
         await build('renderer');
         const pages = await prerender({
           client,
           renderer: resolve(config.root, cache, 'renderer/render.js'),
-          content: contentFromDisk(config.root),
+          content,
           base: config.base,
           outDir,
         });
