@@ -31,7 +31,7 @@ function joined(nodes: readonly ChildNode[]): Part {
 
 function partOf(node: ChildNode): Part {
   if (node.type === 'rule') return partOfRule(node);
-  if (isConditional(node)) return partOfConditional(node);
+  if (node.type === 'atrule' && isConditional(node)) return partOfConditional(node);
   const isStatement = node.type === 'atrule' && node.nodes === undefined;
   const text = node.toString() + (isStatement ? ';' : '');
   return () => text;
@@ -61,5 +61,5 @@ function partOfConditional({ name, params, raws, nodes = [] }: AtRule): Part {
 const classesOf = (selector: string): readonly string[] =>
   [...selector.replaceAll(/\([^()]*\)/g, '').matchAll(/\.(-?[A-Za-z_][\w-]*)/g)].map(([, name]) => name ?? '');
 
-const isConditional = (node: ChildNode): node is AtRule =>
-  node.type === 'atrule' && ['layer', 'media', 'supports', 'container'].includes(node.name) && node.nodes !== undefined;
+const isConditional = ({ name, nodes }: AtRule): boolean =>
+  ['layer', 'media', 'supports', 'container'].includes(name) && nodes !== undefined;
