@@ -10,24 +10,28 @@ import { families } from '#drills/catalog.ts';
 import { contentPath } from '#services/content/fetched-content.ts';
 import { compile } from './compile/compile.ts';
 import { allSections, type Course } from './course.ts';
+import { certainIssues, despiteGaps } from './gaps.ts';
 import { hueRules } from './hues.ts';
 import type { ContentIssue } from './issue.ts';
 import { lintCourse } from './lint/lint-course.ts';
-import { parse } from './parse/parse.ts';
+import { parse, type Draft, type Parsed } from './parse/parse.ts';
 import type { ContentFile } from './parse/parse-json.ts';
 import { readContent } from './parse/read-content.ts';
 import { runSimulation } from './parse/run-simulation.ts';
 import { puzzleIssues } from './prove/puzzle-issues.ts';
 
-export interface BuiltContent {
+export interface CompiledCourse {
+  readonly files: readonly CompiledFile[];
+  /** The CSS for the course's own colours. */
+  readonly styles: string;
+}
+
+export interface BuiltContent extends CompiledCourse {
   /** Absent if the files cannot even be parsed. */
   readonly course?: Course;
-  readonly files: readonly CompiledFile[];
   readonly issues: readonly ContentIssue[];
   /** Whether the course needs any of the code about distributed systems: protocols, puzzles, drills or recorded runs. */
   readonly usesLab: boolean;
-  /** The CSS for the course's own colours. */
-  readonly styles: string;
 }
 
 /** One file of the compiled content, as it is served. */
@@ -42,13 +46,31 @@ export interface CompiledFile {
 
 /** Compiles even a course with issues, as far as that is possible, so that an author can look at a draft. */
 export function buildContent(root: string, written: readonly ContentFile[] = readContent(root)): BuiltContent {
-  const parsed = parse(written, runSimulation, families);
-  if (!parsed.ok) return { files: [], issues: parsed.error, usesLab: true, styles: '' };
+  const parsed = parsedContent(written);
+  const issues = issuesOf(parsed);
+  if (!parsed.ok) return { files: [], issues, usesLab: true, styles: '' };
   const course = parsed.value;
-  const issues = [...lintCourse(course), ...puzzleIssues(course)];
-  const files = [...compile(course)].map(([name, value]) => compiledFile(name, value));
-  return { course, files, issues, usesLab: usesLab(course), styles: hueRules(course.track.value.hues ?? []) };
+  return { course, issues, ...compiledCourse(course), usesLab: usesLab(course) };
 }
+
+export const parsedContent = (written: readonly ContentFile[]): Parsed => parse(written, runSimulation, families);
+
+/** If some files do not fit their schemas, the rules still look at all that could be read of them. */
+export function issuesOf(parsed: Parsed): readonly ContentIssue[] {
+  if (parsed.ok) return issuesIn({ course: parsed.value, gaps: [] });
+  const { error, draft } = parsed;
+  return [...error, ...((draft && despiteGaps(() => issuesIn(draft))) ?? [])];
+}
+
+const issuesIn = ({ course, gaps }: Draft): readonly ContentIssue[] => [
+  ...lintCourse(course, gaps),
+  ...certainIssues(() => puzzleIssues(course), 'entry', gaps),
+];
+
+export const compiledCourse = (course: Course): CompiledCourse => ({
+  files: [...compile(course)].map(([name, value]) => compiledFile(name, value)),
+  styles: hueRules(course.track.value.hues ?? []),
+});
 
 function usesLab(course: Course): boolean {
   const { puzzles, whatIfs, drills, records, referencePages, designs, outages } = course;

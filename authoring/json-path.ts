@@ -8,6 +8,10 @@ export function jsonPath(keys: readonly PropertyKey[]): string {
   return keys.reduce<string>((path, key) => joinedPath(path, typeof key === 'number' ? `[${key}]` : String(key)), '');
 }
 
+/** Whether a path is the outer one, or leads into it. */
+export const isWithin = (path: string, outer: string): boolean =>
+  outer === '' || path === outer || path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`);
+
 /** The part of a JSON value at a path such as `cards[3]`. */
 export function valueAt(json: unknown, path: string): unknown {
   return (path.match(/\w+/g) ?? []).reduce((part, key) => (part as Record<string, unknown>)[key], json);

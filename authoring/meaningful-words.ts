@@ -1,15 +1,16 @@
 import { commonWords } from '#content/common-words.ts';
 import { plainText } from '#content/markup.ts';
+import { rememberedByText } from './remembered.ts';
 
 /**
  * The meaningful words of some texts, in lower case, without duplicates, and in order. Very common words are left out.
  */
-export function meaningfulWords(texts: readonly string[]): ReadonlySet<string> {
-  const words = texts.flatMap(
-    (text) =>
-      plainText(text)
-        .toLowerCase()
-        .match(/[\p{L}\p{N}]([\p{L}\p{N}.'’-]*[\p{L}\p{N}])?/gu) ?? [],
-  );
-  return new Set(words.filter((word) => word.length > 2 && !commonWords.has(word)));
-}
+export const meaningfulWords = (texts: readonly string[]): ReadonlySet<string> => new Set(texts.flatMap(wordsIn));
+
+const wordsIn = rememberedByText((text): readonly string[] => {
+  const words =
+    plainText(text)
+      .toLowerCase()
+      .match(/[\p{L}\p{N}]([\p{L}\p{N}.'’-]*[\p{L}\p{N}])?/gu) ?? [];
+  return words.filter((word) => word.length > 2 && !commonWords.has(word));
+});

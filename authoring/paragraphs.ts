@@ -1,6 +1,7 @@
 import { allSections, sectionsOf, type Course } from './course.ts';
 import type { OutageFile } from './earlier-formats/outage-file.ts';
 import { partAt, type Located } from './issue.ts';
+import { remembered } from './remembered.ts';
 import { runsOf } from '#content/figure.ts';
 import { citationsIn } from '#content/markup.ts';
 import { blockOfStep, blocksOf, proseOf } from '#content/minutes.ts';
@@ -39,7 +40,7 @@ export function paragraphsOf(course: Course): ReadonlyMap<string, Paragraph> {
   return paragraphs;
 }
 
-function inSection(section: Section): readonly Paragraph[] {
+const inSection = remembered((section: Section): readonly Paragraph[] => {
   const folded = [...(section.atWork ?? []), ...section.screens.flatMap(({ atWork = [] }) => atWork)];
   return blocksOf(section).flatMap((block) => {
     const replaced = section.steps?.find(({ id }) => id === block.id)?.replaces ?? [];
@@ -53,7 +54,7 @@ function inSection(section: Section): readonly Paragraph[] {
       citations: [...sourcesOf(block), ...textsOfBlock(block).flatMap(citationsIn)],
     }));
   });
-}
+});
 
 /** All texts of a block, including those of a figure or a map. */
 export function textsOfBlock(block: Block): readonly string[] {
@@ -70,15 +71,15 @@ function sourcesOf(block: Block): readonly string[] {
   return block.kind === 'models' ? [...new Set(block.models.flatMap(({ sources }) => sources))] : [];
 }
 
-function onPage(concept: Concept): readonly Paragraph[] {
-  return concept.explanation.map((paragraph) => ({
+const onPage = remembered((concept: Concept): readonly Paragraph[] =>
+  concept.explanation.map((paragraph) => ({
     ref: `concept/${concept.id}#${paragraph.id}`,
     module: concept.module,
     title: concept.name,
     texts: [paragraph.text],
     citations: [...citationsIn(paragraph.text), ...concept.sources],
-  }));
-}
+  })),
+);
 
 export const lessonOfOutage = (id: string): string => `outage/${id}#lesson`;
 
@@ -93,13 +94,14 @@ const inOutage = ({ id, title, lesson }: OutageFile, module: string): Paragraph 
 });
 
 /** Each block of the reading, with the place where it is written. */
-export const allBlocks = (course: Course): readonly Located<Block>[] =>
-  allSections(course).flatMap((section) => [
-    ...section.value.screens.flatMap((screen, screenIndex) =>
-      (['blocks', 'atWork'] as const).flatMap((key) =>
-        (screen[key] ?? []).map((block, index) => partAt(section, `screens[${screenIndex}].${key}[${index}]`, block)),
-      ),
+export const allBlocks = (course: Course): readonly Located<Block>[] => allSections(course).flatMap(blocksIn);
+
+const blocksIn = remembered((section: Located<Section>): readonly Located<Block>[] => [
+  ...section.value.screens.flatMap((screen, screenIndex) =>
+    (['blocks', 'atWork'] as const).flatMap((key) =>
+      (screen[key] ?? []).map((block, index) => partAt(section, `screens[${screenIndex}].${key}[${index}]`, block)),
     ),
-    ...(section.value.steps ?? []).map((step, index) => partAt(section, `steps[${index}]`, blockOfStep(step))),
-    ...(section.value.atWork ?? []).map((block, index) => partAt(section, `atWork[${index}]`, block)),
-  ]);
+  ),
+  ...(section.value.steps ?? []).map((step, index) => partAt(section, `steps[${index}]`, blockOfStep(step))),
+  ...(section.value.atWork ?? []).map((block, index) => partAt(section, `atWork[${index}]`, block)),
+]);

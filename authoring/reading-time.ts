@@ -11,6 +11,7 @@ import type { Step } from '#content/step.ts';
 import type { Module } from '#content/track.ts';
 import { actionOf } from './actions.ts';
 import { textsOfBlock } from './paragraphs.ts';
+import { rememberedByText } from './remembered.ts';
 
 /** Brysbaert (2019) measured 238 for silent reading of non-fiction, and technical text is slower. */
 const WORDS_PER_MINUTE = 200;
@@ -95,8 +96,9 @@ function questionIn(block: Block): readonly string[] {
 function textsOfQuestion({ prompt, options }: Omit<Guess, 'answeredBy'>, answer = ''): readonly string[] {
   const right = options.filter(({ id }) => id === answer).map(({ why }) => why);
   const wrong = options.filter(({ id }) => id !== answer).map(({ why }) => why);
-  const longestWrong = wrong.toSorted((one, other) => countWords(other) - countWords(one)).slice(0, 1);
+  const longestWrong = wrong.toSorted((one, other) => wordsIn(other) - wordsIn(one)).slice(0, 1);
   return [prompt, ...options.map(({ text }) => text), ...right, ...longestWrong];
 }
 
-const totalWords = (texts: readonly string[]): number => texts.reduce((sum, text) => sum + countWords(text), 0);
+const wordsIn = rememberedByText(countWords);
+const totalWords = (texts: readonly string[]): number => texts.reduce((sum, text) => sum + wordsIn(text), 0);

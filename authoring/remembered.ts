@@ -9,3 +9,12 @@ export function remembered<Key extends object, Value>(compute: (key: Key) => Val
     return results.get(key) as Value;
   };
 }
+
+/** The same for texts. They are never forgotten, which is fine for the few megabytes of a course. */
+export function rememberedByText<Value>(compute: (text: string) => Value): (text: string) => Value {
+  const results = new Map<string, Value>();
+  return (text) => {
+    if (!results.has(text)) results.set(text, compute(text));
+    return results.get(text) as Value;
+  };
+}

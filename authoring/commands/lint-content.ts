@@ -1,10 +1,11 @@
 import { parseArgs } from 'node:util';
-import { buildContent } from '../build-content.ts';
+import { issuesOf, parsedContent } from '../build-content.ts';
 import { countsOf } from '../course-counts.ts';
 import { issueLine, issueReport } from '../issue.ts';
 import { amountIssues } from '../lint/amount-rules.ts';
 import { completeModules } from '../lint/known.ts';
 import { warningsOf } from '../lint/warnings.ts';
+import { readContent } from '../parse/read-content.ts';
 
 /**
  * Prints everything that is wrong with the content. `--amounts` also lists what each module still lacks, even if
@@ -15,7 +16,9 @@ export function main(root: string): number {
     args: process.argv.slice(3),
     options: { amounts: { type: 'boolean' }, counts: { type: 'boolean' } },
   });
-  const { course, issues } = buildContent(root);
+  const parsed = parsedContent(readContent(root));
+  const issues = issuesOf(parsed);
+  const course = parsed.ok ? parsed.value : undefined;
   if (values.counts && course) for (const module of completeModules(course)) console.log(countsOf(module));
   if (values.amounts && course) {
     for (const module of completeModules(course)) {

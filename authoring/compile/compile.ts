@@ -27,6 +27,7 @@ import { drawingsOf } from './drawings.ts';
 import type { Located } from '../issue.ts';
 import { blocksOf } from '#content/minutes.ts';
 import { timesOf } from '../reading-time.ts';
+import { remembered } from '../remembered.ts';
 import { withOptionsShuffled } from './option-order.ts';
 import { outagePages, outageSummaries } from './outage-pages.ts';
 import { isOfOutage, paragraphsOf, type Paragraph } from '../paragraphs.ts';
@@ -99,6 +100,8 @@ const withoutSays = <Value extends object>(value: Value): Value =>
   JSON.parse(
     JSON.stringify(value, (key, each: unknown) => (key === 'says' && Array.isArray(each) ? undefined : each)),
   ) as Value;
+
+const shownSection = remembered((value: Section): Section => withoutSays(withSolvedSteps(written({ value }))));
 
 function insertedScreens({ screens }: Section): Pick<SectionSummary, 'insertedAfter'> {
   const indexes = screens.flatMap(({ isInserted }, index) => (isInserted ? index : []));
@@ -177,7 +180,7 @@ function readings(sections: readonly Located<Section>[], course: Course) {
     ...blocks.flatMap((block) => (block.kind === 'own-words' ? block.card : [])),
   ]);
   return {
-    sections: sections.map((section) => withoutSays(withSolvedSteps(written(section)))),
+    sections: sections.map(({ value }) => shownSection(value)),
     recallCards: allCards(course)
       .map(written)
       .filter((card) => asked.has(card.id))
@@ -191,6 +194,10 @@ function recordsIn(block: Block): readonly string[] {
   if (block.kind === 'record') return [block.id];
   return block.kind === 'paragraph' || block.kind === 'step' ? (block.records ?? []) : [];
 }
+
+const blocksWithRecords = remembered((section: Section): readonly Block[] =>
+  blocksOf(section).filter((block) => recordsIn(block).length > 0),
+);
 
 function recordSummaries(ids: readonly string[], course: Course): readonly RecordSummary[] {
   return course.records
@@ -209,7 +216,7 @@ function recordPages(course: Course, removed: RecordPages['removed']): RecordPag
 /** The sections that show or name a recorded run, and then the concepts that name it. */
 function placesOf(record: string, course: Course): RecordPages['records'][number]['places'] {
   const sections = allSections(course).flatMap(({ value: section }) => {
-    const block = blocksOf(section).find((each) => recordsIn(each).includes(record));
+    const block = blocksWithRecords(section).find((each) => recordsIn(each).includes(record));
     const path = `/learn/${section.module}/${section.id}/`;
     return block ? [{ path: `${path}#${block.id}`, title: section.title }] : [];
   });

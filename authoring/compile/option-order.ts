@@ -7,6 +7,7 @@ import type { Figure } from '#content/figure.ts';
 import type { Puzzle, Round } from '#content/puzzle.ts';
 import type { Section } from '#content/section.ts';
 import type { Step } from '#content/step.ts';
+import { remembered } from '../remembered.ts';
 import { withShuffledOptions } from './shuffled-options.ts';
 
 /**
@@ -33,7 +34,7 @@ export function withOptionsShuffled(course: Course): Course {
   };
 }
 
-const sectionShuffled = (section: Section): Section => ({
+const sectionShuffled = remembered((section: Section): Section => ({
   ...section,
   ...(section.guess && { guess: withShuffledOptions(section.guess, `${section.id}:guess`) }),
   ...(section.steps && { steps: section.steps.map((step) => stepShuffled(step, `${section.id}:${step.id}`)) }),
@@ -46,7 +47,7 @@ const sectionShuffled = (section: Section): Section => ({
       return { ...block, ask: withShuffledOptions(block.ask, seed) };
     }),
   })),
-});
+}));
 
 function stepShuffled(step: Step, seed: string): Step {
   const ask = step.ask && actionOf(step.ask).shuffled?.(step.ask, seed);

@@ -3,9 +3,10 @@ import { citationsIn } from '#content/markup.ts';
 import type { Source } from '#content/track.ts';
 import type { Course } from '../course.ts';
 import type { Located } from '../issue.ts';
+import { remembered } from '../remembered.ts';
 
 /** The value as its author wrote it, without the `$schema` key, which only editors need. */
-export function written<Value extends object>(located: Located<Value>): Value {
+export function written<Value extends object>(located: Pick<Located<Value>, 'value'>): Value {
   const { $schema: _, ...rest } = located.value as Value & { readonly $schema?: string };
   return rest as Value;
 }
@@ -19,14 +20,23 @@ export function meaningsIn(value: unknown, course: Course): Readonly<Record<stri
 
 /** In the order in which the value names them, so that it does not matter how the files in `sources/` are arranged. */
 export function citedBy(value: unknown, course: Course): readonly Source[] {
-  const byId = new Map(course.sources.map((source) => [source.value.id, written(source)]));
-  return [...new Set(sourceIdsIn(value))].flatMap((id) => byId.get(id) ?? []);
+  const byId = sourcesById(course.sources);
+  const ids = new Set<string>();
+  addSourceIds(ids, value);
+  return [...ids].flatMap((id) => byId.get(id) ?? []);
 }
 
-/** Every source that a value refers to: in citations, in a list called `sources`, or in a field called `source`. */
-function sourceIdsIn(value: unknown, key = ''): readonly string[] {
-  if (typeof value === 'string') return key === 'source' || key === 'sources' ? [value] : citationsIn(value);
-  if (Array.isArray(value)) return value.flatMap((each) => sourceIdsIn(each, key));
-  if (typeof value !== 'object' || value === null) return [];
-  return Object.entries(value).flatMap(([inner, each]) => sourceIdsIn(each, inner));
+const sourcesById = remembered(
+  (sources: Course['sources']): ReadonlyMap<string, Source> =>
+    new Map(sources.map((source) => [source.value.id, written(source)])),
+);
+
+/** Adds every source that a value refers to: in citations, in a list called `sources`, or in a field called `source`. */
+function addSourceIds(ids: Set<string>, value: unknown, key = ''): void {
+  if (typeof value === 'string') {
+    if (key === 'source' || key === 'sources') ids.add(value);
+    else if (value.includes('[@')) for (const id of citationsIn(value)) ids.add(id);
+  } else if (Array.isArray(value)) for (const each of value) addSourceIds(ids, each, key);
+  else if (typeof value === 'object' && value !== null)
+    for (const [inner, each] of Object.entries(value)) addSourceIds(ids, each, inner);
 }

@@ -119,26 +119,25 @@ function repeatIssues(module: CourseModule, known: Known): readonly ContentIssue
       return prediction ? [{ where: `the prediction of ${section.id}#${block.id}`, prompt: prediction.prompt }] : [];
     }),
   ]);
-  const prompts = [...inReading, ...items.map(({ value }) => value)].map(({ prompt }) => prompt);
-  const words = new Map(prompts.map((prompt) => [prompt, meaningfulWords([prompt])]));
-  return items.flatMap((item, index) => {
-    const inBank = items
-      .slice(0, index)
-      .filter((other) => other.value.id !== item.value.twin?.id)
-      .map((other): Asked => ({ where: `the item ${other.value.id}`, prompt: other.value.prompt }));
-    const own = words.get(item.value.prompt);
-    const isLike = (least: number) => (asked: Asked) => isAlike(least, words.get(asked.prompt), own);
-    const repeated = inReading.find(isLike(sameQuestion)) ?? inBank.find(isLike(sameItem));
+  const withWords = (asked: Asked) => ({ ...asked, words: meaningfulWords([asked.prompt]) });
+  const read = inReading.map(withWords);
+  const bank = items.map((item) => ({
+    item,
+    ...withWords({ where: `the item ${item.value.id}`, prompt: item.value.prompt }),
+  }));
+  return bank.flatMap(({ item, words }, index) => {
+    const repeated =
+      read.find((other) => isAlike(sameQuestion, other.words, words)) ??
+      bank
+        .slice(0, index)
+        .find((other) => isAlike(sameItem, other.words, words) && other.item.value.id !== item.value.twin?.id);
     return repeated === undefined ? [] : [issueAt(item, 'prompt', `it asks the same as ${repeated.where}`)];
   });
 }
 
 /** Whether the shared words are at least this part of the words in either text. */
-function isAlike(
-  least: number,
-  ones: ReadonlySet<string> = new Set(),
-  others: ReadonlySet<string> = new Set(),
-): boolean {
+function isAlike(least: number, ones: ReadonlySet<string>, others: ReadonlySet<string>): boolean {
+  if (Math.min(ones.size, others.size) / Math.max(ones.size, others.size) < least) return false;
   let shared = 0;
   for (const word of ones) if (others.has(word)) shared++;
   return shared > 0 && shared / (ones.size + others.size - shared) >= least;

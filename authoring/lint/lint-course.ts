@@ -3,8 +3,9 @@
  * exempt a piece of content from a rule.
  */
 import type { Course } from '../course.ts';
+import { certainIssues, type FileGap, type Reach } from '../gaps.ts';
 import type { ContentIssue } from '../issue.ts';
-import { releaseIssues } from '../release/releases.ts';
+import { releaseIssues, removalIssues } from '../release/releases.ts';
 import { banksAreFair } from './bank.ts';
 import { cardsAskOneFact, figuresFitTheirCards } from './card-rules.ts';
 import { claimsNameSources } from './claims.ts';
@@ -25,7 +26,7 @@ import { modulesAreWhole } from './module-rules.ts';
 import { namesAreSound } from './names.ts';
 import { optionsAreSound } from './options.ts';
 import { outagesAreWhole } from './outage-rules.ts';
-import { picturesAreWhole } from './picture-rules.ts';
+import { inheritedGaps, picturesAreWhole } from './picture-rules.ts';
 import { claimsCannotBeGuessed } from './claim-rules.ts';
 import { puzzlesAreWhole } from './puzzle-rules.ts';
 import { recordsBearOutTheCourse } from './record-rules.ts';
@@ -35,49 +36,54 @@ import { runsArePossible } from './runs.ts';
 import { splitsKeepProgress } from './split-rules.ts';
 import { stepsCanBeWorked } from './step-rules.ts';
 import { summariesStandAlone } from './summary-rules.ts';
+import { tablesAreFull } from './table-rules.ts';
 import { coreNamesItsSteps } from './teaching-steps.ts';
 import { wordingIsPlain } from './wording.ts';
 import { examplesAnswerEveryQuestion } from './worked-example-rules.ts';
 
-const rules: readonly Rule[] = [
-  referencesResolve,
-  namesAreSound,
-  huesCanBeRead,
-  drawingsAreWhole,
-  markupIsBalanced,
-  wordingIsPlain,
-  runsArePossible,
-  modelsAreOrdered,
-  optionsAreSound,
-  cardsAskOneFact,
-  figuresFitTheirCards,
-  claimsNameSources,
-  codeIsAsChecked,
-  askedTextIsUnfolded,
-  coreNamesItsSteps,
-  conceptsCanBeLearnt,
-  conceptMapIsWhole,
-  modulesAreWhole,
-  stepsCanBeWorked,
-  summariesStandAlone,
-  splitsKeepProgress,
-  picturesAreWhole,
-  puzzlesAreWhole,
-  claimsCannotBeGuessed,
-  recordsBearOutTheCourse,
-  banksAreFair,
-  keysFollowChance,
-  drillsFitTheCourse,
-  examplesAnswerEveryQuestion,
-  referencePagesFitTheLab,
-  designsNameSources,
-  adviceFitsItsModel,
-  incidentsFitTheirModels,
-  outagesAreWhole,
-  releaseIssues,
+/** Each rule with what it reads, which decides whether its issues count while a file has gaps. */
+const rules: readonly (readonly [Rule, Reach])[] = [
+  [referencesResolve, 'value and names'],
+  [namesAreSound, 'entry'],
+  [huesCanBeRead, 'entry and names'],
+  [drawingsAreWhole, 'entry'],
+  [markupIsBalanced, 'value'],
+  [wordingIsPlain, 'value'],
+  [tablesAreFull, 'value'],
+  [runsArePossible, 'entry'],
+  [modelsAreOrdered, 'entry and names'],
+  [optionsAreSound, 'entry'],
+  [cardsAskOneFact, 'entry'],
+  [figuresFitTheirCards, 'entry'],
+  [claimsNameSources, 'entry and names'],
+  [codeIsAsChecked, 'entry and names'],
+  [askedTextIsUnfolded, 'entry and names'],
+  [coreNamesItsSteps, 'entry and names'],
+  [conceptsCanBeLearnt, 'course'],
+  [conceptMapIsWhole, 'entry and names'],
+  [modulesAreWhole, 'entry and names'],
+  [stepsCanBeWorked, 'entry'],
+  [summariesStandAlone, 'entry'],
+  [splitsKeepProgress, 'entry and names'],
+  [picturesAreWhole, 'picture'],
+  [puzzlesAreWhole, 'entry and names'],
+  [claimsCannotBeGuessed, 'course'],
+  [recordsBearOutTheCourse, 'entry and names'],
+  [banksAreFair, 'course'],
+  [keysFollowChance, 'course'],
+  [drillsFitTheCourse, 'entry and names'],
+  [examplesAnswerEveryQuestion, 'entry and names'],
+  [referencePagesFitTheLab, 'entry and names'],
+  [designsNameSources, 'entry and names'],
+  [adviceFitsItsModel, 'entry and names'],
+  [incidentsFitTheirModels, 'entry'],
+  [outagesAreWhole, 'entry and names'],
+  [releaseIssues, 'entry'],
+  [removalIssues, 'course'],
 ];
 
-export function lintCourse(course: Course): readonly ContentIssue[] {
+export function lintCourse(course: Course, gaps: readonly FileGap[] = []): readonly ContentIssue[] {
   const known = knownOf(course);
-  return rules.flatMap((rule) => rule(course, known));
+  const allGaps = [...gaps, ...inheritedGaps(course, gaps)];
+  return rules.flatMap(([rule, reach]) => certainIssues(() => rule(course, known), reach, allGaps));
 }

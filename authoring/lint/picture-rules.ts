@@ -1,34 +1,64 @@
 import type { Section } from '#content/section.ts';
 import type { Step } from '#content/step.ts';
 import { allSections, type Course } from '../course.ts';
+import { breaksPicture, type FileGap } from '../gaps.ts';
 import { type ContentIssue, issueAt, type Located } from '../issue.ts';
-import { pictureFaults, type PictureFaults } from '../pictures/picture-faults.ts';
+import { isWithin } from '../json-path.ts';
+import { pictureFaults } from '../pictures/picture-faults.ts';
+import { remembered } from '../remembered.ts';
 import type { Rule } from './known.ts';
 
 /** The pictures of steps and summaries make sense, and would look whole on a small phone. */
 export const picturesAreWhole: Rule = (course) =>
-  issuesOf(course, ({ errors, flaws, isInPixels }) => [...errors, ...(isInPixels && !isStrict(course) ? [] : flaws)]);
+  allSections(course)
+    .flatMap(findingsIn)
+    .flatMap(({ issues, tolerated }) => (isStrict(course) ? [...issues, ...tolerated] : issues));
 
-/** Earlier releases let a picture in pixels have such flaws. */
-export const pixelWarnings = (course: Course): readonly ContentIssue[] =>
-  isStrict(course) ? [] : issuesOf(course, ({ flaws, isInPixels }) => (isInPixels ? flaws : []));
+export const pictureWarnings = (course: Course): readonly ContentIssue[] =>
+  isStrict(course)
+    ? []
+    : allSections(course)
+        .flatMap(findingsIn)
+        .flatMap(({ tolerated }) => tolerated);
 
 const isStrict = ({ track }: Course): boolean => track.value.isStrict === true;
 
-function issuesOf(course: Course, reasonsIn: (faults: PictureFaults) => readonly string[]): readonly ContentIssue[] {
-  return allSections(course).flatMap((section) => {
-    const { steps = [] } = section.value;
-    const issues = (path: string, step: Step, earlier: readonly Step[]) => {
-      const faults = pictureFaults(earlier, step);
-      const place = faults.isInPixels ? '' : `in “${step.id}”: `;
-      return reasonsIn(faults).map((reason) => issueAt(section, `${path}.picture`, place + reason));
-    };
-    return [
-      ...steps.flatMap((step, index) => issues(`steps[${index}]`, step, steps)),
-      ...summaryAsStep(section).flatMap((step) => issues('summary', step, [])),
-    ];
-  });
+interface Findings {
+  readonly issues: readonly ContentIssue[];
+  /** What earlier releases let pass: rows that lack cells, and the flaws of a picture in pixels. */
+  readonly tolerated: readonly ContentIssue[];
 }
 
-const summaryAsStep = ({ value: { summary } }: Located<Section>): readonly Step[] =>
-  summary && !('basedOn' in summary.picture) ? [{ id: 'summary', picture: summary.picture }] : [];
+const findingsIn = remembered((section: Located<Section>): readonly Findings[] => {
+  const { steps = [], summary } = section.value;
+  const findings = (path: string, step: Step, earlier: readonly Step[]): Findings => {
+    const { errors, shortRows, flaws, isInPixels } = pictureFaults(earlier, step);
+    const place = isInPixels ? '' : `in “${step.id}”: `;
+    const located = (reasons: readonly string[]) =>
+      reasons.map((reason) => issueAt(section, `${path}.picture`, place + reason));
+    return isInPixels
+      ? { issues: located(errors), tolerated: located(flaws) }
+      : { issues: located([...errors, ...flaws]), tolerated: located(shortRows) };
+  };
+  return [
+    ...steps.map((step, index) => findings(`steps[${index}]`, step, steps)),
+    ...(summary && !('basedOn' in summary.picture)
+      ? [findings('summary', { id: 'summary', picture: summary.picture }, [])]
+      : []),
+  ];
+});
+
+/** A picture is as unknown as the one that it is based on. If a step has lost its id, any later one may be based on it. */
+export const inheritedGaps = (course: Course, gaps: readonly FileGap[]): readonly FileGap[] =>
+  allSections(course).flatMap(({ file, value: { steps = [] } }) => {
+    const own = gaps.filter((gap) => gap.file === file);
+    const unknown = new Set<string>();
+    return steps.flatMap(({ id, picture }, index): readonly FileGap[] => {
+      const base = picture && 'basedOn' in picture ? picture.basedOn : undefined;
+      const hasLostBase =
+        !steps.some((step) => step.id === base) && own.some(({ path }) => /^steps\[\d+\](\.id)?$/.test(path));
+      const inherits = base !== undefined && (unknown.has(base) || hasLostBase);
+      if (inherits || own.some((gap) => breaksPicture(gap) && isWithin(gap.path, `steps[${index}]`))) unknown.add(id);
+      return inherits ? [{ file, path: `steps[${index}].picture`, lost: 'parts' }] : [];
+    });
+  });

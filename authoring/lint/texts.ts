@@ -52,9 +52,7 @@ const ownParts = (course: Course): readonly Parts[] => [
   ...allSections(course).map(partsOf(section)),
   ...allCards(course).map(partsOf(card)),
   // The texts of twins are left out, because released courses have some that would not pass.
-  ...allItems(course)
-    .filter(({ value }) => !value.twin)
-    .map(partsOf(item)),
+  ...allItems(course).map((each) => ({ ...partsOf(item)(each), ...(each.value.twin && { texts: [] }) })),
   ...course.concepts.map(partsOf(concept)),
   ...course.questions.map(partsOf(question)),
   ...course.puzzles.map(partsOf(puzzle)),

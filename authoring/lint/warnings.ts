@@ -5,9 +5,10 @@ import { repeatWarnings } from '../prove/repeated-rounds.ts';
 import { oldDigestWarnings } from '../release/releases.ts';
 import { amountWarnings } from './amount-rules.ts';
 import { loadedModels } from './loaded-models.ts';
-import { pixelWarnings } from './picture-rules.ts';
+import { pictureWarnings } from './picture-rules.ts';
 import { misfiledSources } from './source-rules.ts';
 import { stepWarnings } from './step-rules.ts';
+import { tableWarnings } from './table-rules.ts';
 
 /** What an author should know, although it fails no build. */
 export const warningsOf = (course: Course): readonly ContentIssue[] => [
@@ -27,7 +28,8 @@ export const faultWarnings = (course: Course): readonly ContentIssue[] => [
   ...adviceWarnings(course),
   ...misfiledSources(course),
   ...oldDigestWarnings(course),
-  ...pixelWarnings(course),
+  ...pictureWarnings(course),
+  ...tableWarnings(course),
 ];
 
 const adviceWarnings = ({ designs }: Course): readonly ContentIssue[] =>

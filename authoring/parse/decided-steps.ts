@@ -1,14 +1,17 @@
-import { failed, ok, type Result } from '#base/result.ts';
+import { ok } from '#base/result.ts';
 import type { SimulationError } from '#content/simulation.ts';
 import type { Step } from '#content/step.ts';
 import { actionOf } from '../actions.ts';
 import type { RunSimulation } from './simulated-runs.ts';
 
-/** Lets each action put its quotes into the present words, and ask the simulator which of its answers are right. */
+/**
+ * Lets each action put its quotes into the present words, and ask the simulator which of its answers are right. A step
+ * with an error stays as it is.
+ */
 export function withDecidedAnswers(
   steps: readonly Step[],
   runSimulation: RunSimulation,
-): Result<Step[], readonly SimulationError[]> {
+): { steps: Step[]; errors: readonly SimulationError[] } {
   const errors: SimulationError[] = [];
   const decided = steps.map((step, index) => {
     if (!step.ask) return step;
@@ -19,5 +22,5 @@ export function withDecidedAnswers(
     errors.push({ path: `steps[${index}].ask`, reason: ask.error });
     return step;
   });
-  return errors.length === 0 ? ok(decided) : failed(errors);
+  return { steps: decided, errors };
 }

@@ -15,6 +15,15 @@ export function withSimulatedRuns(
   json: unknown,
   runSimulation: RunSimulation,
 ): Result<unknown, readonly SimulationError[]> {
+  const { value, errors } = withPossibleRuns(json, runSimulation);
+  return errors.length === 0 ? ok(value) : failed(errors);
+}
+
+/** The same, except that a simulation with an error stays as it is written, and the others are still run. */
+export function withPossibleRuns(
+  json: unknown,
+  runSimulation: RunSimulation,
+): { value: unknown; errors: readonly SimulationError[] } {
   const errors: SimulationError[] = [];
   const fill = (value: unknown, keys: Keys): unknown => {
     if (Array.isArray(value)) return value.map((each, index) => fill(each, [...keys, index]));
@@ -29,10 +38,9 @@ export function withSimulatedRuns(
     const run = runAt(json, [...keys, 'simulation'], runSimulation);
     if (run.ok) return { ...rest, ...run.value };
     errors.push(...run.error);
-    return value;
+    return rest;
   };
-  const filled = fill(json, []);
-  return errors.length === 0 ? ok(filled) : failed(errors);
+  return { value: fill(json, []), errors };
 }
 
 function runAt(json: unknown, keys: Keys, runSimulation: RunSimulation): Result<Run, readonly SimulationError[]> {

@@ -18,9 +18,16 @@ export function changeErrors(before: StepPicture, change: PictureChange): readon
     ...(change.without ?? []).flatMap((name) => unknownPart(before, name)),
     ...Object.keys(change.set ?? {}).flatMap((name) => unknownPart(added, name.split('.')[0] ?? '')),
   ];
-  if (unknown.length > 0) return unknown;
-  const checked = checkSchema(pictureSchema, changedPicture(before, change));
-  return checked.ok ? [] : checked.error.map(({ reason }) => `after this change, ${reason}`);
+  const misfits = misfitsIn(changedPicture(before, change));
+  // What was wrong before the change has been reported where it was written.
+  const earlier = misfits.length > 0 ? misfitsIn(before) : [];
+  const fresh = misfits.filter((reason) => !earlier.includes(reason));
+  return [...unknown, ...fresh.map((reason) => `after this change, ${reason}`)];
+}
+
+function misfitsIn(picture: StepPicture): readonly string[] {
+  const checked = checkSchema(pictureSchema, picture);
+  return checked.ok ? [] : checked.error.map(({ reason }) => reason);
 }
 
 export const idsIn = (picture: Picture): readonly string[] =>

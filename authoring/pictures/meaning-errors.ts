@@ -1,5 +1,6 @@
 /** Finds the parts of a picture that contradict each other, such as a wire to a node that is not there. */
-import type { Picture, PictureOf } from '#content/picture.ts';
+import { counted } from '#base/counted.ts';
+import type { Picture, PictureOf, StepPicture } from '#content/picture.ts';
 import { idsInRow } from '#figures/pictures/network-places.ts';
 import { quoted } from '../parse/schema-words.ts';
 import { idsIn, notAmong } from './change-errors.ts';
@@ -48,12 +49,28 @@ function errorsOfKind(picture: Picture, states: readonly Picture[]): readonly st
 }
 
 function tableErrors({ columns, rows }: PictureOf<'table' | 'logs'>): readonly string[] {
+  const most = columns?.length ?? Infinity;
   return rows.flatMap(({ id, cells }) =>
-    unless(
-      !columns || cells.length <= columns.length,
-      `the row ${quoted(id)} has ${cells.length} cells, but there are only ${columns?.length} columns`,
-    ),
+    unless(cells.length <= most, `the row ${quoted(id)} ${cellsWords(cells.length, most)}`),
   );
+}
+
+/** The rows of a table that lack cells. A log may be shorter than its headings, because that is how it lags behind. */
+export function shortRowsIn(picture: StepPicture): readonly string[] {
+  if (picture.kind !== 'table') return [];
+  const { length } = picture.columns;
+  return picture.rows.flatMap(({ id, cells }) =>
+    unless(cells.length >= length, `the row ${quoted(id)} ${cellsWords(cells.length, length)}`),
+  );
+}
+
+/** It continues “the row”. */
+export function cellsWords(cells: number, columns: number): string {
+  const has = `has ${counted(cells, 'cell', 'cells')}, but there ${columns === 1 ? 'is' : 'are'}`;
+  const wanted = counted(columns, 'column', 'columns');
+  return cells > columns
+    ? `${has} only ${wanted}`
+    : `${has} ${wanted}. Write “–” into a cell that has nothing to show.`;
 }
 
 function sequenceErrors({ lanes, events }: PictureOf<'sequence'>): readonly string[] {

@@ -7,47 +7,99 @@ import type { Step, Target } from '#content/step.ts';
 import { isTable, layOut, partOf, USUAL_PX } from '#figures/pictures/lay-out.ts';
 import { quoted } from '../parse/schema-words.ts';
 import { changeErrors, unknownPart } from './change-errors.ts';
-import { meaningErrors } from './meaning-errors.ts';
+import { meaningErrors, shortRowsIn } from './meaning-errors.ts';
 import { screenFlaws } from './screen-flaws.ts';
+import { wellFormed, withoutContradictions } from './sound-parts.ts';
 
+/** A fault that a picture takes over from the one that it is based on is listed only for that one. */
 export interface PictureFaults {
   /** What makes no sense, such as a change of a part that is not there. */
   readonly errors: readonly string[];
-  /** What would look broken on the screen. It is looked for once there are no errors. */
+  /** The rows of a table that lack cells. */
+  readonly shortRows: readonly string[];
+  /** What would look broken on the screen, among the parts that make sense. */
   readonly flaws: readonly string[];
   readonly isInPixels: boolean;
+  /** Whether it has no errors, neither of its own nor from the picture that it is based on. */
+  readonly canBeDrawn: boolean;
 }
 
+const SOUND: PictureFaults = { errors: [], shortRows: [], flaws: [], isInPixels: false, canBeDrawn: true };
+
 export function pictureFaults(steps: readonly Step[], step: Step): PictureFaults {
-  const opening = openingPicture(steps, step);
-  if (!opening) return { errors: [], flaws: [], isInPixels: false };
-  const isInPixels = !hasKind(opening);
-  const once = (reasons: readonly string[]): readonly string[] => [...new Set(reasons)];
-  // Each of these can only be asked of a picture that has passed the one before.
-  const failed = [baseErrors, errorsOfChanges, errorsOfStates].reduce<readonly string[]>(
-    (found, errorsOf) => (found.length > 0 ? found : errorsOf(opening, step, steps)),
-    [],
-  );
-  if (failed.length > 0) return { errors: once(failed), flaws: [], isInPixels };
-  const states = statesOfPicture(opening, step);
+  const { errors, shortRows, flaws, isInPixels, canBeDrawn } = allFaults(steps, step);
+  const base = baseOf(steps, step);
+  const isFaultless = errors.length + shortRows.length + flaws.length === 0;
+  const inherited = base && !isFaultless ? allFaults(steps, base) : SOUND;
+  const own = (reasons: readonly string[], known: readonly string[]): readonly string[] =>
+    [...new Set(reasons)].filter((reason) => !known.includes(reason));
   return {
-    errors: [],
-    flaws: once(states.flatMap((state) => screenFlaws(state, states, targetsOf(step)))),
+    errors: own(errors, inherited.errors),
+    shortRows: own(shortRows, inherited.shortRows),
+    flaws: own(flaws, inherited.flaws),
     isInPixels,
+    canBeDrawn,
+  };
+}
+
+function allFaults(steps: readonly Step[], step: Step): PictureFaults {
+  const opening = openingPicture(steps, step);
+  if (!opening) return SOUND;
+  const isInPixels = !hasKind(opening);
+  // Without the picture that it is based on, all the parts that a picture changes would seem to be missing.
+  if (hasLostBase(steps, step)) return { ...SOUND, errors: baseErrors(steps, step), isInPixels, canBeDrawn: false };
+  const first = wellFormed(opening);
+  if (!first) return { ...SOUND, errors: baseErrors(steps, step), canBeDrawn: false };
+  const later = statesOfPicture(first, step).filter((state) => state !== first);
+  const states = [first, ...later.flatMap((state) => wellFormed(state) ?? [])];
+  const withKind = states.filter(hasKind);
+  const drawable = states.flatMap((state) => withoutContradictions(state, withKind) ?? []);
+  const targets = targetsOf(step).map((target) => ({
+    target,
+    errors: targetErrors(first, target, drawable[0] === first),
+  }));
+  const errors = [
+    ...baseErrors(steps, step),
+    ...errorsOfChanges(first, step),
+    ...withKind.flatMap((state) => meaningErrors(state, withKind)),
+    ...targets.flatMap((each) => each.errors),
+  ];
+  const soundTargets = targets.flatMap((each) => (each.errors.length === 0 ? [each.target] : []));
+  return {
+    errors,
+    shortRows: states.flatMap(shortRowsIn),
+    // The parts of a picture in pixels cannot be told apart in this way, so it is laid out only if all make sense.
+    flaws:
+      isInPixels && errors.length > 0 ? [] : drawable.flatMap((state) => screenFlaws(state, drawable, soundTargets)),
+    isInPixels,
+    canBeDrawn: errors.length === 0,
   };
 }
 
 const targetsOf = ({ ask }: Step): readonly Target[] => (ask && rulesOf(ask).targets?.(ask)) ?? [];
 
-function baseErrors(_opening: StepPicture, step: Step, steps: readonly Step[]): readonly string[] {
+const baseIdOf = ({ picture }: Step): string | undefined =>
+  picture && !hasKind(picture) ? picture.basedOn : undefined;
+
+const baseOf = (steps: readonly Step[], step: Step): Step | undefined =>
+  steps.slice(0, steps.indexOf(step)).find(({ id, picture }) => picture && id === baseIdOf(step));
+
+function hasLostBase(steps: readonly Step[], step: Step): boolean {
+  const base = baseOf(steps, step);
+  return base ? hasLostBase(steps, base) : baseIdOf(step) !== undefined;
+}
+
+function baseErrors(steps: readonly Step[], step: Step): readonly string[] {
   const { picture } = step;
   if (!picture || hasKind(picture)) return [];
-  const base = steps.slice(0, steps.indexOf(step)).find(({ id }) => id === picture.basedOn);
-  const before = base && openingPicture(steps, base);
-  if (picture.basedOn && !before) return [`no earlier step ${picture.basedOn} has a picture`];
-  if (before && base && pictureFaults(steps, base).errors.length > 0 && hasKind(before))
-    return [`the picture of the step ${quoted(base.id)} has to be mended first`];
-  return changeErrors(before ?? { meaning: '' }, picture);
+  const base = baseOf(steps, step);
+  if (!base)
+    return picture.basedOn
+      ? [`no earlier step ${picture.basedOn} has a picture`]
+      : changeErrors({ meaning: '' }, picture);
+  const before = hasLostBase(steps, base) ? undefined : openingPicture(steps, base);
+  const readable = before && wellFormed(before);
+  return readable ? changeErrors(readable, picture) : [];
 }
 
 function errorsOfChanges(opening: StepPicture, { ask, after }: Step): readonly string[] {
@@ -56,20 +108,17 @@ function errorsOfChanges(opening: StepPicture, { ask, after }: Step): readonly s
       hasKind(before) ? `in the change ${quoted(change.meaning)}: ${error}` : error,
     );
   const rules = ask && rulesOf(ask);
-  const errors = ((ask && rules?.changes?.(ask)) ?? []).flatMap((change) => named(opening, change));
-  if (errors.length > 0 || !after) return errors;
-  return named(changedPicture(opening, ask && rules?.told(ask).change), after);
+  const told = after && wellFormed(changedPicture(opening, ask && rules?.told(ask).change));
+  return [
+    ...((ask && rules?.changes?.(ask)) ?? []).flatMap((change) => named(opening, change)),
+    ...(told ? named(told, after) : []),
+  ];
 }
 
-function errorsOfStates(opening: StepPicture, step: Step): readonly string[] {
-  const states = statesOfPicture(opening, step).filter(hasKind);
-  const errors = states.flatMap((state) => meaningErrors(state, states));
-  return errors.length > 0 ? errors : targetsOf(step).flatMap((target) => targetErrors(opening, target));
-}
-
-function targetErrors(opening: StepPicture, target: Target): readonly string[] {
+function targetErrors(opening: StepPicture, target: Target, canBeLaidOut: boolean): readonly string[] {
   const { id, at, size, label } = target;
-  const isDrawn = () => isTable(opening) || layOut(opening, [opening], [], USUAL_PX).areaOf(target) !== undefined;
+  const isDrawn = () =>
+    !canBeLaidOut || isTable(opening) || layOut(opening, [opening], [], USUAL_PX).areaOf(target) !== undefined;
   if (!hasKind(opening)) return isDrawn() ? [] : [`the target ${id} is no node and has no place`];
   if (at ?? size ?? label)
     return [

@@ -1,5 +1,4 @@
 /** How a text quotes a figure of a queue, and a picture its numbers: `{queue:<queue>/<figure or curve>}`. */
-import { failed, ok, type Result } from '#base/result.ts';
 import { joinedPath } from '../json-path.ts';
 import type { QueueResult } from './queues-file.ts';
 
@@ -16,7 +15,10 @@ interface QuotationError {
 }
 
 /** Puts the results in place of their quotations, anywhere in a file. */
-export function withQuotedQueues(json: unknown, results: QueueResults): Result<unknown, readonly QuotationError[]> {
+export function withQuotedQueues(
+  json: unknown,
+  results: QueueResults,
+): { value: unknown; errors: readonly QuotationError[] } {
   const errors: QuotationError[] = [];
   const valueOf = (id: string, name: string, path: string, mayBeCurve: boolean): number | number[] => {
     const { figures = {}, curves = {} } = results.get(id) ?? {};
@@ -35,8 +37,7 @@ export function withQuotedQueues(json: unknown, results: QueueResults): Result<u
     if (id && name && KEY_OF_NUMBERS.test(path)) return valueOf(id, name, path, true);
     return value.replaceAll(QUOTATION, (_, queue, figure) => valueOf(queue, figure, path, false).toLocaleString('en'));
   };
-  const filled = fill(json, '');
-  return errors.length === 0 ? ok(filled) : failed(errors);
+  return { value: fill(json, ''), errors };
 }
 
 export function missingFigure(results: QueueResults, id: string, name: string): string {

@@ -19,6 +19,7 @@ interface Released extends Located<Revised> {
   readonly kind: ReleasedKind;
   /** What the author wrote, before the build added anything to it. */
   readonly written: object;
+  readonly digest: string;
 }
 
 interface WrittenQuestion extends Revised {
@@ -31,29 +32,29 @@ interface WrittenQuestion extends Revised {
  */
 export function nextLedger(course: Course): Ledger {
   const now = releasable(course).map(
-    ({ kind, value, written }) =>
-      [value.id, { kind, rev: revisionOf(value), digest: digestOf(kind, written) }] as const,
+    ({ kind, value, digest }) => [value.id, { kind, rev: revisionOf(value), digest }] as const,
   );
   const all = [...Object.entries(course.ledger.value).filter(([id]) => !now.some(([other]) => other === id)), ...now];
   return Object.fromEntries(all.toSorted(([one], [other]) => (one < other ? -1 : 1)));
 }
 
-/**
- * Learners' progress is stored under these ids. So an edit must raise the revision, a removed id needs a tombstone, and
- * an id with a tombstone must not be used again.
- */
+/** Learners' progress is stored under these ids. So an edit must raise the revision, and an id with a tombstone must not be used again. */
 export function releaseIssues(course: Course): readonly ContentIssue[] {
-  const things = releasable(course);
-  const tombstones = new Set(course.tombstones.map((each) => each.value.id));
-  const alive = new Set(things.map((each) => each.value.id));
-  const deleted = Object.entries(course.ledger.value).filter(([id]) => !alive.has(id) && !tombstones.has(id));
-  return [
-    ...things.flatMap((thing) => thingIssues(thing, course.ledger.value, tombstones)),
-    ...deleted.map(([id, { kind }]) =>
-      issueAt(course.ledger, '', `the ${kind} ${id} was released and is gone; it needs a tombstone`),
-    ),
-  ];
+  const tombstones = tombstonesOf(course);
+  return releasable(course).flatMap((thing) => thingIssues(thing, course.ledger.value, tombstones));
 }
+
+/** A released id that is removed needs a tombstone. */
+export function removalIssues(course: Course): readonly ContentIssue[] {
+  const known = new Set([...tombstonesOf(course), ...releasable(course).map((each) => each.value.id)]);
+  return Object.entries(course.ledger.value)
+    .filter(([id]) => !known.has(id))
+    .map(([id, { kind }]) =>
+      issueAt(course.ledger, '', `the ${kind} ${id} was released and is gone; it needs a tombstone`),
+    );
+}
+
+const tombstonesOf = (course: Course): ReadonlySet<string> => new Set(course.tombstones.map((each) => each.value.id));
 
 function thingIssues(thing: Released, ledger: Ledger, tombstones: ReadonlySet<string>): readonly ContentIssue[] {
   const { value, kind } = thing;
@@ -81,7 +82,7 @@ export const unmarkedEdits = (course: Course): readonly Located<Revised>[] =>
 
 function isEditedUnmarked(thing: Released, ledger: Ledger): boolean {
   const released = releasedDigest(thing, ledger);
-  return released !== undefined && !isOldDigest(released) && released !== digestOf(thing.kind, thing.written);
+  return released !== undefined && !isOldDigest(released) && released !== thing.digest;
 }
 
 /** A digest of the old kind also changes with the simulator, so a mismatch does not prove that anybody edited the thing. */
@@ -102,10 +103,18 @@ function releasedDigest({ value, kind }: Released, ledger: Ledger): string | und
   return before?.kind === kind && compareRevisions(revisionOf(value), before.rev) === 0 ? before.digest : undefined;
 }
 
+/** A thing stays the same object for as long as its file is unchanged, so its digest is computed only once. */
+const digests = new WeakMap<Located<Revised>, string>();
+
 function releasable(course: Course): readonly Released[] {
   const writtenAt = ({ file, path }: Located<Revised>) => valueAt(course.writtenFiles.get(file), path) as object;
   const as = (kind: ReleasedKind, things: readonly Located<Revised>[], writtenOf = writtenAt) =>
-    things.map((thing): Released => ({ ...thing, kind, written: writtenOf(thing) }));
+    things.map((thing): Released => {
+      const written = writtenOf(thing);
+      const digest = digests.get(thing) ?? digestOf(kind, written);
+      digests.set(thing, digest);
+      return { ...thing, kind, written, digest };
+    });
   // A twin has a revision of its own, and takes whatever it does not say itself from the question in which it stands.
   const writtenItem = (item: Located<Revised>): object => {
     const path = item.path.replace(/\.twin$/, '');

@@ -46,11 +46,12 @@ function StepPreview({ services, content, section, step, answer }: StepPreviewPr
 /** What is wrong with the step's picture, and then the step as it opens, after its right answer and after each wrong one. */
 export function statesOfStep(props: Omit<StepPreviewProps, 'answer'>): readonly (readonly [string, ComponentChild])[] {
   const { ask } = props.step;
-  const { errors, flaws } = pictureFaults(props.section.steps ?? [], props.step);
-  const faults = [...errors, ...flaws].map((fault) => <li key={fault}>{fault}</li>);
+  const { errors, shortRows, flaws, canBeDrawn } = pictureFaults(props.section.steps ?? [], props.step);
+  const inherited = canBeDrawn || errors.length > 0 ? [] : ['the picture that it is based on has to be mended first'];
+  const faults = [...inherited, ...errors, ...shortRows, ...flaws].map((fault) => <li key={fault}>{fault}</li>);
   const warning =
     faults.length > 0 ? [['What is wrong with the picture', <ul role="alert">{faults}</ul>] as const] : [];
-  if (errors.length > 0) return warning;
+  if (!canBeDrawn) return warning;
   const marking = ask && rulesOf(ask).marking;
   if (!ask || !marking) return [...warning, ['Its screen', <StepPreview {...props} />]];
   const after = (given: unknown, isRight: boolean) => (

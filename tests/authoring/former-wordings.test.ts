@@ -115,8 +115,8 @@ test('a step starts with the moves that it names in former words', () => {
   const system = { protocol: 'raft-steps' };
   const ask = { kind: 'move' as const, prompt: '', system, goal: { breaks: '' }, moves: 1, missed: '' };
   const start = ['S1 is elected by S1, S2', 'S1 appends an entry of its term'];
-  const steps = withDecidedAnswers([{ id: 'elect', ask: { ...ask, start } }], runSimulation);
-  expect(steps.ok && steps.value[0]?.ask).toEqual({
+  const { steps } = withDecidedAnswers([{ id: 'elect', ask: { ...ask, start } }], runSimulation);
+  expect(steps[0]?.ask).toEqual({
     ...ask,
     start: ['S1 wins an election with the votes of S1 and S2', 'S1 appends a new entry to its log'],
   });

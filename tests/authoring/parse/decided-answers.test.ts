@@ -29,18 +29,18 @@ test.each([
 ])('if %s crashes, the run makes the option “%s” right, and the app gets nothing but that', (node, id) => {
   const targets = options.map(({ text, ...claim }) => ({ ...claim, name: text }));
   for (const ask of [choose, { kind: 'point', prompt: 'Who is down?', targets } as const]) {
-    const steps = decided({ ...ask, decidedBy: crashOf(node) });
-    expect(steps.ok && rightIds(steps.value[1]?.ask)).toEqual([id]);
+    const { steps } = decided({ ...ask, decidedBy: crashOf(node) });
+    expect(rightIds(steps[1]?.ask)).toEqual([id]);
     expect(JSON.stringify(steps)).not.toMatch(/said|decidedBy/);
   }
 });
 
 test('the author’s own wording of a run does not decide anything', () => {
-  const steps = decided({
+  const { steps } = decided({
     ...choose,
     decidedBy: { ...crashOf('A'), says: [{ of: 'A crashes.', text: 'B crashes.' }] },
   });
-  expect(steps.ok && rightIds(steps.value[1]?.ask)).toEqual(['first']);
+  expect(rightIds(steps[1]?.ask)).toEqual(['first']);
 });
 
 test.each<[RegExp, Ask]>([
@@ -53,7 +53,7 @@ test.each<[RegExp, Ask]>([
   [/no option right; its steps: C crashes/, { ...choose, decidedBy: crashOf('C'), options: options.slice(0, 2) }],
   [/^moves\[0\]: /, { ...choose, decidedBy: crashOf('Z') }],
 ])('a step is refused with %s', (reason, ask) => {
-  expect(decided(ask)).toEqual({ ok: false, error: [{ path: 'steps[1].ask', reason: expect.stringMatching(reason) }] });
+  expect(decided(ask).errors).toEqual([{ path: 'steps[1].ask', reason: expect.stringMatching(reason) }]);
 });
 
 test('a prediction is decided by the run that it shows, and an error names the file', () => {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { pixelWarnings } from '#authoring/lint/picture-rules.ts';
+import { pictureWarnings } from '#authoring/lint/picture-rules.ts';
 import { pictureFaults } from '#authoring/pictures/picture-faults.ts';
 import { picture as pictureSchema } from '#content/picture.ts';
 import { step as stepSchema } from '#content/step.ts';
@@ -122,7 +122,7 @@ describe('a picture in pixels with a log below its canvas, covered notes and clo
     const fixture = stepsFixture();
     plant(fixture);
     expect(stepIssuesAfter(plant)).toEqual([]);
-    expect(pixelWarnings(courseOf(fixture)).map(({ reason }) => reason)).toEqual(flaws);
+    expect(pictureWarnings(courseOf(fixture)).map(({ reason }) => reason)).toEqual(flaws);
   });
 
   test('fails a strict course', () => {

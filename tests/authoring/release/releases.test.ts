@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { issueLine } from '#authoring/issue.ts';
 import { digestOf } from '#authoring/release/digests.ts';
-import { nextLedger, releaseIssues } from '#authoring/release/releases.ts';
+import { nextLedger, releaseIssues, removalIssues } from '#authoring/release/releases.ts';
 import type { Round } from '#content/puzzle.ts';
 import { compareRevisions } from '#content/revision.ts';
 import { courseOf, paths, puzzlePath, soundFixture, soundPuzzle, type Fixture } from '../fixture.ts';
@@ -12,7 +12,8 @@ function issuesOnceReleased(change: (fixture: Fixture) => void): string[] {
   const fixture = soundFixture();
   fixture.released = nextLedger(courseOf(fixture));
   change(fixture);
-  return releaseIssues(courseOf(fixture)).map(issueLine);
+  const course = courseOf(fixture);
+  return [...releaseIssues(course), ...removalIssues(course)].map(issueLine);
 }
 
 const edited = (revision: object) => (fixture: Fixture) =>

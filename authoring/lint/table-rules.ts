@@ -1,0 +1,42 @@
+/** The tables of texts, questions and cards. Those in the pictures of steps are checked with their pictures. */
+import { grid, type Grid } from '#content/item.ts';
+import type { Block } from '#content/section.ts';
+import type { Course } from '../course.ts';
+import { issueIf, type ContentIssue, type Located } from '../issue.ts';
+import { allBlocks } from '../paragraphs.ts';
+import { cellsWords } from '../pictures/meaning-errors.ts';
+import type { Rule } from './known.ts';
+import { allParts } from './texts.ts';
+
+/** Every row has a cell for each column, because the cells after a missing one would stand under the wrong headings. */
+export const tablesAreFull: Rule = (course) => (course.track.value.isStrict ? unevenRows(course) : []);
+
+/** Earlier releases let such rows pass. */
+export const tableWarnings = (course: Course): readonly ContentIssue[] =>
+  course.track.value.isStrict ? [] : unevenRows(course);
+
+const unevenRows = (course: Course): readonly ContentIssue[] => [
+  ...allBlocks(course).flatMap(blockIssues),
+  // A twin takes over the grid of its question.
+  ...allParts(course, grid)
+    .filter(({ path }) => !path.endsWith('.twin.grid'))
+    .flatMap(gridIssues),
+];
+
+const blockIssues = ({ value, ...place }: Located<Block>): readonly ContentIssue[] =>
+  value.kind === 'table' ? rowIssues(place, value.rows, value.head.length) : [];
+
+/** Without headings, the rows are logs or lists, which may differ in length. */
+function gridIssues({ value: { rows, columns }, ...place }: Located<Grid>): readonly ContentIssue[] {
+  const cells = rows.map((row) => row.cells);
+  return columns ? rowIssues(place, cells, columns.length) : [];
+}
+
+const rowIssues = (
+  table: Omit<Located<unknown>, 'value'>,
+  rows: readonly (readonly unknown[])[],
+  columns: number,
+): readonly ContentIssue[] =>
+  rows.flatMap(({ length }, index) =>
+    issueIf(length !== columns, table, `rows[${index}]`, `the row ${cellsWords(length, columns)}`),
+  );

@@ -1,0 +1,115 @@
+/** Every kind of file in a course: where it belongs inside the folder of its track, and how it is read. */
+import * as z from 'zod';
+import { cardsFile } from '#content/card.ts';
+import { checkFile } from '#content/check-file.ts';
+import { designText } from '#content/design.ts';
+import { drillsFile } from '#content/drills.ts';
+import type { Item } from '#content/item.ts';
+import { ledger, tombstonesFile } from '#content/ledger.ts';
+import type { Puzzle } from '#content/puzzle.ts';
+import { recordFile } from '#content/record.ts';
+import { referencePage } from '#content/reference-page.ts';
+import { section, type Section } from '#content/section.ts';
+import { conceptsFile, moduleFile, questionsFile, sourcesFile, track } from '#content/track.ts';
+import { whatIfsFile } from '#content/what-if.ts';
+import { workedExamplesFile } from '#content/worked-example.ts';
+import { convertedPuzzle, schemaOfPuzzle, type PuzzleFile } from '../earlier-formats/first-puzzles.ts';
+import { schemaOfOutage, type OutageFile } from '../earlier-formats/outage-file.ts';
+import { presentWhatIf } from '../former-wordings/conditions.ts';
+import { presentPuzzle } from '../former-wordings/games.ts';
+import { issueAt, issueIf, partAt, type ContentIssue, type Located } from '../issue.ts';
+import { queuesFile } from '../queue/queues-file.ts';
+import { withDecidedAnswers } from './decided-steps.ts';
+import { claimIssues, queueIssues, withoutClaims } from './queue-results.ts';
+import type { Entries, FileFormat, Surroundings } from './read-file.ts';
+import { itemsFrom } from './twins.ts';
+
+export interface PlacedFormat<Value, Entry> extends FileFormat<Value, Entry> {
+  readonly path: RegExp;
+}
+
+const format = <Value, Entry>(
+  path: RegExp,
+  schema: FileFormat<Value, Entry>['schema'],
+  entriesOf: FileFormat<Value, Entry>['entriesOf'],
+): PlacedFormat<Value, Entry> => ({ path, schema, entriesOf });
+
+const whole = <Value>(file: Located<Value>): Entries<Value> => ({ entries: [file] });
+
+export const formats = {
+  track: format(/^track\.json$/, track, whole),
+  module: format(/^modules\/[^/]+\/module\.json$/, z.preprocess(withoutRetiredKeys, moduleFile), (file) => ({
+    entries: [file],
+    issues: folderIssues(file, file.value.id),
+  })),
+  section: format(/^modules\/[^/]+\/sections\/[^/]+\.json$/, section, sectionIn),
+  cards: format(/^modules\/[^/]+\/cards\/[^/]+\.json$/, cardsFile, (file) => ({
+    ...listIn(file, 'cards'),
+    issues: folderIssues(file, file.value.module),
+  })),
+  check: format(/^modules\/[^/]+\/check\/[^/]+\.json$/, checkFile, itemsIn),
+  concepts: format(/^concepts(\/[^/]+)?\.json$/, conceptsFile, (file) => listIn(file, 'concepts')),
+  questions: format(/^questions\.json$/, questionsFile, (file) => listIn(file, 'questions')),
+  design: format(/^designs\/[^/]+\.json$/, designText, whole),
+  drills: format(/^drills\.json$/, drillsFile, (file) => listIn(file, 'drills')),
+  outage: format<OutageFile, OutageFile>(/^outages\/[^/]+\.json$/, schemaOfOutage, whole),
+  puzzle: format<PuzzleFile, Puzzle>(/^puzzles\/[^/]+\.json$/, schemaOfPuzzle, (file) =>
+    whole({ ...file, value: presentPuzzle(convertedPuzzle(file.value)) }),
+  ),
+  queues: format(/^queues\.json$/, queuesFile, (file) => {
+    const { entries } = listIn(file, 'queues');
+    return { entries, issues: queueIssues(entries) };
+  }),
+  record: format(/^records\/[^/]+\.json$/, recordFile, whole),
+  referencePage: format(/^reference\/[^/]+\.json$/, referencePage, whole),
+  sources: format(/^sources\/[^/]+\.json$/, sourcesFile, (file) => listIn(file, 'sources')),
+  tombstones: format(/^tombstones\.json$/, tombstonesFile, (file) => listIn(file, 'tombstones')),
+  released: format(/^released\.json$/, ledger, whole),
+  workedExamples: format(/^worked-examples\.json$/, workedExamplesFile, (file) => listIn(file, 'workedExamples')),
+  whatIfs: format(/^what-ifs\.json$/, whatIfsFile, (file) => ({
+    entries: listIn(file, 'whatIfs').entries.map((each) => ({ ...each, value: presentWhatIf(each.value) })),
+  })),
+};
+
+/** Earlier releases had `isRewritten` in module.json. It no longer means anything, but files that have it stay valid. */
+function withoutRetiredKeys(json: unknown): unknown {
+  if (typeof json !== 'object' || json === null || !('isRewritten' in json)) return json;
+  const { isRewritten: _retired, ...rest } = json;
+  return rest;
+}
+
+function sectionIn(file: Located<Section>, { queues, runSimulation }: Surroundings): Entries<Section> {
+  const misfiled = folderIssues(file, file.value.module);
+  if (!file.value.steps) return { entries: [file], issues: misfiled };
+  const { steps, errors } = withDecidedAnswers(file.value.steps.map(withoutClaims), runSimulation);
+  return {
+    entries: [{ ...file, value: { ...file.value, steps } }],
+    issues: [
+      ...(queues ? claimIssues(file, queues) : []),
+      ...errors.map(({ path, reason }) => issueAt(file, path, reason)),
+      ...misfiled,
+    ],
+  };
+}
+
+/** A question whose answers or twin cannot be worked out stays as it is written, so that the rest of it is checked. */
+function itemsIn(file: Located<z.infer<typeof checkFile>>, { runSimulation }: Surroundings): Entries<Item> {
+  const read = listIn(file, 'items').entries.map((written) => ({ written, items: itemsFrom(written, runSimulation) }));
+  return {
+    entries: read.flatMap(({ written, items }) => (items.ok ? items.value : [written as Located<Item>])),
+    issues: [...read.flatMap(({ items }) => (items.ok ? [] : items.error)), ...folderIssues(file, file.value.module)],
+  };
+}
+
+/** The members of the list that a file has under this key. */
+function listIn<Key extends string, Value>(
+  file: Located<{ readonly [List in Key]: readonly Value[] }>,
+  key: Key,
+): Entries<Value> {
+  return { entries: file.value[key].map((value, index) => partAt(file, `${key}[${index}]`, value)) };
+}
+
+function folderIssues(file: Located<unknown>, module: string): readonly ContentIssue[] {
+  const folder = /^(?:.*\/)?modules\/([^/]+)\/./.exec(file.file)?.[1];
+  return issueIf(folder !== module, file, 'module', `the file says ${module} but is in the folder of ${folder}`);
+}

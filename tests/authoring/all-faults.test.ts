@@ -1,0 +1,129 @@
+/** One run of the check names every fault that stands on its own, and nothing that only follows from another. */
+import { expect, test } from 'vitest';
+import { issuesOf } from '#authoring/build-content.ts';
+import { issueLine } from '#authoring/issue.ts';
+import { parse } from '#authoring/parse/parse.ts';
+import { runSimulation } from '#authoring/parse/run-simulation.ts';
+import { filesOf, item, paths, type Fixture } from './fixture.ts';
+import { askIn, stepIn, stepsFixture } from './steps-fixture.ts';
+
+function check(plant: (fixture: Fixture) => unknown, faults: readonly string[], unreadable?: string): void {
+  const fixture = stepsFixture();
+  plant(fixture);
+  const files = filesOf(fixture).map((file) => (file.path === unreadable ? { ...file, text: '{' } : file));
+  expect(issuesOf(parse(files, runSimulation)).map(issueLine)).toEqual(
+    faults.map((fault) => expect.stringContaining(fault)),
+  );
+}
+
+const set = (target: object | undefined, keys: object): object => Object.assign(target ?? {}, keys);
+
+const table = (column: object = {}, cell = 'open') => ({
+  kind: 'table',
+  meaning: 'The quays.',
+  columns: [
+    { id: 'north', label: 'N', ...column },
+    { id: 'south', label: 'S' },
+  ],
+  rows: [{ id: 'quay', label: 'quay', cells: [cell, 'open'] }],
+});
+const WIDE = 'incomprehensibilitiesandmoreofthem';
+/** No other picture is based on this one, and its action changes nothing in it. */
+const draw = (fixture: Fixture, keys: object): object =>
+  set(stepIn(fixture, 'who-has-a-quay'), { ask: askIn(fixture, 'choose'), ...keys });
+
+test('a misspelt row, an invalid state and a wide word in one step', () => {
+  const after = { meaning: 'Later.', set: { 'qauy.north': 'shut' } };
+  check(
+    (fixture) => draw(fixture, { picture: table({ state: 'dead' }, WIDE), after }),
+    ['“state” must be', 'no part “qauy”', 'the table needs'],
+  );
+});
+
+test('the same three in one change', () => {
+  const after = { meaning: 'Later.', set: { 'qauy.north': 'shut', 'north.state': 'dead', 'quay.south': WIDE } };
+  check(
+    (fixture) => draw(fixture, { picture: table(), after }),
+    ['no part “qauy”', '“state” must be', 'the table needs'],
+  );
+});
+
+test('a message to nowhere does not hide a label that is too long', () => {
+  const lanes = table().columns;
+  const events = [
+    { from: 'north', to: 'suoth', label: 'ferry' },
+    { at: 'north', label: 'a far too long remark '.repeat(3) },
+  ];
+  check(
+    (fixture) => draw(fixture, { picture: { kind: 'sequence', meaning: 'A crossing.', lanes, events } }),
+    ['no lane “suoth”', 'leaves the picture'],
+  );
+});
+
+test('a picture that is based on a faulty one adds only its own faults', () => {
+  const picture = { basedOn: 'who-has-a-quay', meaning: 'Then.', set: { 'qauy.north': 'shut' } };
+  check(
+    (fixture) => {
+      draw(fixture, { picture: table({}, WIDE) });
+      set(stepIn(fixture, 'why-wait'), { picture });
+    },
+    ['in “who-has-a-quay”: the table needs', 'in “why-wait”: the picture has no part “qauy”'],
+  );
+});
+
+test('a picture that cannot be read is not missed by its changes, nor by those that are based on it', () => {
+  check((fixture) => set(stepIn(fixture, 'how-many').picture, { nodes: 'north and south' }), ['“nodes” must be']);
+});
+
+test('a misspelt key is read as the key that was meant', () => {
+  check(
+    (fixture) => {
+      set(stepIn(fixture, 'how-many'), { text: undefined, txet: 'It sails!' });
+    },
+    ['Did you mean “text”?', 'steps[0].text: no exclamation marks'],
+  );
+});
+
+test('a schema error hides neither the rest of its entry, nor its file, nor other files', () => {
+  check(
+    (fixture) => {
+      set(fixture.cards[0], { prompt: undefined, concept: 'no-such-concept' });
+      set(fixture.cards[1], { paragraph: 'two-harbours#nowhere' });
+      fixture.module.summary = 'It works!';
+    },
+    ['“prompt” is missing', 'no concept no-such-concept', 'no paragraph', 'no exclamation marks'],
+  );
+});
+
+test('an answer that cannot be read is not also said to be missing', () => {
+  check(
+    (fixture) => {
+      set(askIn(fixture, 'choose').options[1], { isRight: 'yes' });
+      set(askIn(fixture, 'dial').positions[1], { values: [] });
+    },
+    ['“isRight” must be true or false', 'needs a value for each reading'],
+  );
+});
+
+test('references to a step that has lost its id wait until it has one again', () => {
+  check((fixture) => set(stepIn(fixture, 'two-are-enough'), { id: undefined }), ['“id” is missing']);
+});
+
+test('a file that is no JSON holds back the references, but not what is wrong inside other files', () => {
+  check(
+    (fixture) => set(fixture.cards[0], { prompt: 'A ferry needs {{two}} harbours!' }),
+    ['line 1', 'no exclamation marks'],
+    paths.section,
+  );
+});
+
+test('a simulation that fails and a repeated id hide nothing', () => {
+  check(
+    (fixture) => {
+      set(askIn(fixture, 'predict'), { run: { simulation: { protocol: 'pigeons', moves: ['A crashes'] } } });
+      set(item(fixture, 'numeric'), { id: item(fixture, 'single').id });
+      stepIn(fixture, 'how-many').why = 'Of course.';
+    },
+    ['there is no protocol pigeons', 'is already taken', 'no “of course”'],
+  );
+});
