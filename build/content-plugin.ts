@@ -1,8 +1,11 @@
 import { resolve, sep } from 'node:path';
 import type { Plugin, ViteDevServer } from 'vite';
 import { courseFolder } from '#authoring/course-folder.ts';
+import type { CompiledCourse } from '#authoring/build-content.ts';
 import { issueReport } from '#authoring/issue.ts';
 import { compiledContent, type CompiledContent } from './compiled-content.ts';
+import { CONTENT_CHANGED, listenerCode } from './dev/content-changed.ts';
+import { liveContent, type Listeners, type LiveContent } from './dev/live-content.ts';
 
 const virtualId = 'virtual:content';
 const resolvedId = `\0${virtualId}`;
@@ -18,25 +21,28 @@ export function content(): Plugin {
   let root = process.cwd();
   let base = '/';
   let isDraft = false;
+  let live: LiveContent | undefined;
   let built: CompiledContent | undefined;
-  const current = () => (built ??= compiledContent(root));
+  const forBuild = () => (built ??= compiledContent(root));
+  const current = async (): Promise<CompiledCourse> => live?.current() ?? forBuild();
   return {
     name: 'quorum-content',
 
     // While an author works, the course may get its first puzzle at any moment, so only a build leaves the lab out.
     config(config, { command }) {
       root = resolve(config.root ?? root);
-      const isWithoutLab = command === 'build' && !current().usesLab;
+      const isWithoutLab = command === 'build' && !forBuild().usesLab;
       return { define: { 'import.meta.env.WITHOUT_LAB': JSON.stringify(isWithoutLab) } };
     },
 
     configResolved(config) {
       base = config.base;
-      isDraft = config.command === 'serve' || config.mode === 'draft';
+      isDraft = config.mode === 'draft';
     },
 
     buildStart() {
-      const { issues, files } = current();
+      if (live) return;
+      const { issues, files } = forBuild();
       if (issues.length === 0) return;
       if (isDraft && files.length > 0) this.warn(issueReport(issues));
       else this.error(issueReport(issues));
@@ -44,49 +50,66 @@ export function content(): Plugin {
 
     resolveId: (id) => (id === virtualId ? resolvedId : undefined),
 
-    load(id) {
+    async load(id) {
       if (id !== resolvedId) return undefined;
-      const files = Object.fromEntries(current().files.map((file) => [file.name, file.hash]));
-      return `export const contentFiles = ${JSON.stringify(files)};`;
+      return `export const contentFiles = ${JSON.stringify(hashesOf(await current()))};${live ? listenerCode : ''}`;
     },
 
     transform: {
       order: 'pre',
       filter: { id: tokensFile },
-      handler: (code) => code + current().styles,
+      handler: async (code) => code + (await current()).styles,
     },
 
     /** Only the build for the browser writes the files. The renderer and the service worker just need their names. */
     generateBundle() {
       if (this.environment.name !== 'client') return;
-      for (const file of current().files) this.emitFile({ type: 'asset', fileName: file.url, source: file.json });
+      for (const file of forBuild().files) this.emitFile({ type: 'asset', fileName: file.url, source: file.json });
     },
 
     configureServer(server) {
       const folder = courseFolder(root);
-      const rebuild = (path: string) => {
-        if (!path.startsWith(folder + sep)) return;
-        built = undefined;
-        reload(server, current());
-      };
+      live = liveContent(root, listenersOf(server));
       server.watcher.add(folder);
-      server.watcher.on('all', (_, path) => rebuild(path));
+      server.watcher.on('all', (_, path) => {
+        if (path.startsWith(folder + sep) && path.endsWith('.json')) live?.refresh();
+      });
       server.middlewares.use((request, response, next) => {
         const path = (request.url ?? '').split('?')[0] ?? '';
-        const file = current().files.find((each) => path === base + each.url);
-        if (file === undefined) return next();
-        response.setHeader('Content-Type', 'application/json');
-        response.end(file.json);
+        if (!path.startsWith(`${base}content/`)) return next();
+        current().then(({ files }) => {
+          const file = files.find((each) => path === base + each.url);
+          if (file === undefined) return next();
+          response.setHeader('Content-Type', 'application/json');
+          // The hash is in the path, so a page fetches only the files that a save has changed.
+          response.setHeader('Cache-Control', 'max-age=31536000, immutable');
+          return response.end(file.json);
+        }, next);
       });
     },
+
+    closeBundle: () => live?.close(),
   };
 }
 
-function reload(server: ViteDevServer, { issues }: CompiledContent): void {
-  if (issues.length > 0) server.config.logger.warn(issueReport(issues), { timestamp: true });
-  for (const environment of Object.values(server.environments)) {
-    for (const [id, module] of environment.moduleGraph.idToModuleMap)
-      if (id === resolvedId || tokensFile.test(id)) environment.moduleGraph.invalidateModule(module);
-  }
-  server.environments.client.hot.send({ type: 'full-reload' });
-}
+const hashesOf = ({ files }: CompiledCourse): Record<string, string> =>
+  Object.fromEntries(files.map((file) => [file.name, file.hash]));
+
+const listenersOf = ({ config: { logger }, environments }: ViteDevServer): Listeners => ({
+  onCompiled(now, before) {
+    if (before === undefined) return;
+    const hasNewStyles = now.styles !== before.styles;
+    for (const { moduleGraph } of Object.values(environments)) {
+      for (const [id, module] of moduleGraph.idToModuleMap)
+        if (id === resolvedId || (hasNewStyles && tokensFile.test(id))) moduleGraph.invalidateModule(module);
+    }
+    if (hasNewStyles || before.files.length === 0) environments.client.hot.send({ type: 'full-reload' });
+    else environments.client.hot.send(CONTENT_CHANGED, hashesOf(now));
+  },
+  onVerdict({ report, isCompiled }) {
+    if (report === null) return logger.info('The content follows every rule.', { timestamp: true });
+    logger.warn(report, { timestamp: true });
+    // The open pages still show the course as it was before, so the issues cover them.
+    if (!isCompiled) environments.client.hot.send({ type: 'error', err: { message: report, stack: '' } });
+  },
+});

@@ -12,6 +12,7 @@ import { ServicesContext } from '#services/services.ts';
 import { FindField } from '#features/page/find-field.tsx';
 import { References } from '#features/reading/references.tsx';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import { CONTENT_CHANGED } from '../dev/content-changed.ts';
 import { kinds, listPreviews, type Preview } from './list-previews.tsx';
 import styles from './preview.module.css';
 
@@ -19,9 +20,6 @@ import styles from './preview.module.css';
 shortcutsEnabled.value = false;
 
 const base = `${import.meta.env.BASE_URL}dev/`;
-const content = fetchedContent({ files: contentFiles, base: import.meta.env.BASE_URL, fetch: (url) => fetch(url) });
-// These services keep nothing, so an author's answers never reach the log of the app that runs beside this page.
-const { services } = prerenderServices(content);
 
 function PreviewPage({ previews, id }: { readonly previews: readonly Preview[]; readonly id: string }) {
   const [typed, setTyped] = useState('');
@@ -66,13 +64,30 @@ function PreviewPage({ previews, id }: { readonly previews: readonly Preview[]; 
 }
 
 const id = decodeURIComponent(location.pathname.slice(base.length)).replace(/\/$/, '');
-const [previews, { sources }] = await Promise.all([listPreviews(services, id), content.front()]);
 document.title = `${id || 'All ids'} · Quorum`;
-render(
-  <ServicesContext.Provider value={services}>
-    <References sources={sources}>
-      <PreviewPage previews={previews} id={id} />
-    </References>
-  </ServicesContext.Provider>,
-  document.getElementById('app') ?? document.body,
-);
+let newestVersion = 0;
+
+/** Reads the content afresh, and starts every state anew unless a later save has overtaken this one. */
+async function show(): Promise<void> {
+  const version = ++newestVersion;
+  const content = fetchedContent({ files: contentFiles, base: import.meta.env.BASE_URL, fetch: (url) => fetch(url) });
+  // These services keep nothing, so an author's answers never reach the log of the app that runs beside this page.
+  const { services } = prerenderServices(content);
+  const [previews, { sources }] = await Promise.all([listPreviews(services, id), content.front()]);
+  if (version !== newestVersion) return;
+  render(
+    <ServicesContext.Provider key={version} value={services}>
+      <References sources={sources}>
+        <PreviewPage previews={previews} id={id} />
+      </References>
+    </ServicesContext.Provider>,
+    document.getElementById('app') ?? document.body,
+  );
+}
+
+// Loading all modules again would take seconds, so this page shows a saved file without a reload.
+addEventListener(CONTENT_CHANGED, (event) => {
+  event.preventDefault();
+  void show();
+});
+await show();

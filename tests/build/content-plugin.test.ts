@@ -1,7 +1,8 @@
+import { EventEmitter, once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { build, createServer, type InlineConfig, type Rolldown } from 'vite';
+import { build, createLogger, createServer, type InlineConfig, type Rolldown } from 'vite';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { contentFromDisk } from '#build/content-from-disk.ts';
 import { content } from '#build/content-plugin.ts';
@@ -102,6 +103,44 @@ test('the development server serves the content files below the base path', asyn
     expect(await response.text()).toBe(file?.json);
     const code = (await server.transformRequest('virtual:content'))?.code;
     expect(code).toContain(`"track":"${file?.hash}"`);
+  } finally {
+    await server.close();
+  }
+});
+
+test('the development server reports on each save, and keeps the last course while a file cannot be read', async () => {
+  const verdicts = new EventEmitter();
+  const tell = (text: string) => void verdicts.emit('verdict', text);
+  const next = async () => ((await once(verdicts, 'verdict')) as string[])[0];
+  const first = next();
+  const server = await createServer({
+    ...config,
+    plugins: [content()],
+    customLogger: { ...createLogger('silent'), info: tell, warn: tell },
+    server: { middlewareMode: true, ws: false, watch: null },
+  });
+  const saved = () => server.watcher.emit('all', 'change', join(root, paths.module));
+  const hashes = async () => (await server.transformRequest('virtual:content'))?.code;
+  try {
+    expect(await first).toBe('The content follows every rule.');
+    const sound = await hashes();
+
+    writeFileSync(join(root, paths.module), '{');
+    saved();
+    expect(await next()).toContain(`${paths.module}: line 1`);
+    expect(await hashes()).toBe(sound);
+
+    // The second save comes during the check of the first, whose verdict would be out of date.
+    saved();
+    write(breakRules);
+    saved();
+    expect(await next()).toContain('The content has 2 issues');
+    expect(await hashes()).not.toBe(sound);
+
+    write(() => undefined);
+    rmSync(join(root, paths.sources));
+    saved();
+    expect(await next()).toContain(`${paths.track}: quote.source: there is no source`);
   } finally {
     await server.close();
   }
