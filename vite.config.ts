@@ -1,4 +1,3 @@
-import preact from '@preact/preset-vite';
 import { defineConfig } from 'vite';
 import { browserCheck, browserFallbacks } from './build/browsers/browsers-plugin.ts';
 import { buildTargets } from './build/browsers/oldest-browsers.ts';
@@ -7,6 +6,7 @@ import { content } from './build/content-plugin.ts';
 import { preview } from './build/preview-plugin.ts';
 import { cssNames } from './build/css-names.ts';
 import { chunkGroups, chunks, compileHint } from './build/chunk-groups.ts';
+import { rendererStyles } from './build/renderer-styles.ts';
 import { sharedWorkers } from './build/shared-workers.ts';
 import { sqliteAlone } from './build/sqlite-alone.ts';
 import { site } from './build/site-plugin.ts';
@@ -26,12 +26,14 @@ export default defineConfig(({ command }) => {
     // SQLite finds its WebAssembly beside its own file, so the development server must not move that.
     optimizeDeps: { exclude: ['@sqlite.org/sqlite-wasm'] },
     plugins: [
-      preact({ reactAliasesEnabled: false }),
+      // The preset loads Babel for hot reloading and the developer tools. A build needs only the JSX of tsconfig.json.
+      command === 'serve' && import('@preact/preset-vite').then(({ preact }) => preact({ reactAliasesEnabled: false })),
       content(),
       preview(),
       sharedWorkers(),
       browserCheck(root),
       browserFallbacks(root),
+      rendererStyles(),
       site(id),
     ],
     define: {
