@@ -23,6 +23,7 @@ const ownPlaces = {
   },
 };
 
+const nodeEnv = process.env.NODE_ENV;
 const { output } = await build({
   root: project,
   configFile: false,
@@ -31,6 +32,9 @@ const { output } = await build({
   plugins: [ownPlaces],
   build: { ssr: resolve(process.argv[2]), write: false, rolldownOptions: { output: { codeSplitting: false } } },
 });
+// Vite has set this to `production`, with which an `npm install` of the command would leave out most packages.
+if (nodeEnv === undefined) delete process.env.NODE_ENV;
+
 mkdirSync(dirname(bundle), { recursive: true });
 writeFileSync(bundle, output[0].code);
 const { main } = await import(pathToFileURL(bundle).href).finally(() => rmSync(bundle));
