@@ -1,6 +1,7 @@
 /** Runs around each test file that shares its process with others, so that no file finds what another has changed. */
-import { afterAll, inject, vi } from 'vitest';
+import { afterAll, afterEach, inject, vi } from 'vitest';
 import { rememberGlobals } from './remember-globals.ts';
+import { resetModulesWithState } from './reset-modules.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -8,9 +9,13 @@ declare module 'vitest' {
   }
 }
 
-// Loading modules again takes longer than many tests, and those of the pure folders hold no state.
-if (!inject('isPure') || typeof document !== 'undefined') vi.resetModules();
+if (!inject('isPure')) resetModulesWithState();
 const restoreGlobals = rememberGlobals();
+
+// A screen keeps its state in the entry of the history, where the next test would find it and go on from there.
+afterEach(() => {
+  if (typeof history !== 'undefined') history.replaceState(null, '', '/');
+});
 
 afterAll(async () => {
   vi.useRealTimers();
@@ -26,7 +31,6 @@ async function clearPage(): Promise<void> {
   (await import('@testing-library/preact')).cleanup();
   localStorage.clear();
   sessionStorage.clear();
-  history.replaceState(null, '', '/');
   document.head.replaceChildren();
   document.body.replaceChildren();
   for (const name of document.documentElement.getAttributeNames()) document.documentElement.removeAttribute(name);

@@ -1,6 +1,6 @@
-import { compile } from '#authoring/compile/compile.ts';
 import { namedContent, type ContentService } from '#services/content/content-service.ts';
-import { courseOf, soundFixture, type Fixture } from '#tests/authoring/fixture.ts';
+import { compiledFixture } from '#tests/authoring/compiled-fixture.ts';
+import { soundFixture, type Fixture } from '#tests/authoring/fixture.ts';
 
 /**
  * A small course for tests, in the form in which the app loads it. It has one module, 9.1, with every kind of question.
@@ -8,6 +8,6 @@ import { courseOf, soundFixture, type Fixture } from '#tests/authoring/fixture.t
 export function fixtureContent(change: (fixture: Fixture) => void = () => {}): ContentService {
   const fixture = soundFixture();
   change(fixture);
-  const files = compile(courseOf(fixture));
+  const files = compiledFixture(fixture);
   return namedContent(new Set(files.keys()), async (name) => structuredClone(files.get(name)));
 }
