@@ -2,6 +2,7 @@
  * Settings for every test. Random tests use the same cases in each run, and screens get more time on a busy machine.
  */
 import fc from 'fast-check';
+import { withQuickDisplay } from './quick-styles.ts';
 
 // If another seed finds a failure, we add that case as a test of its own.
 fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: 20_261_122 });
@@ -9,6 +10,7 @@ fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: 20_261_122 });
 if (typeof document !== 'undefined') {
   const { configure } = await import('@testing-library/preact');
   configure({ asyncUtilTimeout: 20_000 });
+  globalThis.getComputedStyle = withQuickDisplay(getComputedStyle);
   // happy-dom's observer never reports. A browser's reports once for each element, as soon as the page is laid out.
   globalThis.ResizeObserver = class {
     private isConnected = false;
