@@ -123,9 +123,13 @@ test('data that is nested too deeply is rejected before it can do harm', () => {
 });
 
 test('whichever field is damaged, the reason has only plain words', () => {
-  for (const field of Object.keys(graded))
-    for (const value of [undefined, null, '', 'x'.repeat(300), -1e20, 0.5, [], {}]) {
-      const checked = validateEvent({ ...graded, [field]: value });
-      if (!checked.ok) expect(checked.error).toMatch(/^it holds [a-z ]+, but [a-z ]+$/);
-    }
+  const reasons = Object.keys(graded)
+    .flatMap((field) =>
+      [undefined, null, '', 'x'.repeat(300), -1e20, 0.5, [], {}].map((value) =>
+        validateEvent({ ...graded, [field]: value }),
+      ),
+    )
+    .flatMap((checked) => (checked.ok ? [] : [checked.error]));
+  expect(reasons.length).toBeGreaterThan(Object.keys(graded).length);
+  for (const reason of reasons) expect(reason).toMatch(/^it holds [a-z ]+, but [a-z ]+$/);
 });

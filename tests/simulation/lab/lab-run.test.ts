@@ -4,6 +4,7 @@ import { createLabRun, KEPT } from '#lab/lab-run.ts';
 import { labSetUp } from '#lab/lab-set-up.ts';
 import { labWindow } from '#screens/lab/lab-window.ts';
 import { momentOf } from '#lab/moment.ts';
+import { apply } from '#simulator/apply.ts';
 import { setUpOf } from '#tests/view/screens/lab/open-lab.ts';
 
 const always = () => true;
@@ -19,14 +20,14 @@ test('the same settings give the same run, however many frames it takes', async 
 });
 
 test('a long run keeps only its latest moves, and the world before them', async () => {
-  const run = createLabRun(await setUpOf({ protocol: 'raft', seed: 1 }));
+  const setUp = await setUpOf({ protocol: 'raft', seed: 1 });
+  const run = createLabRun(setUp);
   run.advance(60_000, always);
   const kept = run.kept();
   expect(run.count()).toBeGreaterThan(2 * KEPT);
   expect(kept.length).toBeLessThan(2 * KEPT);
   expect(kept.at(-1)?.world).toBe(run.world());
-  const untouched = kept[0]!.move;
-  if ('packet' in untouched) expect(run.before().network).toContain(untouched.packet);
+  expect(apply(setUp.config, run.before(), kept[0]!.move)).toEqual(kept[0]!.world);
 });
 
 test('no protocol breaks an invariant in the lab, even if its clients ask three times', async () => {

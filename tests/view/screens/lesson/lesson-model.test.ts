@@ -153,9 +153,9 @@ test('events that could not be saved are kept in order, and are saved once later
   model.finish();
   await settle();
   expect(model.state.value.error).toEqual({ kind: 'quota' });
-  expect(await kinds(services).catch(() => [])).toEqual([]);
   services.pass({ ms: 9000 });
   services.breakStorage(null);
+  expect(await kinds(services)).toEqual(['sectionReached']);
   void model.retry();
   void model.retry();
   await settle();

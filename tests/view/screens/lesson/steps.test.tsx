@@ -138,7 +138,7 @@ describe.each(kinds)('in the step $id,', ({ id, right, wrong, told, retry }) => 
     await wrong();
     await hasVerdict(told);
     await waitFor(() => expect(document.activeElement).toBe(verdict()));
-    expect(document.getElementById(id)?.textContent).not.toBe('');
+    expect(document.getElementById(id)?.textContent).toMatch(/\S/);
     expect(document.body.textContent.includes(why), 'the answer is given away').toBe(retry === again);
     await retry?.();
     await right();
