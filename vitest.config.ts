@@ -7,6 +7,8 @@ import { pureLayers } from './tools/import-rules/import-rules.ts';
 // The name of a test file says what kind it is, as docs/testing.md explains.
 const isolated = ['tests/**/*.isolated.test.{ts,tsx}'];
 const slow = ['tests/**/*.slow.test.{ts,tsx}', 'tests/long/**/*.test.{ts,tsx}'];
+const release = ['tests/**/*.release.test.{ts,tsx}'];
+const guides = ['tests/docs/how-to.release.test.ts'];
 const site = ['tests/site/**/*.test.ts'];
 const pure = [`tests/{${pureLayers.join(',')},authoring}/**/*.test.{ts,tsx}`];
 
@@ -19,26 +21,31 @@ const pureSweeps = [
   'tests/simulation/simulator/{laws,search}.test.ts',
 ];
 const sweeps = [
-  'tests/view/screens/check/balanced-draw.test.ts',
   'tests/view/screens/lab/what-ifs.test.ts',
   'tests/device/storage/merging.test.ts',
   'tests/device/sync/schedules.test.ts',
   'tests/device/workers/{protocol-search,read-package}.test.ts',
 ];
 
-/** Vitest replaces its process whenever the next file has another environment, so these files run one after the other. */
-const withPage = readdirSync(join(import.meta.dirname, 'tests'), { recursive: true, encoding: 'utf8' })
+const testFiles = readdirSync(join(import.meta.dirname, 'tests'), { recursive: true, encoding: 'utf8' })
   .map((file) => `tests/${file.replaceAll('\\', '/')}`)
   .filter((file) => /\.test\.tsx?$/.test(file))
-  .filter((file) => /^\/\/ @vitest-environment /m.test(readFileSync(join(import.meta.dirname, file), 'utf8')));
+  .map((file) => ({ file, text: readFileSync(join(import.meta.dirname, file), 'utf8') }));
+const filesWith = (pattern: RegExp) => testFiles.filter(({ text }) => pattern.test(text)).map(({ file }) => file);
 
+/** Vitest replaces its process whenever the next file has another environment, so these files run one after the other. */
+const withPage = filesWith(/^\/\/ @vitest-environment /m);
+/** These files repeat a sample of their proofs for a submission, and all of them for a release. */
+const withSampledProofs = filesWith(/^import .*\bsampleUntilRelease\b.*'#tests\//m);
+
+const HALF_AN_HOUR_MS = 1_800_000;
 const everyTest = 'tests/support/every-test.ts';
 
-/** Starting a process for each file takes longer than most tests, so the files with a plain name share theirs. */
+/** Starting a process for each file takes longer than most tests, so most files share theirs. */
 const sharing = (name: string, include: string[], exclude: string[]) => ({
   name,
   include,
-  exclude: [...isolated, ...slow, ...site, ...exclude],
+  exclude: [...isolated, ...slow, ...release, ...site, ...exclude],
   isolate: false,
   setupFiles: ['tests/support/clean-slate.ts', everyTest],
   provide: { isPure: name.startsWith('pure') },
@@ -66,7 +73,19 @@ export default defineConfig({
       { extends: true, test: sharing('pure-sweeps', pureSweeps, withPage) },
       { extends: true, test: sharing('sweeps', sweeps, withPage) },
       { extends: true, test: { name: 'isolated', include: isolated, setupFiles: everyTest } },
-      { extends: true, test: { name: 'long', include: slow, setupFiles: everyTest, testTimeout: 1_800_000 } },
+      { extends: true, test: { ...sharing('long', slow, []), exclude: release, testTimeout: HALF_AN_HOUR_MS } },
+      {
+        extends: true,
+        test: {
+          name: 'release',
+          include: [...release, ...withSampledProofs],
+          exclude: guides,
+          env: { ALL_PROOFS: '1' },
+          setupFiles: everyTest,
+          testTimeout: HALF_AN_HOUR_MS,
+        },
+      },
+      { extends: true, test: { name: 'guides', include: guides, testTimeout: HALF_AN_HOUR_MS } },
       {
         extends: true,
         // Measures what a learner is sent, which is built first where it is missing or stale.

@@ -1,21 +1,9 @@
-import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { schemaFiles } from '#authoring/editor-schemas.ts';
 import { readContent } from '#authoring/parse/read-content.ts';
 
 const root = join(import.meta.dirname, '../..');
-const folder = join(root, 'content/schemas');
-
-test('installing the packages in a clone gives editors the same schemas as the build uses', () => {
-  rmSync(folder, { recursive: true, force: true });
-  const env = { ...process.env, npm_package_resolved: undefined };
-  execFileSync(process.execPath, ['build/commands/prepare.mjs'], { cwd: root, env });
-
-  const written = readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')] as const);
-  expect(new Map(written)).toEqual(schemaFiles());
-});
 
 test('every file of the course refers to its schema', () => {
   const names = new Set(schemaFiles().keys());

@@ -16,7 +16,7 @@ const everyDocument = readdirSync(join(root, 'docs'), { recursive: true, encodin
   .concat('README.md', 'CONTRIBUTING.md')
   .map((file) => ({ file, markdown: read(file) }));
 
-/** `how-to.slow.test.ts` checks the how-to guides that it follows, because they name files that they create themselves. */
+/** `how-to.release.test.ts` checks the how-to guides that it follows, because they name files that they create themselves. */
 const documents = everyDocument.filter(({ file }) => !(file.startsWith('docs/how-to/') && followed.includes(file)));
 
 test('every command in the documents exists, with the files that it names', () => {

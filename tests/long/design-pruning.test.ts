@@ -1,10 +1,10 @@
 import { test } from 'vitest';
+import { sampleOrWhole, sampleUntilRelease } from '#tests/support/sweep.ts';
 import { checkPruning } from '../simulation/design/laws.ts';
 import { models, sampledSettings } from '../simulation/design/set-ups.ts';
-import { sampleOrWhole } from '../support/sweep.ts';
 
 test.each(models)('the pruned search of $id agrees with the whole one', { timeout: 3_600_000 }, (model) => {
-  sampledSettings(model, sampleOrWhole(12, 200), 2).forEach((settings, turn) => {
+  sampleUntilRelease(sampledSettings(model, sampleOrWhole(12, 200), 2), 2).forEach((settings, turn) => {
     // Every other turn allows one kind of fault only, since the easiest kind hides what pruning does to the others.
     const only = turn % 2 === 1 ? model.faults[(turn >> 1) % model.faults.length] : undefined;
     checkPruning(

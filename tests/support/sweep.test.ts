@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { sampleOf, sampleOrWhole } from './sweep.ts';
+import { sampleOf, sampleOrWhole, sampleUntilRelease } from './sweep.ts';
 
 const cases = Array.from({ length: 1000 }, (_, index) => index);
 
@@ -19,4 +19,14 @@ test('WHOLE_SWEEPS=1 asks for everything', () => {
   vi.stubEnv('WHOLE_SWEEPS', '1');
   expect(sampleOf(cases, 50)).toEqual(cases);
   expect(sampleOrWhole(8, 500)).toBe(500);
+  expect(sampleUntilRelease(cases, 2)).toEqual(cases);
+});
+
+test('a submission repeats a few cheap proofs, and a release all of them', () => {
+  vi.stubEnv('WHOLE_SWEEPS', '');
+  const isCheap = (each: number) => each < 3;
+  expect(sampleUntilRelease(cases, 2, isCheap).map(isCheap)).toEqual([true, true]);
+  expect(() => sampleUntilRelease(cases, 2, () => false)).toThrow('would test nothing');
+  vi.stubEnv('ALL_PROOFS', '1');
+  expect(sampleUntilRelease(cases, 2, isCheap)).toEqual(cases);
 });

@@ -8,7 +8,25 @@ export const sampleOrWhole = <Extent>(sample: Extent, whole: Extent): Extent => 
 
 /** All `cases` in a whole sweep. Otherwise `size` of them, in their order, and always the same ones for one seed. */
 export function sampleOf<Case>(cases: readonly Case[], size: number, seed = 1): readonly Case[] {
-  if (isWhole()) return cases;
+  return isWhole() ? cases : drawn(cases, size, seed);
+}
+
+/**
+ * For proofs that cost much and seldom break. A submission repeats `size` of the cheap ones, and the project `release`,
+ * which runs every file that calls this function once more, repeats them all. So does a whole sweep.
+ */
+export function sampleUntilRelease<Case>(
+  cases: readonly Case[],
+  size: number,
+  isCheap: (each: Case) => boolean = () => true,
+): readonly Case[] {
+  if (isWhole() || process.env['ALL_PROOFS'] === '1') return cases;
+  const cheap = cases.filter(isCheap);
+  if (cheap.length === 0) throw new Error('No case is cheap enough, so the sample would test nothing.');
+  return drawn(cheap, size, 1);
+}
+
+function drawn<Case>(cases: readonly Case[], size: number, seed: number): readonly Case[] {
   const chosen = new Set(shuffled([...cases.keys()], randomFrom(seed)).slice(0, size));
   return cases.filter((_, index) => chosen.has(index));
 }

@@ -7,6 +7,7 @@ import { readResults } from '#authoring/prove/settle-figures.ts';
 import { DEVICE_LIMIT, shownIn } from '#figures/proof/figure-question.ts';
 import { storedAnswer } from '#figures/proof/stored-answer.ts';
 import { searching, type SearchQuestion } from '#workers/protocol-search.ts';
+import { sampleUntilRelease } from '#tests/support/sweep.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const results = readResults(root);
@@ -15,8 +16,11 @@ const isStored = ({ simulation }: FigureClaim): boolean => storedAnswer(simulati
 const distinct = (some: readonly FigureClaim[]) => [
   ...new Map(some.map((each) => [fingerprintOf(each), each])).values(),
 ];
+const stored = distinct(claims.filter(isStored));
+const leftToPhones = distinct(claims.filter((claim) => !isStored(claim)));
 
-test.each(distinct(claims.filter(isStored)))('the stored answer in $section is what a search finds ($key)', (claim) => {
+// An answer is stored because its search is long, so none of these is cheap enough for a submission.
+test.each(sampleUntilRelease(stored, 0))('the stored answer in $section is what a search finds ($key)', (claim) => {
   const { kind, states } = results[claim.key]!;
   expect(searchFor(claim.example, isHarmful(claim.example), states + 1)).toMatchObject({
     kind: kind === 'holds' ? 'impossible' : 'found',
@@ -24,7 +28,7 @@ test.each(distinct(claims.filter(isStored)))('the stored answer in $section is w
   });
 });
 
-test.each(distinct(claims.filter((claim) => !isStored(claim))))(
+test.each(sampleUntilRelease(leftToPhones, 4, ({ key }) => results[key]!.states <= 3_000))(
   'a phone settles the question in $section by itself ($key)',
   async ({ key, simulation }) => {
     const steps = searching({ ...simulation, shown: shownIn(simulation), limit: DEVICE_LIMIT } as SearchQuestion);

@@ -1,10 +1,11 @@
 /** Holds the formulas to published values, and the simulation to the formulas. */
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { exactFigures } from '#authoring/queue/formulas.ts';
 import { figuresOfRun } from '#authoring/queue/results.ts';
 import type { QueueParameters } from '#authoring/queue/queues-file.ts';
 import { runQueue } from '#authoring/queue/simulation.ts';
+import { sampleUntilRelease } from '#tests/support/sweep.ts';
 
 const one = (perSecond: number): QueueParameters => ({ perSecond, workers: 1, workMs: 10 });
 
@@ -29,16 +30,17 @@ const known: readonly [name: string, QueueParameters, figure: string, value: num
     ],
   ];
 
-describe.each(known)('%s', (_, queue, figure, value, seconds, share) => {
-  test('has its known value by the formula', () => {
-    expect(exactFigures(queue)![figure]).toBeCloseTo(value, 1);
-  });
+test.each(known)('%s has its known value by the formula', (_, queue, figure, value) => {
+  expect(exactFigures(queue)![figure]).toBeCloseTo(value, 1);
+});
 
-  test('comes close to it in a long run', () => {
+test.each(sampleUntilRelease(known, 3, ([, { perSecond }, , , seconds]) => perSecond * seconds <= 200_000))(
+  '%s comes close to its known value in a long run',
+  (_, queue, figure, value, seconds, share) => {
     const figures = figuresOfRun(queue, runQueue(queue, 1, seconds), 1);
     expect(Math.abs(figures[figure]! / value - 1)).toBeLessThan(share);
-  });
-});
+  },
+);
 
 const storm: QueueParameters = {
   perSecond: 280,

@@ -4,33 +4,40 @@ import { fsrs } from '#scheduling/fsrs.ts';
 import { outlook } from '#progress/outlook.ts';
 import { CARDS, figuresOf, FIRST_DAY, studyWithQuorum } from '#tests/support/ninety-days.ts';
 import { createLearner, learnerNames } from '#tests/support/simulated-learner.ts';
+import { sampleUntilRelease } from '#tests/support/sweep.ts';
 
-const slow = { timeout: 60_000 };
+const { retention: usualRetention, reviewMinutesPerDay: usualMinutes } = defaultSettings;
 
-test.each(learnerNames)(
-  'a %s learner gets the desired retention in the daily minutes, and no card starves',
-  slow,
-  async (name) => {
-    const learner = createLearner(name, 1);
-    const figures = figuresOf(await studyWithQuorum(learner, {}), learner);
-    expect(Math.abs(figures.retention - defaultSettings.retention)).toBeLessThanOrEqual(0.03);
-    expect(figures.longestDayMinutes).toBeLessThanOrEqual(defaultSettings.reviewMinutesPerDay);
+/** `least` cards must have been started. Five minutes a day are too few for the whole deck, but must bring one a day. */
+const paces = [
+  { retention: usualRetention, minutes: usualMinutes, least: CARDS, seed: 1 },
+  { retention: 0.8, minutes: 15, least: CARDS, seed: 11 },
+  { retention: 0.85, minutes: 15, least: CARDS, seed: 11 },
+  { retention: 0.9, minutes: 5, least: 90, seed: 11 },
+  { retention: 0.95, minutes: 20, least: CARDS, seed: 11 },
+];
+const studies = learnerNames.flatMap((name) => paces.map((pace) => ({ name, ...pace })));
+
+test.each(sampleUntilRelease(studies, 1, ({ name, seed }) => name === 'typical' && seed === 1))(
+  'a $name learner gets a retention of $retention in $minutes minutes a day, and no card starves',
+  async ({ name, retention, minutes, least, seed }) => {
+    const learner = createLearner(name, seed);
+    const figures = figuresOf(await studyWithQuorum(learner, { retention, reviewMinutesPerDay: minutes }), learner);
+    expect(Math.abs(figures.retention - retention)).toBeLessThanOrEqual(0.03);
+    expect(figures.longestDayMinutes).toBeLessThanOrEqual(minutes);
     expect(figures.longestWaitDays).toBeLessThanOrEqual(3);
-    expect(figures.introduced).toBe(CARDS);
+    expect(figures.introduced).toBeGreaterThanOrEqual(least);
+    expect(figures.introduced).toBeLessThanOrEqual(CARDS);
   },
 );
 
-test(
-  'a learner is ready on the chosen date, with about the work and the result that were estimated',
-  slow,
-  async () => {
-    const learner = createLearner('typical', 1);
-    const readyBy = FIRST_DAY + 60;
-    const start = { today: FIRST_DAY, cards: [], toLearn: CARDS, introducedToday: 0, leftMs: 900_000, forgetting: 1 };
-    const estimate = outlook(fsrs, { ...defaultSettings, ...start, readyBy });
-    const figures = figuresOf(await studyWithQuorum(learner, { readyBy }), learner);
-    expect(figures).toMatchObject({ introduced: CARDS, lastIntroducedDay: readyBy });
-    expect(Math.abs(estimate.reviewsPerDay / figures.reviewsPerDay - 1)).toBeLessThan(0.15);
-    expect(Math.abs(estimate.remembered / figures.remembered - 1)).toBeLessThan(0.03);
-  },
-);
+test('a learner is ready on the chosen date, with about the work and the result that were estimated', async () => {
+  const learner = createLearner('typical', 1);
+  const readyBy = FIRST_DAY + 60;
+  const start = { today: FIRST_DAY, cards: [], toLearn: CARDS, introducedToday: 0, leftMs: 900_000, forgetting: 1 };
+  const estimate = outlook(fsrs, { ...defaultSettings, ...start, readyBy });
+  const figures = figuresOf(await studyWithQuorum(learner, { readyBy }), learner);
+  expect(figures).toMatchObject({ introduced: CARDS, lastIntroducedDay: readyBy });
+  expect(Math.abs(estimate.reviewsPerDay / figures.reviewsPerDay - 1)).toBeLessThan(0.15);
+  expect(Math.abs(estimate.remembered / figures.remembered - 1)).toBeLessThan(0.03);
+});

@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { chosenValues, highestBallot, paxosEntry, paxosConfig } from '#protocols/paxos/entry.ts';
-import type { Paxos } from '#protocols/paxos/messages.ts';
-import { paxos, type PaxosBrokenRule } from '#protocols/paxos/protocol.ts';
+import { paxos } from '#protocols/paxos/protocol.ts';
 import { search } from '#simulator/search.ts';
 import { systemOf } from '#simulator/system.ts';
-import type { World } from '#simulator/world.ts';
 import { loneNode } from '../../study/drills/lone-node.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
@@ -12,7 +10,6 @@ import {
   brokenStory,
   expectGolden,
   runTimed,
-  searchForViolation,
   story,
   timedMoves,
   unsettled,
@@ -21,17 +18,6 @@ import {
 
 const sound = paxosEntry.example();
 const duel = [['x'], [], ['z']];
-/** Forgotten promises can break Agreement with only four messages in flight, so this bound does not hide the danger. */
-const crashing = (broken?: PaxosBrokenRule) => ({
-  ...sound,
-  config: paxosConfig({ broken }, duel, { crashes: 1 }),
-  within: ({ network }: World<Paxos>) => network.length <= 4,
-});
-const proofs = {
-  calm: searchForViolation(sound),
-  withoutIdlePackets: searchForViolation(sound, sound.withoutIdlePackets),
-  crash: searchForViolation(crashing()),
-};
 /**
  * For each rule, the shortest way to choose two values without it. One search takes a second, so the tests share them.
  */
@@ -47,15 +33,6 @@ const undecided = search(
 );
 
 describe('Paxos', () => {
-  it(`chooses one value in all ${proofs.calm.states} states with two proposers, and in all ${proofs.crash.states} states with a crash and at most four messages in flight`, () => {
-    expect([proofs.calm.kind, proofs.crash.kind]).toEqual(['impossible', 'impossible']);
-    expect(searchForViolation(crashing('acceptorsForgetPromises')).kind).toBe('found');
-  });
-
-  it(`also chooses one value in the ${proofs.withoutIdlePackets.states} states that are left if the search leaves out packets that every node will ignore`, () => {
-    expect(proofs.withoutIdlePackets.kind).toBe('impossible');
-  });
-
   it.each([
     ['acceptorsForgetPromises', 10],
     ['acceptorsIgnorePromises', 8],

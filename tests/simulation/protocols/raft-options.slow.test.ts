@@ -1,4 +1,4 @@
-/** Pre-Vote and CheckQuorum keep Raft safe, and cure what they are meant to cure. */
+/** Pre-Vote and CheckQuorum cure what they are meant to cure. `large-proofs.release.test.ts` shows that they keep Raft safe. */
 import { expect, test } from 'vitest';
 import { leadersOf, raftConfig } from '#protocols/raft/entry.ts';
 import { raftInvariants } from '#protocols/raft/invariants.ts';
@@ -6,46 +6,11 @@ import type { Raft } from '#protocols/raft/messages.ts';
 import type { RaftOptions } from '#protocols/raft/server.ts';
 import { anyFault } from '#simulator/scripted-faults.ts';
 import { startRun } from '#simulator/schedule.ts';
-import { search } from '#simulator/search.ts';
-import { systemOf } from '#simulator/system.ts';
 import type { World } from '#simulator/world.ts';
-import { searchForViolation, violationIn } from '../../support/protocol-runs.ts';
+import { violationIn } from '../../support/protocol-runs.ts';
 
-type Options = Pick<RaftOptions, 'preVote' | 'checkQuorum' | 'broken'>;
+type Options = Pick<RaftOptions, 'preVote' | 'checkQuorum'>;
 const both = { preVote: true, checkQuorum: true };
-
-const bounded = (options: Options, fires: number, inFlight: number) => ({
-  config: raftConfig({ servers: 3, ...options }, { fires }, ['x']),
-  within: ({ network }: World<Raft>) => network.length <= inFlight,
-  invariants: raftInvariants,
-});
-
-test.each([
-  [{ preVote: true }, 2],
-  [{ checkQuorum: true }, 2],
-  [both, 2],
-])(
-  'with %o, three servers and a write are safe in every order of %i timer firings with at most four messages in flight',
-  (options, fires) => {
-    const example = bounded(options, fires, 4);
-    const result = searchForViolation(example);
-    expect(result.kind).toBe('impossible');
-    // The bounds are wide enough for a second leader, and for harm if a rule is missing.
-    const isSecondTerm = (world: World<Raft>) => leadersOf(world).some(({ term }) => term === 2);
-    expect(search(systemOf(example.config, example.within), isSecondTerm, { limit: 400_000 }).kind).toBe('found');
-    expect(searchForViolation(bounded({ ...options, broken: 'noLogCheckOnVotes' }, fires, 4)).kind).toBe('found');
-  },
-  300_000,
-);
-
-// With a write, three timer firings need more than the 400,000 states at which a search gives up.
-test('with both options, elections without a client are safe in every order of three timer firings with at most three messages in flight', () => {
-  const example = { ...bounded(both, 3, 3), config: raftConfig({ servers: 3, ...both }, { fires: 3 }) };
-  const result = searchForViolation(example);
-  expect(result.kind).toBe('impossible');
-  const isSecondTerm = (world: World<Raft>) => leadersOf(world).some(({ term }) => term === 2);
-  expect(search(systemOf(example.config, example.within), isSecondTerm, { limit: 400_000 }).kind).toBe('found');
-}, 300_000);
 
 const seeds = Array.from({ length: 40 }, (_, seed) => seed);
 const writes = Array.from({ length: 40 }, (_, index) => `v${index}`);

@@ -5,7 +5,6 @@ import { raftInvariants } from '#protocols/raft/invariants.ts';
 import type { Raft } from '#protocols/raft/messages.ts';
 import { raft } from '#protocols/raft/protocol.ts';
 import { initialWorld, apply } from '#simulator/apply.ts';
-import { canonicalJson } from '#simulator/digest.ts';
 import { search } from '#simulator/search.ts';
 import { systemOf } from '#simulator/system.ts';
 import type { World } from '#simulator/world.ts';
@@ -26,9 +25,6 @@ import {
 const sound = raftEntry.example();
 const withoutIdlePackets = sound.withoutIdlePackets!;
 const elections = { config: raftConfig({ servers: 3 }, { fires: 2 }), invariants: raftInvariants };
-/** Allows one more message in flight than the example, which has to be small enough for a phone. */
-const crowded = { ...sound, within: ({ network }: World<Raft>) => network.length <= 5 };
-const proofs = { log: searchForViolation(crowded), elections: searchForViolation(elections) };
 
 /** The cluster for timed runs, in which timers may fire as often as they like. */
 const busy = raftConfig({ servers: 3 }, {}, ['x', 'y', 'z']);
@@ -52,10 +48,6 @@ const outcomeOf = ({ config, moves }: ReturnType<typeof figure8>) => {
 };
 
 describe('Raft', () => {
-  it(`keeps its four invariants in all ${proofs.log.states} states with two timer firings and at most five messages in flight, and in all ${proofs.elections.states} states of elections without a client`, () => {
-    expect([proofs.log.kind, proofs.elections.kind]).toEqual(['impossible', 'impossible']);
-  });
-
   it.each([
     ['votesAreNotSaved', 8],
     ['quorumIsHalf', 6],
@@ -91,17 +83,6 @@ describe('Raft', () => {
       representative: withoutIdlePackets,
     });
     expect(late.kind === 'found' && late.path.length).toBe(10);
-  });
-
-  it('reaches the same states of its servers if the search leaves out answers that change nothing', () => {
-    const { config } = raftEntry.example(undefined, 3, { clients: [] });
-    const statesOf = (representative: (world: World<Raft>) => World<Raft>): ReadonlySet<string> => {
-      const states = new Set<string>();
-      const note = ({ nodes }: World<Raft>): boolean => states.add(canonicalJson(nodes)) === null;
-      search(systemOf(config), note, { limit: 50_000, representative });
-      return states;
-    };
-    expect(statesOf(withoutIdlePackets)).toEqual(statesOf((world) => world));
   });
 
   it('has one leader and one log, and has answered its client, 2 seconds after the last fault', () => {

@@ -3,22 +3,12 @@ import { clientsWithLock, zooKeeperEntry } from '#protocols/zookeeper/entry.ts';
 import { search } from '#simulator/search.ts';
 import { systemOf } from '#simulator/system.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
-import { brokenStory, expectGolden, searchForViolation, story, timedMoves } from '../../support/protocol-runs.ts';
+import { brokenStory, expectGolden, story, timedMoves } from '../../support/protocol-runs.ts';
 
 const sound = zooKeeperEntry.example();
-const proof = searchForViolation(sound);
-/** The same example with a lost and a duplicated message, which has too many states for a phone. */
-const lossy = searchForViolation({
-  ...sound,
-  config: { ...sound.config, budget: { ...sound.config.budget, drops: 1, duplicates: 1 } },
-});
 const broken = Object.keys(zooKeeperEntry.brokenRules);
 
 describe('the lock recipe of ZooKeeper', () => {
-  it(`has one live holder and wakes one waiting client in all ${proof.states} states with three clients and one timer firing, and in all ${lossy.states} with a loss and a duplicate`, () => {
-    expect([proof.kind, lossy.kind]).toEqual(['impossible', 'impossible']);
-  });
-
   it('can make two clients believe that they hold the lock if a session expires while its client holds it', () => {
     expect(
       search(systemOf(sound.config, sound.within), (world) => clientsWithLock(world).length > 1, { limit: 50_000 })

@@ -5,11 +5,12 @@ import { sceneryOfGame } from '#figures/stage/scenery.ts';
 import { tagsOf } from '#figures/stage/tags.ts';
 import { nearMissOf, startOf } from '#puzzles/start.ts';
 import { lastState, replayAll } from '#simulator/replay.ts';
+import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { gameOf, puzzles, rounds } from './written-truths.ts';
 
 const [GAMES, MOVES_A_GAME] = [20, 16];
 
-test.each(rounds)('%s / %s: no move adds a row to the table of facts', (id, _round, round) => {
+test.each(sampleUntilRelease(rounds, 12))('%s / %s: no move adds a row to the table of facts', (id, _round, round) => {
   const game = gameOf(round);
   const path = round.truth?.kind === 'possible' ? round.truth.path : nearMissOf(game, round);
   const { table, hides } = sceneryOfGame(game, path, puzzles.find((puzzle) => puzzle.id === id)?.hides);

@@ -11,7 +11,8 @@ import { testOf } from '#puzzles/condition.ts';
 import { gameOf as gameOfEntry } from '#puzzles/load-game.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';
 import { search } from '#simulator/search.ts';
-import { gameOf, rounds } from './written-truths.ts';
+import { sampleUntilRelease } from '#tests/support/sweep.ts';
+import { gameOf, isSearchedQuickly, rounds } from './written-truths.ts';
 
 interface Control {
   /** What the system is there for, or the nearest thing to the goal that it can do. */
@@ -144,19 +145,22 @@ test('every round that cannot be solved has its control', () => {
   expect(impossible.map(([puzzle, id]) => `${puzzle}/${id}`).toSorted()).toEqual(Object.keys(controls).toSorted());
 });
 
-describe.each(impossible)('%s / %s', (puzzle, id, round) => {
-  const { good, weaker } = controls[`${puzzle}/${id}`] as Control;
+describe.each(sampleUntilRelease(impossible, 6, ([, , round]) => isSearchedQuickly(round)))(
+  '%s / %s',
+  (puzzle, id, round) => {
+    const { good, weaker } = controls[`${puzzle}/${id}`] as Control;
 
-  test('the good outcome is reachable within the same limits', () => expectReached(gameOf(round), good));
+    test('the good outcome is reachable within the same limits', () => expectReached(gameOf(round), good));
 
-  test('a weaker version can be solved within them', () => {
-    const { goal = round.goal, entry, options, ...change } = weaker;
-    // Which packets are idle is only known for the correct protocol.
-    const { withoutIdle: _withoutIdle, ...plain } = round.system;
-    const system = { ...plain, ...change, options: { ...plain.options, ...options } };
-    const changed = entry && gameOfEntry(entry, system);
-    const game = changed?.ok ? changed.value : gameOf({ system });
-    expect(limitsOf(game)).toEqual(limitsOf(gameOf(round)));
-    expectReached(game, goal);
-  });
-});
+    test('a weaker version can be solved within them', () => {
+      const { goal = round.goal, entry, options, ...change } = weaker;
+      // Which packets are idle is only known for the correct protocol.
+      const { withoutIdle: _withoutIdle, ...plain } = round.system;
+      const system = { ...plain, ...change, options: { ...plain.options, ...options } };
+      const changed = entry && gameOfEntry(entry, system);
+      const game = changed?.ok ? changed.value : gameOf({ system });
+      expect(limitsOf(game)).toEqual(limitsOf(gameOf(round)));
+      expectReached(game, goal);
+    });
+  },
+);

@@ -6,6 +6,7 @@ import { tagsOf } from '#figures/stage/tags.ts';
 import type { Round } from '#content/puzzle.ts';
 import { liveText, testOf } from '#puzzles/condition.ts';
 import type { Game } from '#puzzles/game.ts';
+import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { gameOf, puzzles, rounds } from './written-truths.ts';
 
 /** So many positions of each round are compared, in the order of their distance from its first one. */
@@ -75,7 +76,7 @@ function lookalikes(round: Round, hides: readonly string[]) {
   return [];
 }
 
-test.each(rounds)(
+test.each(sampleUntilRelease(rounds, 8))(
   '%s / %s: positions that look the same offer the same moves with the same results',
   (id, _round, round) => {
     expect(lookalikes(round, puzzles.find((puzzle) => puzzle.id === id)?.hides ?? [])).toEqual([]);

@@ -5,6 +5,7 @@ import type { Game } from '#puzzles/game.ts';
 import { testOf } from '#puzzles/condition.ts';
 import { MOST_STATES } from '#puzzles/prove.ts';
 import { pathToGoalInSlices, type PathToGoal } from '#puzzles/path-to-goal.ts';
+import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { walk } from './game-of-shop.ts';
 import { gameOf, rounds } from './written-truths.ts';
 
@@ -49,15 +50,16 @@ function distances({ system }: Game, isGoal: (state: unknown) => boolean): Reado
   return away;
 }
 
-const small = rounds.flatMap(([puzzle, id, round]) => {
-  if (round.truth?.kind !== 'possible' || round.truth.states > MOST) return [];
+const candidates = rounds.filter(([, , { truth }]) => truth?.kind === 'possible' && truth.states <= MOST);
+const chosen = sampleUntilRelease(candidates, 10);
+const small = chosen.flatMap(([puzzle, id, round]) => {
   const game = gameOf(round);
   const away = distances(game, testOf(round.goal, game));
   return away ? [[puzzle, id, round, game, away] as const] : [];
 });
 
 test('enough puzzles are small enough to look at all of their positions', () => {
-  expect(small.length).toBeGreaterThan(20);
+  expect(small.length).toBeGreaterThan(chosen.length === candidates.length ? 20 : 3);
 });
 
 test.each(small)(

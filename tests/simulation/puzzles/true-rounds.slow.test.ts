@@ -9,6 +9,7 @@ import { BEYOND_LIMITS, withRefusals } from '#puzzles/refusals.ts';
 import { replayAll } from '#simulator/replay.ts';
 import { search } from '#simulator/search.ts';
 import { randomFrom } from '#base/random.ts';
+import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { gameOf, rounds } from './written-truths.ts';
 
 const WALKS = 36;
@@ -38,7 +39,7 @@ function positionsOf(game: Game, { goal, truth }: Round): readonly unknown[] {
 /** The observations that count the machines which the board marks as being in charge. */
 const inCharge = ['leaders', 'believedHolders', 'primaries'];
 
-describe.each(rounds)('%s / %s', (_, _id, round) => {
+describe.each(sampleUntilRelease(rounds, 16))('%s / %s', (_, _id, round) => {
   test('the checklist, the machines and the refused moves agree in every position that is tried', () => {
     const game = withRefusals(gameOf(round), round);
     const isGoal = testOf(round.goal, game);

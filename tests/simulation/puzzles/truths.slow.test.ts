@@ -1,14 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import { proveChoice } from '#authoring/prove/prove-repair.ts';
+import { proveRound } from '#authoring/prove/prove-round.ts';
 import { repairedSystem, repairsOf } from '#content/repair.ts';
 import { MOST_STATES, reaches } from '#puzzles/prove.ts';
 import { pathToGoalInSlices } from '#puzzles/path-to-goal.ts';
 import { startOf } from '#puzzles/start.ts';
-import { gameOf, concepts, expectTruth, isSearchedLong, puzzles, rounds } from './written-truths.ts';
+import { sampleUntilRelease } from '#tests/support/sweep.ts';
+import { gameOf, concepts, isSearchedQuickly, puzzles, rounds } from './written-truths.ts';
 
-describe.skipIf(rounds.length === 0)('a search confirms the stored proof of each puzzle:', () => {
-  const short = rounds.filter(([, , round]) => !isSearchedLong(round));
-  test.each(short)('%s / %s', (_, _round, round) => expectTruth(round));
+describe('a search confirms the stored proof of each puzzle:', () => {
+  test.each(sampleUntilRelease(rounds, 24, ([, , round]) => isSearchedQuickly(round)))('%s / %s', (_, _id, round) => {
+    expect(round.truth, 'Run `npm run prove`, which writes what a search finds into the file of the puzzle').toEqual(
+      proveRound(gameOf(round), round, { limit: MOST_STATES }).truth,
+    );
+  });
 
   test.each(rounds.filter(([, , { truth }]) => truth?.kind === 'possible'))(
     '%s / %s: the stored solution reaches the goal',
@@ -23,11 +28,14 @@ const choices = puzzles.flatMap(({ id, repair }) =>
   repair ? repairsOf(repair).map((choice) => [id, choice.id, repair, choice] as const) : [],
 );
 
-test.each(choices)('a search confirms the verdict on the repair %s / %s', (_, _id, repair, choice) => {
-  const game = gameOf({ system: repairedSystem(repair, choice) });
-  const { truth, goodTruth } = choice;
-  expect(proveChoice(game, repair, { limit: MOST_STATES })).toEqual({ truth, goodTruth });
-});
+test.each(sampleUntilRelease(choices, 12, ([, , , choice]) => isSearchedQuickly(choice)))(
+  'a search confirms the verdict on the repair %s / %s',
+  (_, _id, repair, choice) => {
+    const game = gameOf({ system: repairedSystem(repair, choice) });
+    const { truth, goodTruth } = choice;
+    expect(proveChoice(game, repair, { limit: MOST_STATES })).toEqual({ truth, goodTruth });
+  },
+);
 
 test('each key concept has a puzzle with a repair round', () => {
   const repaired = puzzles
@@ -41,7 +49,9 @@ test('at least six repairs are built from switches', () => {
   expect(puzzles.filter(({ repair }) => repair?.kit).length).toBeGreaterThanOrEqual(6);
 });
 
-test.each(rounds.filter(([, , { start, truth }]) => start && truth?.kind === 'possible'))(
+const begun = rounds.filter(([, , { start, truth }]) => start && truth?.kind === 'possible');
+
+test.each(sampleUntilRelease(begun, 6, ([, , round]) => isSearchedQuickly(round)))(
   '%s / %s: the moves that are made in advance lie on a shortest way',
   (_, _id, round) => {
     const game = gameOf(round);

@@ -1,14 +1,16 @@
 import { expect, test } from 'vitest';
 import { families } from '#drills/catalog.ts';
 import { levels } from '#assessment/drill-head.ts';
-import { sampleOrWhole } from '#tests/support/sweep.ts';
+import { sampleOrWhole, sampleUntilRelease } from '#tests/support/sweep.ts';
 import { pointsFromChance } from './guessers.ts';
 import { sampleDrill } from './sample-drill.ts';
 
 /** With fewer than 1,500 drills, luck alone would often move a guesser by five points. */
 const SEEDS = Math.max(1500, Number(process.env['DRILL_SEEDS'] ?? sampleOrWhole(1500, 10_000)));
 
-test.each(families.flatMap((family) => levels.map((level) => [family.id, level, family] as const)))(
+const cases = families.flatMap((family) => levels.map((level) => [family.id, level, family] as const));
+
+test.each(sampleUntilRelease(cases, 6))(
   '%s, level %i: guessing by length, position, tone or size scores within five points of chance',
   (_, level, family) => {
     const drills = Array.from({ length: SEEDS }, (_, seed) => sampleDrill(family, level, seed));

@@ -6,6 +6,7 @@ import { apply, initialWorld } from '#simulator/apply.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';
 import { search } from '#simulator/search.ts';
 import { systemOf } from '#simulator/system.ts';
+import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { expectationsOf } from './expectations.ts';
 import { violationIn } from '../../../support/protocol-runs.ts';
 import { transcript } from '../../../support/transcript.ts';
@@ -33,7 +34,7 @@ function harmfulRun(example: Example<AnyProtocol>): string {
   )}This breaks an invariant. ${violationIn(example, last)}`;
 }
 
-describe.each(Object.entries(catalog))('%s', async (id, load) => {
+describe.each(sampleUntilRelease(Object.entries(catalog), 4))('%s', async (id, load) => {
   const entry = await load();
   const { example, brokenRules } = entry;
   const { rulesNotSearched = [] } = expectationsOf(id);

@@ -8,6 +8,7 @@ import { ServicesContext } from '#services/services.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { searching, type SearchQuestion } from '#workers/protocol-search.ts';
 import { catalog } from '#protocols/catalog.ts';
+import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { modelOf, positionOf, progressOf, setUpOf } from './open-lab.ts';
 
 afterEach(cleanup);
@@ -87,14 +88,17 @@ async function searched(question: SearchQuestion) {
   }
 }
 
-for (const [protocol, broken, name] of [
+const shortestRuns = [
   ['request-response', 'noIdempotencyKey', 'Charged at most once'],
   ['lease-lock', 'noFencingToken', 'Mutual exclusion at the store'],
   // In these two runs, two messages that are under way have the same sentence.
   ['quorum-register', 'noWriteBack', 'Linearizability'],
   ['session-reads', 'tokenIgnoresReads', 'Monotonic reads'],
   ['pn-counter', 'oneNumberGoesBothWays', 'Replicas that saw the same updates agree'],
-] as const) {
+] as const;
+
+// The search for the lock takes longer than the four others together.
+for (const [protocol, broken, name] of sampleUntilRelease(shortestRuns, 4, ([id]) => id !== 'lease-lock')) {
   test(`whoever takes a rule away sees the shortest run that breaks “${name}”, from its beginning to its last move`, async () => {
     const model = await modelOf({ protocol, broken, seed: 1 });
     const { searches } = open(model);
@@ -125,7 +129,7 @@ const rules = await Promise.all(
   }),
 );
 
-test.each(rules.flat())(
+test.each(sampleUntilRelease(rules.flat(), 4))(
   'a comparison of %s that breaks %s leads to a run that goes wrong',
   async (protocol, broken) => {
     const model = await modelOf({ protocol, seed: 1 });

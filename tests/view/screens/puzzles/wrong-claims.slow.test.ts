@@ -15,6 +15,7 @@ import { gameOf, puzzles } from '#tests/simulation/puzzles/written-truths.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle } from '#tests/support/fixture-puzzle.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { sampleUntilRelease } from '#tests/support/sweep.ts';
 
 /** Everything that the player can choose or tap in the claim of a round. */
 function answersIn({ game, round }: RoundInPlay, { hides }: ProvenPuzzle): readonly Pick<Reason, 'why'>[] {
@@ -28,7 +29,16 @@ const rounds = (puzzles as readonly ProvenPuzzle[]).flatMap((puzzle) =>
   puzzle.rounds.map((round): [string, ProvenPuzzle, ProvenRound] => [`${puzzle.id} / ${round.id}`, puzzle, round]),
 );
 
-describe.each(rounds)('%s', (_, puzzle, round) => {
+/** The player either plays to the goal or claims that nobody can, and makes the claim on the board or from a list. */
+const kindOf = ([, , round]: (typeof rounds)[number]) => `${isClaimRight(round)} ${round.claim !== undefined}`;
+const chosen = [...new Set(rounds.map(kindOf))].flatMap((kind) =>
+  sampleUntilRelease(
+    rounds.filter((each) => kindOf(each) === kind),
+    4,
+  ),
+);
+
+describe.each(chosen)('%s', (_, puzzle, round) => {
   const game = gameOf(round);
   const roundInPlay: RoundInPlay = { round, game, start: startOf(game, round) };
   const answers = answersIn(roundInPlay, puzzle);
