@@ -7,14 +7,15 @@ import { issueLine } from '#authoring/issue.ts';
 import { compiledContent } from '#build/compiled-content.ts';
 import type { ModuleContent } from '#content/compiled.ts';
 import { root } from '#tests/support/built-site.ts';
-import { courseOfCommit, hashOf, LAST_RELEASE } from '#tests/support/other-commits.ts';
+import { courseOfCommit, lacksHistory } from '#tests/support/other-commits.ts';
 import { releases } from './samples.ts';
 
 /** The sections of these releases begin with a guess, and have no steps yet. */
 const withGuesses: readonly string[] = ['3c1a735d', '37c2a1b7'];
+const FIRST_WITH_STEPS = 'ac334263';
 
 test.for(releases)('the course of %s still builds', (release, { skip }) => {
-  skip(hashOf(release) === undefined, `The history does not have ${release}.`);
+  skip(lacksHistory(release), `The history does not have ${release}.`);
   vi.stubEnv('COURSE', courseOfCommit(release));
   const { files, issues } = compiledContent(root);
   expect(issues.map(issueLine)).toEqual([]);
@@ -22,7 +23,7 @@ test.for(releases)('the course of %s still builds', (release, { skip }) => {
     .filter(({ name }) => name.startsWith('module-'))
     .flatMap(({ json }) => (JSON.parse(json) as ModuleContent).sections);
   expect(sections).not.toEqual([]);
-  expect(sections.some(({ steps }) => steps)).toBe(release === LAST_RELEASE);
+  expect(sections.some(({ steps }) => steps)).toBe(releases.indexOf(release) >= releases.indexOf(FIRST_WITH_STEPS));
   if (withGuesses.includes(release))
     expect(sections.filter(({ guess, screens }) => !guess || screens.length < 2)).toEqual([]);
 });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { setUpFragment, setUpOfFragment } from '#design/set-up-link.ts';
 import { models } from '../simulation/design/set-ups.ts';
-import { linesOf, sample } from './samples.ts';
+import { linesOf, newerLinks, sample } from './samples.ts';
 
-const links = linesOf(sample('design-links.txt') + sample('links-37c2a1b7.txt') + sample('links-ac334263.txt'));
+const links = [...linesOf(sample('design-links.txt')), ...newerLinks];
 
 // A saved review names a set-up and its accepted findings by the link, so not a character of it may change.
 test.each(models)('the released links of $id open, and are written the same way again', (model) => {

@@ -38,6 +38,7 @@ test.each([
   ['3c1a735d', true],
   ['37c2a1b7', true],
   ['ac334263', false],
+  ['25a6339a', false],
 ])('the review of %s says whether its advice was withdrawn: %s', async (release, isWithdrawn) => {
   const review = await reviewOf(release);
   const text = review

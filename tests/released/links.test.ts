@@ -6,10 +6,9 @@ import { catalog } from '#protocols/catalog.ts';
 import { loadGame } from '#puzzles/load-game.ts';
 import { openShared, readShared } from '#puzzles/share-link.ts';
 import { settingsIn } from '#screens/lab/settings-link.ts';
-import { linesOf, sample } from './samples.ts';
+import { allLinks, newerLinks } from './samples.ts';
 
-const newest = sample('links-3c1a735d.txt') + sample('links-37c2a1b7.txt') + sample('links-ac334263.txt');
-const links = linesOf(sample('links.txt') + sample('more-links.txt') + newest).map((link) => link.split('#'));
+const links = allLinks.map((link) => link.split('#'));
 const hashesOf = (path: string) => links.filter(([start]) => start?.startsWith(path)).map(([, hash = '']) => hash);
 const entries = await Promise.all(Object.values(catalog).map((load) => load()));
 
@@ -30,7 +29,7 @@ function openLab(hash: string) {
 
 /** These two reach other states than in the first release, so the lab must refuse its moves. */
 const hasChanged = (hash: string) =>
-  /protocol=kubernetes-lease&|without=votesAreNotSaved&/.test(hash) && !newest.includes(hash);
+  /protocol=kubernetes-lease&|without=votesAreNotSaved&/.test(hash) && !newerLinks.some((link) => link.includes(hash));
 
 test.each(hashesOf('/lab/').filter(hasChanged))('the lab link %s says that the lab has changed', (hash) => {
   expect(openLab(hash).error).toContain('The lab has changed');

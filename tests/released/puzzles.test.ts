@@ -11,7 +11,7 @@ import { loadGame } from '#puzzles/load-game.ts';
 import { readShared } from '#puzzles/share-link.ts';
 import { startOf } from '#puzzles/start.ts';
 import { applyAction, beginAttempt, sharedAttempt } from '#puzzles/attempt.ts';
-import { linesOf, releases, sample } from './samples.ts';
+import { allLinks, linesOf, releases, sample } from './samples.ts';
 
 const folder = new URL('../../content/distributed-systems/puzzles/', import.meta.url);
 const puzzles = readdirSync(folder).map((file) =>
@@ -31,10 +31,7 @@ const events = releases.flatMap((release) =>
     .slice(1)
     .map((line) => JSON.parse(line) as ProgressEvent),
 );
-const links = ['links.txt', 'more-links.txt', 'links-3c1a735d.txt', 'links-37c2a1b7.txt', 'links-ac334263.txt']
-  .flatMap((name) => linesOf(sample(name)))
-  .filter((link) => link.startsWith('/puzzles/'))
-  .map((link) => readShared(link.split('#')[1]!)!);
+const links = allLinks.filter((link) => link.startsWith('/puzzles/')).map((link) => readShared(link.split('#')[1]!)!);
 
 test('a released link opens its own position, also in a round that now starts later', async () => {
   const later = links.filter((link) =>

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-export const releases = ['6194620', '4fa14d85', '3c1a735d', '37c2a1b7', 'ac334263'] as const;
+export const releases = ['6194620', '4fa14d85', '3c1a735d', '37c2a1b7', 'ac334263', '25a6339a'] as const;
 
 /** A file that a released version has made. `README.md` says how. */
 export const sample = (name: string): string => readFileSync(join(import.meta.dirname, 'samples', name), 'utf8');
@@ -10,3 +10,8 @@ export const sampleFile = (name: string): Blob => new Blob([readFileSync(join(im
 
 export const linesOf = (text: string): readonly string[] =>
   text.split('\n').filter((line) => line !== '' && !line.startsWith('#'));
+
+/** Since 3c1a735d, each release has a file of links of its own. */
+export const newerLinks = releases.slice(2).flatMap((release) => linesOf(sample(`links-${release}.txt`)));
+
+export const allLinks = [...linesOf(sample('links.txt') + sample('more-links.txt')), ...newerLinks];

@@ -17,7 +17,7 @@ import { savedNumberOf, stepOfBlock, stepsOf } from '#screens/lesson/lesson-step
 import { pathOfMovedBlock } from '#screens/lesson/moved-block.ts';
 import { halfToGoOnIn } from '#screens/lesson/split-place.ts';
 import type { ContentService } from '#services/content/content-service.ts';
-import { linesOf, sample } from './samples.ts';
+import { allLinks, linesOf, sample } from './samples.ts';
 
 const files = compile(parsedCourse(join(import.meta.dirname, '../..')));
 const content = {
@@ -150,8 +150,8 @@ test('the backup of 37c2a1b7, which is half-way through a section, resumes at a 
   expect(written).toEqual([]);
 });
 
-describe('of ac334263,', () => {
-  const steps = linesOf(sample('steps-ac334263.txt')).map((line) => {
+describe.each(['ac334263', '25a6339a'])('of %s,', (release) => {
+  const steps = linesOf(sample(`steps-${release}.txt`)).map((line) => {
     const [path = '', screen, id = ''] = line.split(' ');
     return { path, screen: Number(screen), id, section: lessonAt(path).section };
   });
@@ -166,14 +166,27 @@ describe('of ac334263,', () => {
   });
 
   test('a place opens the step that stands for it, which may be in a second half', () => {
-    for (const { path, screen, id, section } of steps) {
-      const { sections } = files.get(`module-${section.module}`) as ModuleContent;
+    const kept = steps.flatMap((step) => {
+      const { sections } = files.get(`module-${step.section.module}`) as ModuleContent;
+      const halves = sections.filter(({ id, splitFrom }) => [id, splitFrom].includes(step.section.id));
+      const owner = halves.find((each) => stepNamed(each.steps, step.id));
+      return owner ? [{ ...step, sections, owner }] : [];
+    });
+    expect(kept.length).toBeGreaterThan(150);
+    for (const { path, screen, id, section, sections, owner } of kept) {
       const rows = [{ section: section.id, module: section.module, screen, step: id, isRead: false, lastAt: 0 }];
-      const owner = sections.find((each) => (each.splitFrom ?? each.id) === section.id && stepNamed(each.steps, id));
-      if (!owner) continue;
       expect.soft((halfToGoOnIn(section, sections, rows) ?? section).id, `${path} ${id}`).toBe(owner.id);
       if (owner === section)
         expect.soft(openSection(lessonAt(path), null, rows, noAnswers)[0].at).toBe(stepOfBlock(section, id));
     }
   });
 });
+
+test.each(allLinks.filter((link) => /^\/learn\/.*#(?!one-page$)/.test(link)))(
+  'the link %s leads to a step of its section, or to exactly one other section',
+  async (link) => {
+    const [, path = '', id = ''] = /^\/learn\/(.+)\/#(.+)$/.exec(link) ?? [];
+    const { section } = lessonAt(path);
+    expect(stepOfBlock(section, id) >= 0 || (await pathOfMovedBlock(content, section, id)) !== null).toBe(true);
+  },
+);

@@ -86,3 +86,7 @@ function run(cwd: string, program: string, ...words: readonly string[]): string 
   const shell = program === 'npm' && process.platform === 'win32';
   return execFileSync(program, words, { cwd, env, shell, encoding: 'utf8', stdio: 'pipe' });
 }
+
+/** Whether a test of these commits is skipped. CI has to fetch the history, so there the test runs and fails without it. */
+export const lacksHistory = (...commits: readonly string[]): boolean =>
+  !process.env['CI'] && commits.some((commit) => hashOf(commit) === undefined);
