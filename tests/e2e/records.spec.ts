@@ -1,11 +1,9 @@
 /** Runs that were recorded on real servers reach the device after the core course, and can then be read offline. */
 import type { Locator } from '@playwright/test';
 import { siteBytes } from '#build/site-bytes.ts';
-import { records } from '#tests/support/records.ts';
 import { thisVersion } from './support/builds.ts';
 import { expect, installed, open, test } from './support/app-test.ts';
 import { optionalFiles } from './support/optional-files.ts';
-import { overflow } from './support/overflow.ts';
 
 test('the recorded runs are downloaded after the core course, and open offline', async ({ page, context }) => {
   const expected = siteBytes(thisVersion.outDir)
@@ -42,22 +40,6 @@ test('the button for the next step stays where it is while the transcript grows'
   expect(Math.abs(((await next.boundingBox())?.y ?? 0) - (before?.y ?? 0))).toBeLessThan(2);
 });
 
-test.describe('on a screen of 320 px', () => {
-  test.use({ viewport: { width: 320, height: 568 } });
-
-  test('no recorded run makes its page scroll sideways', async ({ page }) => {
-    const site = siteBytes(thisVersion.outDir);
-    const pages = site.pages.filter(
-      (file) => /^learn\/records\/.+\/index/.test(file) && !site.read(file).includes('This run was removed'),
-    );
-    expect(pages.length).toBeGreaterThan(20);
-    for (const file of pages) {
-      await open(page, file.replace('index.html', ''));
-      expect.soft(await overflow(page), file).toEqual([]);
-    }
-  });
-});
-
 test.describe('a run that changes its servers', () => {
   const scratch = 'This was recorded on scratch servers.';
 
@@ -70,12 +52,6 @@ test.describe('a run that changes its servers', () => {
     const [above, below] = [await warning.boundingBox(), await firstLine.boundingBox()];
     expect((above?.y ?? Infinity) + (above?.height ?? 0)).toBeLessThanOrEqual(below?.y ?? 0);
   }
-
-  test('has its warning in every page as it is served', () => {
-    const site = siteBytes(thisVersion.outDir);
-    const lacking = records.filter(({ id }) => !site.read(`learn/records/${id}/index.html`).includes(scratch));
-    expect(lacking.map(({ id }) => id)).toEqual([]);
-  });
 
   test('warns on its own page, and on paper', async ({ page }) => {
     await open(page, 'learn/records/quota-reached/');

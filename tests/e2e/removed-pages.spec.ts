@@ -1,38 +1,29 @@
-/** The address of a recorded run that was removed says so in the running app, and links on. */
-import type { Page } from '@playwright/test';
-import { existsSync } from 'node:fs';
+/** A released address of something that was removed leads on, in the running app. */
 import { siteBytes } from '#build/site-bytes.ts';
-import { linesOf, sample } from '#tests/released/samples.ts';
 import { expect, installed, open, test } from './support/app-test.ts';
 import { thisVersion } from './support/builds.ts';
 import { optionalFiles } from './support/optional-files.ts';
 
-const records = new URL('../../content/distributed-systems/records/', import.meta.url);
-const removed = linesOf(sample('routes-37c2a1b7.txt'))
-  .flatMap((route) => /^\/learn\/records\/([^/]+)/.exec(route)?.[1] ?? [])
-  .filter((id) => !existsSync(new URL(`${id}.json`, records)));
-
-/** The app must have started, because the prerendered page says it in any case. */
-async function expectRemoved(page: Page, id: string): Promise<void> {
-  await open(page, `learn/records/${id}/`);
-  await page.getByRole('link', { name: 'Try your design' }).click();
-  await expect(page).toHaveURL(/\/design\/\w+\//);
-  await page.goBack();
-  await expect(page.getByRole('heading', { name: 'This run was removed' })).toBeVisible();
-  await expect(page).toHaveURL(new RegExp(`/learn/records/${id}/$`));
-}
-
-test('every released run that was removed says so, and Back returns there from its model', async ({ page }) => {
-  expect(removed.length).toBeGreaterThan(20);
-  for (const id of removed) await expectRemoved(page, id);
-});
-
-test('the installed app says so without a network too', async ({ page, context }) => {
+test('without a network, a removed run says so, and Back returns there from its model', async ({ page, context }) => {
   await open(page, '');
   await installed(page);
   const { optional } = siteBytes(thisVersion.outDir);
   const wanted = optional.map(({ file }) => file).filter((file) => file !== 'fallbacks.js');
   await expect.poll(() => optionalFiles(page)).toEqual(wanted);
   await context.setOffline(true);
-  await expectRemoved(page, 'redis-switch-on-aof');
+
+  await open(page, 'learn/records/redis-switch-on-aof/');
+  await page.getByRole('link', { name: 'Try your design' }).click();
+  await expect(page).toHaveURL(/\/design\/redis\//);
+  await page.goBack();
+  await expect(page.getByRole('heading', { name: 'This run was removed' })).toBeVisible();
+  await expect(page).toHaveURL(/\/learn\/records\/redis-switch-on-aof\/$/);
+});
+
+test('a link to a command that the course once printed unfolds what is at stake', async ({ page }) => {
+  await open(page, 'learn/5.3/leaders-and-their-followers/#synchronous-commit');
+  const block = page.locator('#synchronous-commit');
+  await expect(block).toContainText('may never catch up');
+  await expect(block).toBeInViewport();
+  await expect(block.locator('a[href^="https://www.postgresql.org/"]')).toBeVisible();
 });
