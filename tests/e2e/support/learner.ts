@@ -4,6 +4,7 @@ import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { open } from './app-test.ts';
 import { firstAnswer } from './first-question.ts';
 import { expectAnnounced, expectFocusOn } from './heard.ts';
+import { storedGrades } from './stored.ts';
 
 const firstSection = 'learn/5.1/two-machines-is-enough/';
 
@@ -61,16 +62,23 @@ export async function playRuns(page: Page): Promise<void> {
 
 /**
  * Gives the first answer that the open step or guess offers, after which the question may still be open. A step with
- * moves is left as it is.
+ * moves is left as it is, and so is one that asks nothing or is answered already.
  */
 export async function answerAnyhow(page: Page): Promise<void> {
   const options = page
     .getByRole('group', { name: 'Your answer', exact: true })
     .getByRole('button', { disabled: false });
-  const first = options.or(page.locator('[data-step] [data-scene] button')).first();
-  if (await first.isVisible()) await first.click();
-  const confirm = page.getByRole('button', { name: 'Check', exact: true });
-  if (await confirm.isVisible()) await confirm.click();
+  // The frame of a step or guess is there at once and says what it asks, while its controls may come later.
+  if (await page.getByText('Guess first · not scored').isVisible()) return options.first().click();
+  const [kind] = await page
+    .locator('[data-step]:not([data-state])')
+    .evaluateAll((steps) => steps.map((step) => step.getAttribute('data-step')));
+  if (!kind || ['read', 'own-words', 'move'].includes(kind)) return;
+  if (kind !== 'dial') await options.or(page.locator('[data-step] [data-scene] button')).first().click();
+  const [confirm, verdict] = [page.getByRole('button', { name: 'Check', exact: true }), page.locator('[data-verdict]')];
+  await confirm.or(verdict).first().waitFor();
+  if ((await verdict.count()) === 0) await confirm.click();
+  await verdict.first().waitFor();
 }
 
 /** Leads from the summary of a section past the second round. */
@@ -150,14 +158,28 @@ export const readAnswer = (page: Page): Promise<void> => page.waitForTimeout(SHO
 export const gradeButton = (page: Page, grade: GradeName): Locator =>
   page.getByRole('group', { name: 'How well did you know it?' }).getByRole('button', { name: new RegExp(`^${grade}`) });
 
-/** Shows the answer, grades the card, and waits until the grade is saved. */
+/** Shows the answer, grades the card, and waits until the grade is saved. A failure says how far the grade has come. */
 export async function gradeCard(page: Page, grade: GradeName): Promise<void> {
   const before = (await counter(page).textContent()) ?? '';
   await showAnswer(page);
-  await gradeButton(page, grade).click();
-  await expect(counter(page)).not.toHaveText(before);
+  const gradesBefore = await storedGrades(page);
+  expect(await receiverOfClick(gradeButton(page, grade)), 'the button that the click has reached').toContain(grade);
+  await expect(counter(page), 'the app has accepted the grade').not.toHaveText(before);
+  expect(await storedGrades(page), 'the grade is in the log').toBeGreaterThan(gradesBefore);
   await declineDrill(page);
   await expect(focusedSide(page).or(page.locator(':focus', { hasText: /^You (knew|practised)/ }))).toBeVisible();
+}
+
+/** Clicks, and returns the text of the button that got the click, which is another one or none if the layout has moved. */
+async function receiverOfClick(button: Locator): Promise<string> {
+  const received = await button.page().evaluateHandle(() => {
+    const click = { text: '' };
+    const note = ({ target }: Event) => (click.text = (target as Element).closest('button')?.textContent ?? '');
+    addEventListener('click', note, { capture: true, once: true });
+    return click;
+  });
+  await button.click();
+  return received.evaluate(({ text }) => text);
 }
 
 /** If a drill stands in for the next card, asks for the card itself. */

@@ -19,6 +19,11 @@ export interface Stored {
 /** Reads the whole database. */
 export const stored = (page: Page): Promise<Stored> => page.evaluate(readDatabase);
 
+/** Counts in the page, because sending the whole log would take longer than a grade. */
+export const storedGrades = (page: Page): Promise<number> =>
+  page.evaluate(`(${readDatabase.toString()})().then(({ events }) =>
+    events.filter(({ kind }) => kind === 'cardGraded').length)`);
+
 /** Runs in the page, so it cannot use anything from this file. */
 export async function readDatabase(): Promise<Stored> {
   const done = <Value>(request: IDBRequest<Value>) =>
