@@ -2,13 +2,14 @@
 import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
 import { codeOf, newKey } from '#services/sync/pairing-code.ts';
-import { hashOf, LAST_RELEASE, siteOfCommit } from '#tests/support/other-commits.ts';
+import { lacksHistory, STEPS_RELEASE, siteOfCommit } from '#tests/support/other-commits.ts';
 import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { expect, firstMorning, open, test } from './support/app-test.ts';
 import { gradeCard } from './support/learner.ts';
 import { overflow } from './support/overflow.ts';
 import { stored } from './support/stored.ts';
 import { join, status, syncNow } from './support/syncing.ts';
+import { olderReleases } from './support/release-tags.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
@@ -73,9 +74,9 @@ test('the preview says that pictures on a website are only linked to', async ({ 
   await expect(page.locator('main')).toContainText('1 row has pictures on a website');
 });
 
-test('the last release syncs pairs and rows, and what it imports is found again', async ({ page, browser }) => {
-  test.skip(hashOf(LAST_RELEASE) === undefined, 'There is no history to build the release from.');
-  const [oldSite, github] = await Promise.all([serve({ root: siteOfCommit(LAST_RELEASE) }), startFakeGitHub()]);
+test('ac334263 syncs pairs and rows, and what it imports is found again', olderReleases, async ({ page, browser }) => {
+  test.skip(lacksHistory(STEPS_RELEASE), 'There is no history to build the release from.');
+  const [oldSite, github] = await Promise.all([serve({ root: siteOfCommit(STEPS_RELEASE) }), startFakeGitHub()]);
   const oldPhone = await browser.newContext({ baseURL: oldSite.url });
   const exchange = async (from: Page, to: Page) => {
     for (const device of [from, to]) {

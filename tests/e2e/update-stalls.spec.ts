@@ -1,8 +1,9 @@
 /** An update meets a download that never ends, or its switch comes at a bad time. */
 import type { Locator, Page } from '@playwright/test';
 import { siteBytes } from '#build/site-bytes.ts';
+import { lacksHistory } from '#tests/support/other-commits.ts';
 import { expect, installed, open, started } from './support/app-test.ts';
-import { hasReleases, lastRelease, nextVersion, plainTextRelease, startScript, thisVersion } from './support/builds.ts';
+import { lastRelease, nextVersion, plainTextRelease, startScript, thisVersion } from './support/builds.ts';
 import type { Build } from './support/builds.ts';
 import { answerItem, itemsLeft, openItem } from './support/check-taker.ts';
 import { fixDraws } from './support/fixed-draw.ts';
@@ -17,6 +18,7 @@ import {
 } from './support/replaceable-site.ts';
 import { stored } from './support/stored.ts';
 import { delaySwitch, idleWorkDone, sentMessages, test } from './support/update-test.ts';
+import { olderReleases } from './support/release-tags.ts';
 
 // A download ends by itself after a minute, and no test may pass because it has waited for that.
 const soon = expect.configure({ timeout: 40_000 });
@@ -129,73 +131,76 @@ for (const [name, old, next] of [
   ['the last release', lastRelease, thisVersion],
   ['3c1a735d', plainTextRelease, thisVersion],
 ] as const) {
-  test(`a page of ${name} keeps its chunks if the new worker takes over before the page is idle`, async ({
-    page,
-    context,
-  }) => {
-    test.skip(old !== thisVersion && !hasReleases(), NO_HISTORY);
-    await firstVisit(page, old);
-    await release(page, next);
-    await page.addInitScript(() => {
-      const due: (() => void)[] = [];
-      const becomeIdle = (): void => {
-        Object.assign(window, { requestIdleCallback: (run: () => void) => setTimeout(run) });
-        for (const run of due) run();
-      };
-      addEventListener('becomeidle', becomeIdle);
-      Object.assign(window, { requestIdleCallback: (run: () => void) => due.push(run) });
-    });
-    await open(page, `${site.url}learn/`);
-    await expect(learnersPlace(page)).toBeVisible();
-    await expect.poll(() => locksOf(page, 'held')).toEqual([]);
-    await page.evaluate(async () =>
-      (await navigator.serviceWorker.ready).waiting?.postMessage({ type: 'SKIP_WAITING', isPrepared: true }),
-    );
-    await expect.poll(() => isWaiting(page)).toBe(false);
+  test(
+    `a page of ${name} keeps its chunks if the new worker takes over before the page is idle`,
+    old === plainTextRelease ? olderReleases : {},
+    async ({ page, context }) => {
+      test.skip(old !== thisVersion && lacksHistory(old.id), NO_HISTORY);
+      await firstVisit(page, old);
+      await release(page, next);
+      await page.addInitScript(() => {
+        const due: (() => void)[] = [];
+        const becomeIdle = (): void => {
+          Object.assign(window, { requestIdleCallback: (run: () => void) => setTimeout(run) });
+          for (const run of due) run();
+        };
+        addEventListener('becomeidle', becomeIdle);
+        Object.assign(window, { requestIdleCallback: (run: () => void) => due.push(run) });
+      });
+      await open(page, `${site.url}learn/`);
+      await expect(learnersPlace(page)).toBeVisible();
+      await expect.poll(() => locksOf(page, 'held')).toEqual([]);
+      await page.evaluate(async () =>
+        (await navigator.serviceWorker.ready).waiting?.postMessage({ type: 'SKIP_WAITING', isPrepared: true }),
+      );
+      await expect.poll(() => isWaiting(page)).toBe(false);
 
-    await site.close();
-    await context.setOffline(true);
-    await page.evaluate(() => dispatchEvent(new Event('becomeidle')));
-    await idleWorkDone(page);
-    // 3c1a735d cannot notice a switch that it has missed, so it gets the new version at its next start.
-    if (old !== plainTextRelease) await expect(updatePrompt(page)).toBeVisible();
-    // The worker handles its events in order, so it has begun to delete files by the end of this request, if ever.
-    await page.evaluate(() => fetch('/boot.js').then(({ ok }) => ok));
-    await expect.poll(() => locksOf(page, 'held')).toEqual([]);
-    expect(await keptFiles(page)).toContain(startScript(old));
-    await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Practise' }).click();
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Practise');
-    await runs(page, old);
-    await open(page, site.url);
-    await runs(page, next);
-  });
+      await site.close();
+      await context.setOffline(true);
+      await page.evaluate(() => dispatchEvent(new Event('becomeidle')));
+      await idleWorkDone(page);
+      // 3c1a735d cannot notice a switch that it has missed, so it gets the new version at its next start.
+      if (old !== plainTextRelease) await expect(updatePrompt(page)).toBeVisible();
+      // The worker handles its events in order, so it has begun to delete files by the end of this request, if ever.
+      await page.evaluate(() => fetch('/boot.js').then(({ ok }) => ok));
+      await expect.poll(() => locksOf(page, 'held')).toEqual([]);
+      expect(await keptFiles(page)).toContain(startScript(old));
+      await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Practise' }).click();
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText('Practise');
+      await runs(page, old);
+      await open(page, site.url);
+      await runs(page, next);
+    },
+  );
 }
 
-test('3c1a735d gets this version in spite of a stalled download, and is not reloaded during a check', async ({
-  page,
-}) => {
-  test.skip(!hasReleases(), NO_HISTORY);
-  await firstVisit(page, plainTextRelease, optionalContent);
-  await release(page, thisVersion);
-  expect(site.stalled()).toHaveLength(1);
+test(
+  '3c1a735d gets this version in spite of a stalled download, and is not reloaded during a check',
+  olderReleases,
+  async ({ page }) => {
+    test.skip(lacksHistory(plainTextRelease.id), NO_HISTORY);
+    await firstVisit(page, plainTextRelease, optionalContent);
+    await release(page, thisVersion);
+    expect(site.stalled()).toHaveLength(1);
 
-  // Nothing can stop the old worker, so the new one waits for it briefly and then drops the tap.
-  await updatePrompt(page).click();
-  await expect.poll(() => locksOf(page, 'pending'), { intervals: [50] }).toHaveLength(1);
-  await expect.poll(() => locksOf(page, 'pending')).toEqual([]);
-  await startCheck(page);
-  const { events } = await stored(page);
-  site.recover();
-  await expect.poll(() => locksOf(page, 'held')).toEqual([]);
-  await expect(openQuestion(page)).toBeVisible();
+    // Nothing can stop the old worker, so the new one waits for it briefly and then drops the tap.
+    await updatePrompt(page).click();
+    await expect.poll(() => locksOf(page, 'pending'), { intervals: [50] }).toHaveLength(1);
+    await expect.poll(() => locksOf(page, 'pending')).toEqual([]);
+    await startCheck(page);
+    const { events } = await stored(page);
+    site.recover();
+    await expect.poll(() => locksOf(page, 'held')).toEqual([]);
+    await expect(openQuestion(page)).toBeVisible();
 
-  await goTo(page, '/learn/');
-  await expect(learnersPlace(page)).toBeVisible();
-  expect(await isWaiting(page)).toBe(true);
-  await runs(page, plainTextRelease);
-  await updatePrompt(page).click();
-  await runs(page, thisVersion);
-  await started(page);
-  await expect.poll(() => keptFiles(page)).not.toContain(startScript(plainTextRelease));
-  expect((await stored(page)).events).toEqual(events);
-});
+    await goTo(page, '/learn/');
+    await expect(learnersPlace(page)).toBeVisible();
+    expect(await isWaiting(page)).toBe(true);
+    await runs(page, plainTextRelease);
+    await updatePrompt(page).click();
+    await runs(page, thisVersion);
+    await started(page);
+    await expect.poll(() => keptFiles(page)).not.toContain(startScript(plainTextRelease));
+    expect((await stored(page)).events).toEqual(events);
+  },
+);

@@ -9,6 +9,7 @@ import { folder, soundFixture } from '#tests/authoring/fixture.ts';
 import { buildSite, root } from '#tests/support/built-site.ts';
 import { expect, installed, morningAfter, open, test as appTest } from '../e2e/support/app-test.ts';
 import { gradeCard, openReview, readSection } from '../e2e/support/learner.ts';
+import { otherCourses } from '../e2e/support/release-tags.ts';
 
 /** Words of the real course. "Server" and "network" alone are missing, because the app also has to speak of its own. */
 const subjectWords =
@@ -46,7 +47,7 @@ test.beforeAll(() => {
 
 test.afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
-test('no page, script or file name has a word about distributed systems', () => {
+test('no page, script or file name has a word about distributed systems', otherCourses, () => {
   const places = shipped().flatMap((file) => {
     const text = `${file}\n${/\.(png|wasm|woff2)$/.test(file) ? '' : textOf(file)}`;
     return [...text.matchAll(subjectWords)].map(
@@ -56,7 +57,7 @@ test('no page, script or file name has a word about distributed systems', () => 
   expect(places, 'Move these words into content/, or put their code behind import.meta.env.WITHOUT_LAB').toEqual([]);
 });
 
-test('it has its own name and version, and neither the pictures nor the lab of the real course', () => {
+test('it has its own name and version, and neither the pictures nor the lab of the real course', otherCourses, () => {
   expect(JSON.parse(textOf('manifest.webmanifest'))).toMatchObject({ name: 'Harbour', screenshots: [] });
   expect(textOf('index.html')).toContain('<title>Quorum: ferries, offline</title>');
   expect(JSON.parse(textOf('version.json'))).not.toMatchObject({ id: buildId(root) });
@@ -64,7 +65,7 @@ test('it has its own name and version, and neither the pictures nor the lab of t
   expect(shipped().filter((file) => ofLab.test(file))).toEqual([]);
 });
 
-test('every link leads to a page, and every page starts without an error', async ({ page }) => {
+test('every link leads to a page, and every page starts without an error', otherCourses, async ({ page }) => {
   const errors: string[] = [];
   page.on('pageerror', ({ message }) => errors.push(`${page.url()}: ${message}`));
   const paths = shipped().flatMap((file) => /^(.*)index\.html$/.exec(file)?.[1] ?? []);
@@ -82,23 +83,24 @@ test('every link leads to a page, and every page starts without an error', async
   expect(errors).toEqual([]);
 });
 
-test('a learner sees its counts and its colour, reads a section, and reviews a card offline', async ({
-  page,
-  context,
-}) => {
-  await open(page, 'practise/');
-  await expect(page.locator('main li a b')).toHaveText(['Cards', 'Questions', 'Your system']);
-  await open(page, 'learn/');
-  await page.getByText('About this course').click();
-  await expect(page.getByText('A small track · 1 module · about 2 minutes')).toBeVisible();
-  await expect(page.locator('summary', { hasText: 'Books and papers' })).toContainText('2');
-  await open(page, '');
-  await expect(page.getByText('Quorum is a course on ferries')).toBeVisible();
-  await expect(page.getByText('Module 9.1 · 2 min')).toHaveCSS('color', 'rgb(138, 59, 18)');
-  await readSection(page, 'learn/9.1/two-harbours/');
-  await installed(page);
-  await context.setOffline(true);
-  await context.clock.setFixedTime(morningAfter(1));
-  await openReview(page);
-  await gradeCard(page, 'Good');
-});
+test(
+  'a learner sees its counts and its colour, reads a section, and reviews a card offline',
+  otherCourses,
+  async ({ page, context }) => {
+    await open(page, 'practise/');
+    await expect(page.locator('main li a b')).toHaveText(['Cards', 'Questions', 'Your system']);
+    await open(page, 'learn/');
+    await page.getByText('About this course').click();
+    await expect(page.getByText('A small track · 1 module · about 2 minutes')).toBeVisible();
+    await expect(page.locator('summary', { hasText: 'Books and papers' })).toContainText('2');
+    await open(page, '');
+    await expect(page.getByText('Quorum is a course on ferries')).toBeVisible();
+    await expect(page.getByText('Module 9.1 · 2 min')).toHaveCSS('color', 'rgb(138, 59, 18)');
+    await readSection(page, 'learn/9.1/two-harbours/');
+    await installed(page);
+    await context.setOffline(true);
+    await context.clock.setFixedTime(morningAfter(1));
+    await openReview(page);
+    await gradeCard(page, 'Good');
+  },
+);

@@ -4,8 +4,9 @@ import { drillOf } from '#drills/drill-of.ts';
 import { nextItem, openAttempt, withSubstitutes } from '#assessment/check-attempt.ts';
 import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
+import { lacksHistory } from '#tests/support/other-commits.ts';
 import { expect, installed, open, test } from '../e2e/support/app-test.ts';
-import { hasReleases, plainTextRelease, thisVersion } from '../e2e/support/builds.ts';
+import { plainTextRelease, thisVersion } from '../e2e/support/builds.ts';
 import { answerItem } from '../e2e/support/check-taker.ts';
 import { checkBank } from '../e2e/support/course.ts';
 import { counter, place, readAnswer } from '../e2e/support/learner.ts';
@@ -19,6 +20,7 @@ import {
 } from '../e2e/support/replaceable-site.ts';
 import { stored, storedRows } from '../e2e/support/stored.ts';
 import { studiedMorning } from '../e2e/support/studied-weeks.ts';
+import { olderReleases } from '../e2e/support/release-tags.ts';
 
 /** The releases draw a puzzle differently, but all of them have its moves in a list. */
 const makeMove = (page: Page, name: RegExp) =>
@@ -29,7 +31,7 @@ const PUZZLE = 'puzzles/charged-or-not/';
 const CRAM = 'cards/cram/?module=5.1';
 
 let site: ReplaceableSite;
-test.skip(!hasReleases(), 'The history does not have the release.');
+test.skip(lacksHistory(plainTextRelease.id), 'The history does not have the release.');
 test.use({
   viewport: { width: 360, height: 740 },
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of what a fixture needs from here
@@ -89,48 +91,52 @@ async function finishCheck(page: Page, module: string): Promise<void> {
   }
 }
 
-test('whatever a learner has done or begun in 3c1a735d goes on after the update', async ({ page, context }) => {
-  await context.clock.setFixedTime(studiedMorning);
-  await restoreBackup(page, site.url, sample('weeks-3c1a735d.jsonl'));
-  await installed(page);
-  await leaveThingsOpen(page);
-  const [{ events }, due] = [await stored(page), await dueDays(page)];
+test(
+  'whatever a learner has done or begun in 3c1a735d goes on after the update',
+  olderReleases,
+  async ({ page, context }) => {
+    await context.clock.setFixedTime(studiedMorning);
+    await restoreBackup(page, site.url, sample('weeks-3c1a735d.jsonl'));
+    await installed(page);
+    await leaveThingsOpen(page);
+    const [{ events }, due] = [await stored(page), await dueDays(page)];
 
-  await open(page, '');
-  await site.replace(thisVersion);
-  expect(await lookForUpdate(page)).toBe(true);
-  await updatePrompt(page).tap();
-  await runs(page, thisVersion);
-  await context.setOffline(true);
+    await open(page, '');
+    await site.replace(thisVersion);
+    expect(await lookForUpdate(page)).toBe(true);
+    await updatePrompt(page).tap();
+    await runs(page, thisVersion);
+    await context.setOffline(true);
 
-  await expect(page.getByText('You were working on this today.')).toBeVisible();
-  expect((await stored(page)).events).toEqual(events);
-  expect(await dueDays(page)).toEqual(due);
-  const step = await place(page).getAttribute('aria-label');
-  await page.getByRole('link', { name: 'Continue' }).tap();
-  // The release had its fourth step on ZooKeeper, and so the learner goes on with the first step about that.
-  await expect(page.locator('[data-opens-step]')).toContainText('ZooKeeper');
-  await expect(place(page)).toHaveAccessibleName(step ?? '');
-  await button(page, 'Open your bookmark').tap();
-  await expect(page.getByRole('textbox', { name: 'Your note' })).toHaveValue('Our billing job needs this.');
+    await expect(page.getByText('You were working on this today.')).toBeVisible();
+    expect((await stored(page)).events).toEqual(events);
+    expect(await dueDays(page)).toEqual(due);
+    const step = await place(page).getAttribute('aria-label');
+    await page.getByRole('link', { name: 'Continue' }).tap();
+    // The release had its fourth step on ZooKeeper, and so the learner goes on with the first step about that.
+    await expect(page.locator('[data-opens-step]')).toContainText('ZooKeeper');
+    await expect(place(page)).toHaveAccessibleName(step ?? '');
+    await button(page, 'Open your bookmark').tap();
+    await expect(page.getByRole('textbox', { name: 'Your note' })).toHaveValue('Our billing job needs this.');
 
-  await open(page, 'learn/');
-  await expect(page.getByText('5.1 · passed, 9 of 10')).toBeVisible();
-  await expect(await openCard(page, 'Is a*b*c')).toContainText('Is a*b*c <br> $5 or $6?');
-  await expect(await openCard(page, 'A majority of five')).toContainText('three');
-  await open(page, CRAM);
-  await expect(counter(page)).toHaveText(/^1 of \d+ known$/);
-  await open(page, PUZZLE);
-  await expect(page.getByText('customer charged, reached')).toBeVisible();
-  await open(page, 'puzzles/');
-  await expect(page.getByText('1 of 3 solved').first()).toBeVisible();
-  await open(page, 'questions/review/');
-  await expect(page.getByText('Checkout of the web shop').first()).toBeVisible();
+    await open(page, 'learn/');
+    await expect(page.getByText('5.1 · passed, 9 of 10')).toBeVisible();
+    await expect(await openCard(page, 'Is a*b*c')).toContainText('Is a*b*c <br> $5 or $6?');
+    await expect(await openCard(page, 'A majority of five')).toContainText('three');
+    await open(page, CRAM);
+    await expect(counter(page)).toHaveText(/^1 of \d+ known$/);
+    await open(page, PUZZLE);
+    await expect(page.getByText('customer charged, reached')).toBeVisible();
+    await open(page, 'puzzles/');
+    await expect(page.getByText('1 of 3 solved').first()).toBeVisible();
+    await open(page, 'questions/review/');
+    await expect(page.getByText('Checkout of the web shop').first()).toBeVisible();
 
-  await context.clock.setFixedTime(studiedMorning.getTime() + 600_000);
-  await open(page, 'check/5.2/#continue');
-  await finishCheck(page, '5.2');
-  await expect(page.getByText(/^Well done, you passed!/)).toBeVisible();
-  await open(page, '');
-  await expect(page.getByText('You passed with 9 of 10')).toBeVisible();
-});
+    await context.clock.setFixedTime(studiedMorning.getTime() + 600_000);
+    await open(page, 'check/5.2/#continue');
+    await finishCheck(page, '5.2');
+    await expect(page.getByText(/^Well done, you passed!/)).toBeVisible();
+    await open(page, '');
+    await expect(page.getByText('You passed with 9 of 10')).toBeVisible();
+  },
+);

@@ -1,9 +1,11 @@
-/** A learner has installed the last release, accepts this version, and goes offline. */
+/** A learner has installed a release that teaches in steps, accepts this version, and goes offline. */
+import type { Page } from '@playwright/test';
 import { stepNamed } from '#content/step-answers.ts';
 import type { EventOf } from '#progress/event.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
+import { lacksHistory } from '#tests/support/other-commits.ts';
 import { expect, installed, open, test } from '../e2e/support/app-test.ts';
-import { hasReleases, lastRelease, thisVersion } from '../e2e/support/builds.ts';
+import { lastRelease, stepsRelease, thisVersion } from '../e2e/support/builds.ts';
 import { moduleContent } from '../e2e/support/course.ts';
 import { answerAnyhow, atStep, gradeCard, openReview, readSection, turnPage } from '../e2e/support/learner.ts';
 import {
@@ -15,22 +17,30 @@ import {
 } from '../e2e/support/replaceable-site.ts';
 import { stored } from '../e2e/support/stored.ts';
 import { studiedBackup, studiedMorning } from '../e2e/support/studied-weeks.ts';
+import { olderReleases } from '../e2e/support/release-tags.ts';
 
 const BEGUN = 'learn/5.3/copies-that-disagree/';
 
 let site: ReplaceableSite;
-test.skip(!hasReleases(), 'The history does not have the release.');
-test.use({
-  viewport: { width: 360, height: 740 },
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of what a fixture needs from here
-  baseURL: async ({}, use) => {
-    site = await serveReplaceable(lastRelease);
-    await use(site.url);
-    await site.close();
-  },
-});
+test.use({ viewport: { width: 360, height: 740 } });
 
-test('the installed last release updates to this version, which works offline', async ({ page, context }) => {
+for (const release of [lastRelease, stepsRelease])
+  test.describe(release.id, release === lastRelease ? {} : olderReleases, () => {
+    test.skip(lacksHistory(release.id), 'The history does not have the release.');
+    test.use({
+      // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of what a fixture needs from here
+      baseURL: async ({}, use) => {
+        site = await serveReplaceable(release);
+        await use(site.url);
+        await site.close();
+      },
+    });
+
+    test('the installed release updates to this version, which works offline', ({ page }) => updateAndGoOn(page));
+  });
+
+async function updateAndGoOn(page: Page): Promise<void> {
+  const context = page.context();
   await context.clock.setFixedTime(studiedMorning);
   await restoreBackup(page, site.url, await studiedBackup());
   await installed(page);
@@ -54,7 +64,7 @@ test('the installed last release updates to this version, which works offline', 
 
   expect((await stored(page)).events).toEqual(events);
   await open(page, BEGUN);
-  // Steps have been added since, so the one that the learner had reached may have another number.
+  // Steps may have been added since, so the one that the learner had reached may have another number.
   const places = events.filter(({ kind }) => kind === 'sectionReached') as EventOf<'sectionReached'>[];
   const reached = places.toSorted((a, b) => a.tick - b.tick).at(-1)!.step;
   const { steps = [] } = moduleContent('5.3').sections.find(({ id }) => BEGUN.includes(id))!;
@@ -67,4 +77,4 @@ test('the installed last release updates to this version, which works offline', 
   await expect(page.getByRole('button', { name: 'Think so' })).toBeVisible();
   await open(page, 'puzzles/charged-or-not/');
   await expect(page.getByRole('button', { name: 'Skip this' })).toBeVisible();
-});
+}

@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import { MOST_CARDS } from '#card-files/limits.ts';
 import { expect, open, test } from '#tests/e2e/support/app-test.ts';
 import { largeSheet } from '#tests/support/card-files.ts';
+import { largestImport } from '../e2e/support/release-tags.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const choose = (page: Page, count: number) =>
@@ -10,7 +11,7 @@ const choose = (page: Page, count: number) =>
     .locator('input[type=file]')
     .setInputFiles({ name: 'all.csv', mimeType: 'text/csv', buffer: Buffer.from(largeSheet(count)) });
 
-test('20,000 own cards are imported, backed up, restored and found', async ({ page, browser, site }) => {
+test('20,000 own cards are imported, backed up, restored and found', largestImport, async ({ page, browser, site }) => {
   await open(page, 'cards/import/');
   await choose(page, MOST_CARDS + 1);
   await expect(page.getByText(/more than the 20,000 cards/)).toBeFocused();

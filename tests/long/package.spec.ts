@@ -14,12 +14,14 @@ import { test as base, type Page } from '@playwright/test';
 import { filesIn } from '#build/hosting/packaged-site.mjs';
 import { serve, type ServedSite } from '#build/serve.mjs';
 import { openApp } from '#tests/support/browser.ts';
-import { root } from '#tests/support/built-site.ts';
+import { buildSite, root } from '#tests/support/built-site.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { expect, firstMorning, installed, morningAfter } from '../e2e/support/app-test.ts';
-import { thisVersionBelow } from '../e2e/support/builds.ts';
+import { packedFile, thisVersionBelow } from '../e2e/support/builds.ts';
 import { gradeCard, openCard, readSection } from '../e2e/support/learner.ts';
 import { stored } from '../e2e/support/stored.ts';
+import { usersEnvironment as env } from '../e2e/support/users-environment.ts';
+import { otherInstalls } from '../e2e/support/release-tags.ts';
 
 const test = base.extend<{ readonly folder: string }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of what a fixture needs from here
@@ -29,14 +31,6 @@ const test = base.extend<{ readonly folder: string }>({
     await rm(folder, { recursive: true, force: true });
   },
 });
-
-/** A user's shell knows nothing of the npm script that runs this test, or of the programs of the checkout. */
-const env = {
-  ...Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/^(npm_[^c]|INIT_CWD|npm_config_local)/.test(name)),
-  ),
-  PATH: process.env.PATH?.replaceAll(join(root, 'node_modules'), 'nowhere'),
-};
 
 const run = async (cwd: string, program: string, ...words: string[]): Promise<string> =>
   (await promisify(execFile)(program, words, { cwd, env })).stdout.trim();
@@ -92,8 +86,7 @@ function comparable(site: string): readonly string[] {
 }
 
 test('the packed file installs, serves and exports a course that works offline', async ({ folder, page }) => {
-  await run(root, 'npm', 'pack', '--pack-destination', folder);
-  const quorum = await install(folder, join(folder, readdirSync(folder)[0] ?? ''));
+  const quorum = await install(folder, packedFile());
   expect(await run(folder, quorum, '--version')).toBe(manifest.version);
   expect(await run(folder, quorum, '--help')).toContain('quorum export <folder>');
 
@@ -104,20 +97,24 @@ test('the packed file installs, serves and exports a course that works offline',
     expect(second).toMatch(/port \d+ is taken/);
   });
 
-  await test.step('an export is the same as a build for its base path, and works offline there', async () => {
+  await test.step('an export works offline at its base path', async () => {
     const site = join(folder, 'host/quorum');
     await run(folder, quorum, 'export', 'host/quorum', '--base', thisVersionBelow.base);
     expect(readFileSync(join(site, '_headers'), 'utf8')).toMatch(/^\/quorum\/\*\n/);
-    // A script differs if the minifier has computed something from the placeholder base path, such as its length.
-    const [exported, built] = [comparable(site), comparable(thisVersionBelow.outDir)];
-    const differing = exported.filter((file, index) => file !== built[index]).map((file) => file.split('\n', 1)[0]);
-    expect([exported.length, differing]).toEqual([built.length, []]);
     const { url, close } = await serve({ root: join(folder, 'host'), noStore: true });
     await studyOffline(page, { url: `${url}quorum/`, close });
   });
 });
 
-test('a Git URL installs a course that works offline', async ({ folder, page }) => {
+test('an export is the same as a build for its base path', otherInstalls, ({ folder }) => {
+  buildSite({ outDir: folder, base: thisVersionBelow.base });
+  // A script differs if the minifier has computed something from the placeholder base path, such as its length.
+  const [exported, built] = [comparable(thisVersionBelow.outDir), comparable(folder)];
+  const differing = exported.filter((file, index) => file !== built[index]).map((file) => file.split('\n', 1)[0]);
+  expect([exported.length, differing]).toEqual([built.length, []]);
+});
+
+test('a Git URL installs a course that works offline', otherInstalls, async ({ folder, page }) => {
   // A repository of its own also holds the changes that are not committed yet.
   const repository = join(folder, 'repository');
   cpSync(root, repository, {

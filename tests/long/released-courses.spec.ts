@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { serve } from '#build/serve.mjs';
 import { releases } from '#tests/released/samples.ts';
 import { buildSite } from '#tests/support/built-site.ts';
-import { courseOfCommit, FIRST_RELEASE, hashOf } from '#tests/support/other-commits.ts';
+import { courseOfCommit, FIRST_RELEASE, lacksHistory } from '#tests/support/other-commits.ts';
 import { openAlternative } from '#tools/screenshots/design-scenes.ts';
 import { press } from '#tools/screenshots/scene.ts';
 import { expect, open, test as appTest } from '../e2e/support/app-test.ts';
@@ -14,6 +14,7 @@ import { press as pressByKey } from '../e2e/support/keyboard.ts';
 import { readSection } from '../e2e/support/learner.ts';
 import { playOutage } from '../e2e/support/outage.ts';
 import { expectMoves, skipPractice } from '../e2e/support/puzzle-player.ts';
+import { otherCourses } from '../e2e/support/release-tags.ts';
 
 /** Its advice has steps, and records that followed them. */
 const RELEASE_WITH_STEPS = '37c2a1b7';
@@ -32,7 +33,7 @@ const test = appTest.extend({
 function serveCourseOf(release: string): void {
   // The tests of a course share one worker, because each worker would build the site again.
   test.describe.configure({ mode: 'default' });
-  test.skip(hashOf(release) === undefined, `The history does not have ${release}.`);
+  test.skip(lacksHistory(release), `The history does not have ${release}.`);
   test.beforeAll(() => {
     site = mkdtempSync(join(tmpdir(), 'released-course-'));
     buildSite({ outDir: site, course: courseOfCommit(release), id: '' });
@@ -40,7 +41,7 @@ function serveCourseOf(release: string): void {
   test.afterAll(() => rmSync(site, { recursive: true, force: true }));
 }
 
-test.describe(`the course of ${FIRST_RELEASE}`, () => {
+test.describe(`the course of ${FIRST_RELEASE}`, otherCourses, () => {
   serveCourseOf(FIRST_RELEASE);
 
   test('a section can be read to its end, with a figure that quotes reworded moves', ({ page }) =>
@@ -84,7 +85,7 @@ test.describe(`the course of ${FIRST_RELEASE}`, () => {
   });
 });
 
-test.describe(`the course of ${RELEASE_WITH_STEPS}`, () => {
+test.describe(`the course of ${RELEASE_WITH_STEPS}`, otherCourses, () => {
   serveCourseOf(RELEASE_WITH_STEPS);
 
   test('its advice has its price, its conditions and its sources, but no steps and no runs of them', async ({
@@ -123,7 +124,7 @@ test.describe(`the course of ${RELEASE_WITH_STEPS}`, () => {
 });
 
 for (const release of releases.filter((each) => each !== FIRST_RELEASE && each !== RELEASE_WITH_STEPS))
-  test.describe(`the course of ${release}`, () => {
+  test.describe(`the course of ${release}`, otherCourses, () => {
     serveCourseOf(release);
 
     test('its first section can be read to the end', ({ page }) => readSection(page));

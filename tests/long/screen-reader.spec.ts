@@ -15,6 +15,7 @@ import { stepIsReady } from '../e2e/support/steps.ts';
 import { restoreStudiedWeeks } from '../e2e/support/studied-weeks.ts';
 import { ensureOrca, orcaPackages } from './orca/install.ts';
 import { startOrca, type Orca } from './orca/orca.ts';
+import { screenReader } from '../e2e/support/release-tags.ts';
 
 // One user can run only one Orca at a time.
 test.describe.configure({ mode: 'default' });
@@ -34,7 +35,7 @@ test.afterEach(async () => {
   await orca?.close();
 });
 
-test('Orca speaks a review, a check question and a puzzle hint', async ({ site }) => {
+test('Orca speaks a review, a check question and a puzzle hint', screenReader, async ({ site }) => {
   test.setTimeout(180_000);
   orca = await startOrca();
   await fixDraws(orca.page.context());
@@ -43,55 +44,63 @@ test('Orca speaks a review, a check question and a puzzle hint', async ({ site }
   await test.step('a puzzle hint', () => hearHint(site.url));
 });
 
-test('Orca speaks the question of an impossible round, its targets and its verdicts', async ({ site }) => {
-  test.setTimeout(400_000);
-  orca = await startOrca();
-  const { page } = orca;
-  const press = (name: string) => keys.press(page.getByRole('button', { name, exact: true }));
-  await open(page, `${site.url}puzzles/one-vote-each/`);
-  await page.getByText('Skip this').click();
-  await press('Impossible');
-  await hear('A good try, which a question follows');
-  await hear('A leads term 1. C needs one more vote');
-  await hear('Tap the fact or the rule');
-  await press('Timers run out only twice');
-  await hear('That is not the obstacle.');
-  await hear('Two timers are enough');
-  await press('Back to the board');
-  await hear('Back at your own position.');
-  await press('Impossible');
-  await hear('Tap the fact or the rule');
-  await press('B: voted for A');
-  await hear('Right, with help');
-  await hear('Any two majorities share a server');
-});
+test(
+  'Orca speaks the question of an impossible round, its targets and its verdicts',
+  screenReader,
+  async ({ site }) => {
+    test.setTimeout(400_000);
+    orca = await startOrca();
+    const { page } = orca;
+    const press = (name: string) => keys.press(page.getByRole('button', { name, exact: true }));
+    await open(page, `${site.url}puzzles/one-vote-each/`);
+    await page.getByText('Skip this').click();
+    await press('Impossible');
+    await hear('A good try, which a question follows');
+    await hear('A leads term 1. C needs one more vote');
+    await hear('Tap the fact or the rule');
+    await press('Timers run out only twice');
+    await hear('That is not the obstacle.');
+    await hear('Two timers are enough');
+    await press('Back to the board');
+    await hear('Back at your own position.');
+    await press('Impossible');
+    await hear('Tap the fact or the rule');
+    await press('B: voted for A');
+    await hear('Right, with help');
+    await hear('Any two majorities share a server');
+  },
+);
 
-test('Orca speaks the reasons after a missed twin, and the changed fact before the other answer', async ({ site }) => {
-  test.setTimeout(180_000);
-  orca = await startOrca();
-  const { page } = orca;
-  const bank = checkBank('5.1');
-  const item = bank.items.find(({ kind, twin }) => kind === 'single' && twin);
-  if (!item) throw new Error('The bank has no twin.');
-  await page.route('**/content/check-*.json', (route) =>
-    route.fulfill({ json: { ...bank, items: [item], drills: [] } }),
-  );
-  await open(page, `${site.url}check/5.1/`);
-  await reach(page.getByRole('button', { name: 'Start', exact: true }));
-  await orca.press('Return');
-  await putTogether(page, item, false);
-  await reach(page.getByRole('button', { name: 'Sure', exact: true }));
-  await orca.press('Return');
-  for (const words of [
-    'You gave the answer',
-    'The right answer is',
-    'With one fact changed',
-    'The answer would then be',
-  ])
-    await hear(words);
-});
+test(
+  'Orca speaks the reasons after a missed twin, and the changed fact before the other answer',
+  screenReader,
+  async ({ site }) => {
+    test.setTimeout(180_000);
+    orca = await startOrca();
+    const { page } = orca;
+    const bank = checkBank('5.1');
+    const item = bank.items.find(({ kind, twin }) => kind === 'single' && twin);
+    if (!item) throw new Error('The bank has no twin.');
+    await page.route('**/content/check-*.json', (route) =>
+      route.fulfill({ json: { ...bank, items: [item], drills: [] } }),
+    );
+    await open(page, `${site.url}check/5.1/`);
+    await reach(page.getByRole('button', { name: 'Start', exact: true }));
+    await orca.press('Return');
+    await putTogether(page, item, false);
+    await reach(page.getByRole('button', { name: 'Sure', exact: true }));
+    await orca.press('Return');
+    for (const words of [
+      'You gave the answer',
+      'The right answer is',
+      'With one fact changed',
+      'The answer would then be',
+    ])
+      await hear(words);
+  },
+);
 
-test('Orca speaks the verdicts of the first question, and of a step with moves', async ({ site }) => {
+test('Orca speaks the verdicts of the first question, and of a step with moves', screenReader, async ({ site }) => {
   test.setTimeout(400_000);
   orca = await startOrca();
   const { page } = orca;
@@ -108,33 +117,37 @@ test('Orca speaks the verdicts of the first question, and of a step with moves',
   await missThenSolve(page, step, keys, hearReason);
 });
 
-test('Orca speaks every step of a section with a miss and a second try, up to the end', async ({ site }) => {
-  test.setTimeout(900_000);
-  orca = await startOrca();
-  const { page } = orca;
-  const section = moduleContent('5.2').sections.find(({ id }) => id === 'what-counts-as-committed');
-  if (!section?.steps) throw new Error('The section has no steps.');
-  const { press } = keys;
-  await open(page, `${site.url}learn/5.2/${section.id}/`);
-  for (const [index, step] of section.steps.entries()) {
-    if (index > 0) await hear(plainText(step.text ?? step.ask?.prompt ?? ''));
-    if (index === 1) await hearTable();
-    await missThenSolve(page, step, keys, hearReason);
-    await press(page.getByRole('button', { name: 'Next', exact: true }));
-  }
-  if (section.summary) {
+test(
+  'Orca speaks every step of a section with a miss and a second try, up to the end',
+  screenReader,
+  async ({ site }) => {
+    test.setTimeout(900_000);
+    orca = await startOrca();
+    const { page } = orca;
+    const section = moduleContent('5.2').sections.find(({ id }) => id === 'what-counts-as-committed');
+    if (!section?.steps) throw new Error('The section has no steps.');
+    const { press } = keys;
+    await open(page, `${site.url}learn/5.2/${section.id}/`);
+    for (const [index, step] of section.steps.entries()) {
+      if (index > 0) await hear(plainText(step.text ?? step.ask?.prompt ?? ''));
+      if (index === 1) await hearTable();
+      await missThenSolve(page, step, keys, hearReason);
+      await press(page.getByRole('button', { name: 'Next', exact: true }));
+    }
+    if (section.summary) {
+      await hear(plainText(section.takeaway ?? ''));
+      await press(toTheCards(page));
+    }
+    for (const _card of section.recall) {
+      await press(page.getByRole('button', { name: 'Show answer' }));
+      await readAnswer(page);
+      await press(page.getByRole('button', { name: 'Got it' }));
+    }
     await hear(plainText(section.takeaway ?? ''));
-    await press(toTheCards(page));
-  }
-  for (const _card of section.recall) {
-    await press(page.getByRole('button', { name: 'Show answer' }));
-    await readAnswer(page);
-    await press(page.getByRole('button', { name: 'Got it' }));
-  }
-  await hear(plainText(section.takeaway ?? ''));
-});
+  },
+);
 
-test('Orca goes on reading at the verdict of a design, and not in its form', async ({ site }) => {
+test('Orca goes on reading at the verdict of a design, and not in its form', screenReader, async ({ site }) => {
   test.setTimeout(180_000);
   orca = await startOrca();
   const { page } = orca;
@@ -162,7 +175,7 @@ test('Orca goes on reading at the verdict of a design, and not in its form', asy
   await readOnTo('Read why');
 });
 
-test('Orca tells each event of the lab with its cause, and what a cure has changed', async ({ site }) => {
+test('Orca tells each event of the lab with its cause, and what a cure has changed', screenReader, async ({ site }) => {
   test.setTimeout(180_000);
   orca = await startOrca();
   const press = async (name: string) => {
@@ -185,7 +198,7 @@ test('Orca tells each event of the lab with its cause, and what a cure has chang
   await hear('B crashes');
 });
 
-test('Orca reads on in a fold that has just been opened', async ({ site }) => {
+test('Orca reads on in a fold that has just been opened', screenReader, async ({ site }) => {
   test.setTimeout(180_000);
   orca = await startOrca();
   const { page } = orca;
@@ -200,7 +213,7 @@ test('Orca reads on in a fold that has just been opened', async ({ site }) => {
   await readOnTo('D is cut off');
 });
 
-test('Orca says the formulas and pictures of a card in their places', async ({ site }) => {
+test('Orca says the formulas and pictures of a card in their places', screenReader, async ({ site }) => {
   test.setTimeout(180_000);
   orca = await startOrca();
   const { page } = orca;

@@ -1,4 +1,4 @@
-/** A phone that still runs the last release shares a storage with a laptop that runs this version. */
+/** A phone that still runs the last release, or an older one, shares a storage with a laptop that runs this version. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
@@ -7,7 +7,14 @@ import { codeOf, newKey } from '#services/sync/pairing-code.ts';
 import { firstHalfPrompt } from '#services/study/split-sections.ts';
 import { linesOf, sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
-import { hashOf, LAST_RELEASE, PICTURE_RELEASE, siteOfCommit } from '#tests/support/other-commits.ts';
+import {
+  lacksHistory,
+  LAST_RELEASE,
+  PICTURE_RELEASE,
+  PLAIN_TEXT_RELEASE,
+  siteOfCommit,
+  STEPS_RELEASE,
+} from '#tests/support/other-commits.ts';
 import { startGarage } from '#tests/support/sync/garage.ts';
 import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { reasonToSkip } from '#tests/support/sync/install-servers.ts';
@@ -26,19 +33,19 @@ import {
 import { stored } from '../e2e/support/stored.ts';
 import { chooseWeekly, restoreFinished, restoreStudiedWeeks, studiedMorning } from '../e2e/support/studied-weeks.ts';
 import { enterAccess, join, shownCode, status, syncNow } from '../e2e/support/syncing.ts';
+import { olderReleases } from '../e2e/support/release-tags.ts';
 
 test.use({ serviceWorkers: 'block' });
-test.skip(hashOf(LAST_RELEASE) === undefined, `The history does not have ${LAST_RELEASE}.`);
 
-/** The release that knows neither formatting nor pictures. */
-const PLAIN_RELEASE = '3c1a735d';
+const detailsFor = (release: string) => (release === LAST_RELEASE ? {} : olderReleases);
 
 for (const [release, name] of [
   [LAST_RELEASE, 'a repository'],
   [LAST_RELEASE, 'a bucket whose region only the server knows'],
-  [PLAIN_RELEASE, 'a bucket whose region only the server knows'],
+  [PLAIN_TEXT_RELEASE, 'a bucket whose region only the server knows'],
 ] as const) {
-  test(`${release} joins and syncs through ${name}`, async ({ page: laptop, browser, site }) => {
+  test(`${release} joins and syncs through ${name}`, detailsFor(release), async ({ page: laptop, browser, site }) => {
+    test.skip(lacksHistory(release), `The history does not have ${release}.`);
     const isBucket = name !== 'a repository';
     test.skip(isBucket && reasonToSkip('garage') !== null, reasonToSkip('garage') ?? '');
     test.setTimeout(600_000);
@@ -70,7 +77,7 @@ for (const [release, name] of [
       await expect(status(phone)).not.toContainText('damaged');
 
       // The bucket now moves into a folder, which only the older release has to refuse.
-      if (access.kind !== 's3' || release !== PLAIN_RELEASE) return;
+      if (access.kind !== 's3' || release !== PLAIN_TEXT_RELEASE) return;
       await laptop.getByRole('button', { name: 'Change access key or address' }).click();
       await laptop.getByLabel('Bucket address').fill(`${access.address}/apps`);
       await laptop.getByRole('button', { name: 'Test and save' }).click();
@@ -85,8 +92,9 @@ for (const [release, name] of [
   });
 }
 
-test('the last release takes a repair that it does not know for no round', async ({ page: laptop, browser }) => {
-  const [old, server] = await Promise.all([serve({ root: siteOfCommit(LAST_RELEASE) }), startFakeGitHub()]);
+test('ac334263 takes a repair that it does not know for no round', olderReleases, async ({ page: laptop, browser }) => {
+  test.skip(lacksHistory(STEPS_RELEASE), `The history does not have ${STEPS_RELEASE}.`);
+  const [old, server] = await Promise.all([serve({ root: siteOfCommit(STEPS_RELEASE) }), startFakeGitHub()]);
   const phones = await browser.newContext({ baseURL: old.url, serviceWorkers: 'block' });
   try {
     await open(laptop, 'puzzles/the-stand-in/');
@@ -133,203 +141,215 @@ async function importRows(page: Page, count: number): Promise<void> {
   await button(page, 'Undo the import').waitFor();
 }
 
-test('a release without formatting and pictures takes neither from a card', async ({ page: laptop, browser, site }) => {
-  test.skip(hashOf(PLAIN_RELEASE) === undefined, `The history does not have ${PLAIN_RELEASE}.`);
-  const [old, server] = await Promise.all([serve({ root: siteOfCommit(PLAIN_RELEASE) }), startFakeGitHub()]);
-  const phones = await browser.newContext({ baseURL: old.url, serviceWorkers: 'block' });
-  const tablets = await browser.newContext({ baseURL: site.url, serviceWorkers: 'block' });
-  try {
-    const [phone, tablet] = [await phones.newPage(), await tablets.newPage()];
-    const code = codeOf({ access: (await server.newStorage()).access, key: newKey() });
-    const syncAll = async (...pages: Page[]) => {
-      for (const page of pages) {
-        await open(page, 'you/sync/');
-        await syncNow(page);
-        await expect(status(page)).toContainText('Synced');
-        await expect(status(page)).not.toContainText(/damaged|newer version|another key/);
-      }
-    };
+test(
+  'a release without formatting and pictures takes neither from a card',
+  olderReleases,
+  async ({ page: laptop, browser, site }) => {
+    test.skip(lacksHistory(PLAIN_TEXT_RELEASE), `The history does not have ${PLAIN_TEXT_RELEASE}.`);
+    const [old, server] = await Promise.all([serve({ root: siteOfCommit(PLAIN_TEXT_RELEASE) }), startFakeGitHub()]);
+    const phones = await browser.newContext({ baseURL: old.url, serviceWorkers: 'block' });
+    const tablets = await browser.newContext({ baseURL: site.url, serviceWorkers: 'block' });
+    try {
+      const [phone, tablet] = [await phones.newPage(), await tablets.newPage()];
+      const code = codeOf({ access: (await server.newStorage()).access, key: newKey() });
+      const syncAll = async (...pages: Page[]) => {
+        for (const page of pages) {
+          await open(page, 'you/sync/');
+          await syncNow(page);
+          await expect(status(page)).toContainText('Synced');
+          await expect(status(page)).not.toContainText(/damaged|newer version|another key/);
+        }
+      };
 
-    await test.step('a plain card of that release keeps its look', async () => {
-      await importRows(phone, 3);
+      await test.step('a plain card of that release keeps its look', async () => {
+        await importRows(phone, 3);
+        for (const page of [phone, laptop]) await join(page, code);
+        await syncAll(phone, laptop);
+        await expect(await openCard(laptop, '# of nodes?')).toContainText('a*b*c <br> $5 or $6');
+      });
+
+      await test.step('it syncs beside the pictures, and finds the same gaps in a formatted card', async () => {
+        await writeCardWithPicture(laptop, '**Raft** has {{c1::terms}} and `{{c2::votes}}`', 'Like this:', 1);
+        for (const question of ['Lease?', 'WAL?'])
+          await editAnswer(laptop, question, (answer) => `**${answer}**`, true);
+        await syncAll(laptop, phone);
+        await open(phone, 'cards/?from=mine');
+        await expect(phone.getByRole('list', { name: 'Cards' }).getByRole('button', { name: 'Raft' })).toHaveCount(2);
+      });
+
+      await test.step('its edit arrives, and its repeated import strips nothing', async () => {
+        await editAnswer(phone, 'Lease?', (answer) => `${answer} that expires`);
+        await syncAll(phone, laptop);
+        await importRows(phone, 2);
+        await syncAll(phone, laptop);
+        await join(tablet, code);
+        await syncAll(tablet);
+        for (const page of [laptop, tablet]) {
+          const lease = await openCard(page, 'Lease?');
+          await expect(lease.locator('strong', { hasText: 'A lock' })).toBeVisible();
+          await expect(lease).toContainText('that expires');
+          await expectPicture(await openCard(page, 'Raft'), 1);
+        }
+      });
+    } finally {
+      await Promise.all([phones.close(), tablets.close(), server.stop(), old.close()]);
+    }
+  },
+);
+
+test(
+  'the first release with pictures follows bundles that grow, and none of its own is changed',
+  olderReleases,
+  async ({ page: laptop, browser }) => {
+    test.skip(lacksHistory(PICTURE_RELEASE), `The history does not have ${PICTURE_RELEASE}.`);
+    const [old, server] = await Promise.all([serve({ root: siteOfCommit(PICTURE_RELEASE) }), startFakeGitHub()]);
+    const phones = await browser.newContext({ baseURL: old.url, serviceWorkers: 'block' });
+    try {
+      const phone = await phones.newPage();
+      const code = codeOf({ access: (await server.newStorage()).access, key: newKey() });
+      const bundles = () =>
+        [...server.repositories.values()].flatMap((files) => [...files].filter(([name]) => name.endsWith('.img')));
+      const send = async (from: Page, to: Page, question: string, seed: number) => {
+        await writeCardWithPicture(from, question, 'This one:', seed);
+        for (const page of [from, to]) {
+          await open(page, 'you/sync/');
+          await syncNow(page);
+          await expect(status(page)).toContainText('Synced');
+          await expect(status(page)).not.toContainText(/damaged|newer version|another key|larger than/);
+        }
+        await expectPicture(await openCard(to, question), seed);
+      };
       for (const page of [phone, laptop]) await join(page, code);
-      await syncAll(phone, laptop);
-      await expect(await openCard(laptop, '# of nodes?')).toContainText('a*b*c <br> $5 or $6');
-    });
+      await send(phone, laptop, 'Which term?', 1);
+      const [ofPhone] = bundles();
+      await send(laptop, phone, 'Which log?', 2);
+      await send(laptop, phone, 'Which vote?', 3);
+      expect(bundles()).toHaveLength(2);
+      const before = bundles();
+      await send(phone, laptop, 'Which lease?', 4);
+      expect(bundles()).toEqual([ofPhone, before[1], expect.anything()]);
+      expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
+      expect(server.requests.filter(({ method }) => method === 'DELETE')).toEqual([]);
+    } finally {
+      await Promise.all([phones.close(), server.stop(), old.close()]);
+    }
+  },
+);
 
-    await test.step('it syncs beside the pictures, and finds the same gaps in a formatted card', async () => {
-      await writeCardWithPicture(laptop, '**Raft** has {{c1::terms}} and `{{c2::votes}}`', 'Like this:', 1);
-      for (const question of ['Lease?', 'WAL?']) await editAnswer(laptop, question, (answer) => `**${answer}**`, true);
-      await syncAll(laptop, phone);
-      await open(phone, 'cards/?from=mine');
-      await expect(phone.getByRole('list', { name: 'Cards' }).getByRole('button', { name: 'Raft' })).toHaveCount(2);
-    });
+for (const release of [LAST_RELEASE, STEPS_RELEASE])
+  test(
+    `${release} exchanges pictures and all that its backup holds, and calls nothing damaged`,
+    detailsFor(release),
+    async ({ page: laptop, browser }) => {
+      test.skip(lacksHistory(release), `The history does not have ${release}.`);
+      const [old, server] = await Promise.all([serve({ root: siteOfCommit(release) }), startFakeGitHub()]);
+      const phones = await browser.newContext({ baseURL: old.url, serviceWorkers: 'block' });
+      try {
+        const phone = await phones.newPage();
+        const code = codeOf({ access: (await server.newStorage()).access, key: newKey() });
+        await restoreBackup(phone, old.url, sample(`backup-${release}.jsonl`));
+        for (const page of [phone, laptop]) await join(page, code);
+        for (const [seed, [from, to]] of (
+          [
+            [phone, laptop],
+            [laptop, phone],
+          ] as const
+        ).entries()) {
+          await writeCardWithPicture(from, `Which term ${seed}?`, 'This one:', seed);
+          for (const page of [from, to]) {
+            await open(page, 'you/sync/');
+            await syncNow(page);
+            await expect(status(page)).toContainText('Synced');
+            await expect(status(page)).not.toContainText(/damaged|newer version|another key|larger than|cannot use/);
+          }
+          await expectPicture(await openCard(to, `Which term ${seed}?`), seed);
+        }
+        expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
+      } finally {
+        await Promise.all([phones.close(), server.stop(), old.close()]);
+      }
+    },
+  );
 
-    await test.step('its edit arrives, and its repeated import strips nothing', async () => {
-      await editAnswer(phone, 'Lease?', (answer) => `${answer} that expires`);
-      await syncAll(phone, laptop);
-      await importRows(phone, 2);
-      await syncAll(phone, laptop);
-      await join(tablet, code);
-      await syncAll(tablet);
+for (const release of [LAST_RELEASE, STEPS_RELEASE])
+  test(
+    `${release} follows a place at the end of the steps, and passes on that a first half was finished`,
+    detailsFor(release),
+    async ({ page: laptop, browser }) => {
+      test.skip(lacksHistory(release), `The history does not have ${release}.`);
+      const [old, server] = await Promise.all([serve({ root: siteOfCommit(release) }), startFakeGitHub()]);
+      const phones = await browser.newContext({ baseURL: old.url, serviceWorkers: 'block' });
+      try {
+        const phone = await phones.newPage();
+        const { id, steps = [], summary } = moduleContent('5.1').sections[0]!;
+        await open(laptop, `learn/5.1/${id}/`);
+        await button(
+          laptop,
+          summary ? `Go to step ${steps.length + 1}: The whole idea` : `Go to step ${steps.length}`,
+        ).tap();
+        await expect.poll(async () => (await stored(laptop)).events.at(-1)).toMatchObject({ step: steps.at(-1)?.id });
+        const split = ['5.1', '5.2', '5.3']
+          .flatMap((each) => moduleContent(each).sections)
+          .find(({ splitFrom = id }) => splitFrom !== id);
+        if (split) {
+          await open(laptop, `learn/${split.module}/${split.splitFrom}/`);
+          await button(laptop, 'Skip section').tap();
+          const prompt = firstHalfPrompt(split.splitFrom ?? '');
+          await expect.poll(async () => (await stored(laptop)).events.at(-1)).toMatchObject({ prompt });
+        }
+        const code = codeOf({ access: (await server.newStorage()).access, key: newKey() });
+        for (const page of [laptop, phone]) await join(page, code);
+        await syncNow(phone);
+        await expect(status(phone)).toContainText('Synced');
+        await expect(status(phone)).not.toContainText(/damaged|newer version/);
+        expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
+
+        await open(phone, `learn/5.1/${id}/`);
+        const sameScreen = linesOf(sample(`steps-${release}.txt`))
+          .filter((line) => line.startsWith(`5.1/${id} ${steps.at(-1)?.screen} `))
+          .map((line) => `[id="${line.split(' ')[2]}"]`);
+        await expect(phone.locator(sameScreen.join())).toBeAttached();
+      } finally {
+        await Promise.all([phones.close(), server.stop(), old.close()]);
+      }
+    },
+  );
+
+test(
+  'a release without weekly reviews goes on asking daily, and passes the choice on in its backup',
+  olderReleases,
+  async ({ page: laptop, browser, site }) => {
+    test.skip(lacksHistory(PICTURE_RELEASE), `The history does not have ${PICTURE_RELEASE}.`);
+    const [old, server] = await Promise.all([serve({ root: siteOfCommit(PICTURE_RELEASE) }), startFakeGitHub()]);
+    const device = (baseURL: string) => browser.newContext({ baseURL, serviceWorkers: 'block' });
+    const [phones, tablets] = [await device(old.url), await device(site.url)];
+    try {
+      await restoreFinished(laptop, site.url);
+      await chooseWeekly(laptop, 'On Mondays');
+      const sunday = studiedMorning.getTime() + 4 * DAY_MS;
+      for (const context of [laptop.context(), phones, tablets]) await context.clock.setFixedTime(sunday);
+      const [phone, tablet] = [await phones.newPage(), await tablets.newPage()];
+      const code = codeOf({ access: (await server.newStorage()).access, key: newKey() });
+      for (const page of [laptop, phone]) await join(page, code);
+      await openReview(phone);
+      await gradeCard(phone, 'Good');
+      for (const page of [phone, laptop]) {
+        await open(page, 'you/sync/');
+        await syncNow(page);
+        await expect(status(page)).toContainText('Synced');
+        await expect(status(page)).not.toContainText(/damaged|newer version/);
+      }
+      expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
+
+      await open(phone, 'you/settings/');
+      const [file] = await Promise.all([phone.waitForEvent('download'), button(phone, 'Save a backup').click()]);
+      await restoreBackup(tablet, site.url, readFileSync(await file.path(), 'utf8'));
       for (const page of [laptop, tablet]) {
-        const lease = await openCard(page, 'Lease?');
-        await expect(lease.locator('strong', { hasText: 'A lock' })).toBeVisible();
-        await expect(lease).toContainText('that expires');
-        await expectPicture(await openCard(page, 'Raft'), 1);
+        await open(page, '');
+        await expect(page.getByText('Your next review is on Monday 23 March')).toBeVisible();
       }
-    });
-  } finally {
-    await Promise.all([phones.close(), tablets.close(), server.stop(), old.close()]);
-  }
-});
-
-test('the first release with pictures follows bundles that grow, and none of its own is changed', async ({
-  page: laptop,
-  browser,
-}) => {
-  test.skip(hashOf(PICTURE_RELEASE) === undefined, `The history does not have ${PICTURE_RELEASE}.`);
-  const [old, server] = await Promise.all([serve({ root: siteOfCommit(PICTURE_RELEASE) }), startFakeGitHub()]);
-  const phones = await browser.newContext({ baseURL: old.url, serviceWorkers: 'block' });
-  try {
-    const phone = await phones.newPage();
-    const code = codeOf({ access: (await server.newStorage()).access, key: newKey() });
-    const bundles = () =>
-      [...server.repositories.values()].flatMap((files) => [...files].filter(([name]) => name.endsWith('.img')));
-    const send = async (from: Page, to: Page, question: string, seed: number) => {
-      await writeCardWithPicture(from, question, 'This one:', seed);
-      for (const page of [from, to]) {
-        await open(page, 'you/sync/');
-        await syncNow(page);
-        await expect(status(page)).toContainText('Synced');
-        await expect(status(page)).not.toContainText(/damaged|newer version|another key|larger than/);
-      }
-      await expectPicture(await openCard(to, question), seed);
-    };
-    for (const page of [phone, laptop]) await join(page, code);
-    await send(phone, laptop, 'Which term?', 1);
-    const [ofPhone] = bundles();
-    await send(laptop, phone, 'Which log?', 2);
-    await send(laptop, phone, 'Which vote?', 3);
-    expect(bundles()).toHaveLength(2);
-    const before = bundles();
-    await send(phone, laptop, 'Which lease?', 4);
-    expect(bundles()).toEqual([ofPhone, before[1], expect.anything()]);
-    expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
-    expect(server.requests.filter(({ method }) => method === 'DELETE')).toEqual([]);
-  } finally {
-    await Promise.all([phones.close(), server.stop(), old.close()]);
-  }
-});
-
-test('the last release exchanges pictures and all that its backup holds, and calls nothing damaged', async ({
-  page: laptop,
-  browser,
-}) => {
-  const [old, server] = await Promise.all([serve({ root: siteOfCommit(LAST_RELEASE) }), startFakeGitHub()]);
-  const phones = await browser.newContext({ baseURL: old.url, serviceWorkers: 'block' });
-  try {
-    const phone = await phones.newPage();
-    const code = codeOf({ access: (await server.newStorage()).access, key: newKey() });
-    await restoreBackup(phone, old.url, sample('backup-ac334263.jsonl'));
-    for (const page of [phone, laptop]) await join(page, code);
-    for (const [seed, [from, to]] of (
-      [
-        [phone, laptop],
-        [laptop, phone],
-      ] as const
-    ).entries()) {
-      await writeCardWithPicture(from, `Which term ${seed}?`, 'This one:', seed);
-      for (const page of [from, to]) {
-        await open(page, 'you/sync/');
-        await syncNow(page);
-        await expect(status(page)).toContainText('Synced');
-        await expect(status(page)).not.toContainText(/damaged|newer version|another key|larger than|cannot use/);
-      }
-      await expectPicture(await openCard(to, `Which term ${seed}?`), seed);
+    } finally {
+      await Promise.all([phones.close(), tablets.close(), server.stop(), old.close()]);
     }
-    expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
-  } finally {
-    await Promise.all([phones.close(), server.stop(), old.close()]);
-  }
-});
-
-test('the last release follows a place at the end of the steps, and passes on that a first half was finished', async ({
-  page: laptop,
-  browser,
-}) => {
-  const [old, server] = await Promise.all([serve({ root: siteOfCommit(LAST_RELEASE) }), startFakeGitHub()]);
-  const phones = await browser.newContext({ baseURL: old.url, serviceWorkers: 'block' });
-  try {
-    const phone = await phones.newPage();
-    const { id, steps = [], summary } = moduleContent('5.1').sections[0]!;
-    await open(laptop, `learn/5.1/${id}/`);
-    await button(
-      laptop,
-      summary ? `Go to step ${steps.length + 1}: The whole idea` : `Go to step ${steps.length}`,
-    ).tap();
-    await expect.poll(async () => (await stored(laptop)).events.at(-1)).toMatchObject({ step: steps.at(-1)?.id });
-    const split = ['5.1', '5.2', '5.3']
-      .flatMap((each) => moduleContent(each).sections)
-      .find(({ splitFrom = id }) => splitFrom !== id);
-    if (split) {
-      await open(laptop, `learn/${split.module}/${split.splitFrom}/`);
-      await button(laptop, 'Skip section').tap();
-      const prompt = firstHalfPrompt(split.splitFrom ?? '');
-      await expect.poll(async () => (await stored(laptop)).events.at(-1)).toMatchObject({ prompt });
-    }
-    const code = codeOf({ access: (await server.newStorage()).access, key: newKey() });
-    for (const page of [laptop, phone]) await join(page, code);
-    await syncNow(phone);
-    await expect(status(phone)).toContainText('Synced');
-    await expect(status(phone)).not.toContainText(/damaged|newer version/);
-    expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
-
-    await open(phone, `learn/5.1/${id}/`);
-    const sameScreen = linesOf(sample('steps-ac334263.txt'))
-      .filter((line) => line.startsWith(`5.1/${id} ${steps.at(-1)?.screen} `))
-      .map((line) => `[id="${line.split(' ')[2]}"]`);
-    await expect(phone.locator(sameScreen.join())).toBeAttached();
-  } finally {
-    await Promise.all([phones.close(), server.stop(), old.close()]);
-  }
-});
-
-test('a release without weekly reviews goes on asking daily, and passes the choice on in its backup', async ({
-  page: laptop,
-  browser,
-  site,
-}) => {
-  test.skip(hashOf(PICTURE_RELEASE) === undefined, `The history does not have ${PICTURE_RELEASE}.`);
-  const [old, server] = await Promise.all([serve({ root: siteOfCommit(PICTURE_RELEASE) }), startFakeGitHub()]);
-  const device = (baseURL: string) => browser.newContext({ baseURL, serviceWorkers: 'block' });
-  const [phones, tablets] = [await device(old.url), await device(site.url)];
-  try {
-    await restoreFinished(laptop, site.url);
-    await chooseWeekly(laptop, 'On Mondays');
-    const sunday = studiedMorning.getTime() + 4 * DAY_MS;
-    for (const context of [laptop.context(), phones, tablets]) await context.clock.setFixedTime(sunday);
-    const [phone, tablet] = [await phones.newPage(), await tablets.newPage()];
-    const code = codeOf({ access: (await server.newStorage()).access, key: newKey() });
-    for (const page of [laptop, phone]) await join(page, code);
-    await openReview(phone);
-    await gradeCard(phone, 'Good');
-    for (const page of [phone, laptop]) {
-      await open(page, 'you/sync/');
-      await syncNow(page);
-      await expect(status(page)).toContainText('Synced');
-      await expect(status(page)).not.toContainText(/damaged|newer version/);
-    }
-    expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
-
-    await open(phone, 'you/settings/');
-    const [file] = await Promise.all([phone.waitForEvent('download'), button(phone, 'Save a backup').click()]);
-    await restoreBackup(tablet, site.url, readFileSync(await file.path(), 'utf8'));
-    for (const page of [laptop, tablet]) {
-      await open(page, '');
-      await expect(page.getByText('Your next review is on Monday 23 March')).toBeVisible();
-    }
-  } finally {
-    await Promise.all([phones.close(), tablets.close(), server.stop(), old.close()]);
-  }
-});
+  },
+);

@@ -1,6 +1,6 @@
 import { type Browser, chromium } from '@playwright/test';
 import { openApp } from '#tests/support/browser.ts';
-import { LAST_RELEASE } from '#tests/support/other-commits.ts';
+import { STEPS_RELEASE } from '#tests/support/other-commits.ts';
 import { type Bench, benchBrowser, hosted } from './bench-run.ts';
 import { type Measured, median } from './measure.ts';
 import { phoneWindow, slowDown } from './slow-down.ts';
@@ -25,8 +25,8 @@ const TAPS = 3;
 const MOST_TURNS = 9;
 
 const rows = [
-  { tapped: 'server', what: 'a tap on a server in the lab', goals: { [LAST_RELEASE]: 0.5 } },
-  { tapped: 'deliver', what: 'a delivery in the lab', goals: { [LAST_RELEASE]: 0.6 } },
+  { tapped: 'server', what: 'a tap on a server in the lab', goals: { [STEPS_RELEASE]: 0.5 } },
+  { tapped: 'deliver', what: 'a delivery in the lab', goals: { [STEPS_RELEASE]: 0.6 } },
   { tapped: 'step', what: 'a step in the lab', goals: {} },
   { tapped: 'event', what: 'the next event in the lab', goals: {} },
 ] as const;
@@ -36,7 +36,7 @@ export async function benchBoard(bench: Bench): Promise<readonly Measured[]> {
   const browser = await chromium.launch(await benchBrowser());
   try {
     const turns = Math.min(bench.patience.loads, MOST_TURNS);
-    const series = await inTurns(sitesOf(bench, LAST_RELEASE), turns, ({ root }) => timeTaps(browser, root));
+    const series = await inTurns(sitesOf(bench, STEPS_RELEASE), turns, ({ root }) => timeTaps(browser, root));
     return rows.flatMap(({ tapped, what, goals }) => [
       tapRow(what, series[0]?.results.flatMap((times) => times[tapped]) ?? []),
       ...comparedRows(what, series, (times) => median(times[tapped]), goals).slice(1),

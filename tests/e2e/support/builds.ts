@@ -1,11 +1,13 @@
 /** The builds that the tests serve: this version and a newer one, each at the root of a host and in a folder. */
+import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { buildId } from '#build/build-id.ts';
+import { buildId, hashWithCourse } from '#build/build-id.ts';
 import { exportSite } from '#build/hosting/export-site.mjs';
-import { PLACEHOLDER_BASE } from '#build/hosting/packaged-site.mjs';
+import { packagedSite, PLACEHOLDER_BASE } from '#build/hosting/packaged-site.mjs';
 import { buildSite, dist, root, type BuildOptions } from '#tests/support/built-site.ts';
-import { hashOf, LAST_RELEASE, PLAIN_TEXT_RELEASE, siteOfCommit } from '#tests/support/other-commits.ts';
+import { LAST_RELEASE, PLAIN_TEXT_RELEASE, siteOfCommit, STEPS_RELEASE } from '#tests/support/other-commits.ts';
+import { usersEnvironment } from './users-environment.ts';
 
 export interface Build {
   readonly outDir: string;
@@ -22,7 +24,16 @@ const nextPackage: Build = builtOnDemand('next-package', { base: PLACEHOLDER_BAS
 export const nextVersion: Build = successorOf('next', thisVersion);
 /** A release with a newer database, so that older versions can no longer write to it. */
 export const newerDatabase: Build = builtOnDemand('newer', { base: '/', id: `${id}-newer`, hasNewerDatabase: true });
-export const thisVersionBelow: Build = builtOnDemand('below', { base: '/quorum/', id });
+/** What `npm pack` makes: the packed file, and the site in it. The id of a build does not cover `package.json`. */
+const packed: Build = madeOnDemand(
+  `package-${hashWithCourse(root, ['package.json']).slice(0, 8)}`,
+  { base: PLACEHOLDER_BASE, id },
+  pack,
+);
+export const packedFile = (): string => join(packed.outDir, 'quorum.tgz');
+export const thisVersionBelow: Build = madeOnDemand('below', { base: '/quorum/', id }, (folder) =>
+  exportSite({ root: join(packed.outDir, 'site'), folder, base: '/quorum/' }),
+);
 export const nextVersionBelow: Build = successorOf('below-next', thisVersionBelow);
 
 /** The real build of a release. */
@@ -35,11 +46,16 @@ const releaseOf = (commit: string): Build => ({
 });
 
 export const lastRelease: Build = releaseOf(LAST_RELEASE);
+export const stepsRelease: Build = releaseOf(STEPS_RELEASE);
 export const plainTextRelease: Build = releaseOf(PLAIN_TEXT_RELEASE);
 
-/** A shallow clone or a tarball has no history to build the releases from. */
-export const hasReleases = (): boolean =>
-  [LAST_RELEASE, PLAIN_TEXT_RELEASE].every((commit) => hashOf(commit) !== undefined);
+function pack(folder: string): void {
+  mkdirSync(folder, { recursive: true });
+  const options = { cwd: root, env: usersEnvironment, shell: process.platform === 'win32', stdio: 'pipe' } as const;
+  execFileSync('npm', ['pack', '--pack-destination', folder], options);
+  renameSync(join(folder, readdirSync(folder)[0] ?? ''), join(folder, 'quorum.tgz'));
+  cpSync(packagedSite, join(folder, 'site'), { recursive: true });
+}
 
 function builtOnDemand(name: string, options: Omit<Build, 'outDir'> & Partial<BuildOptions>): Build {
   return madeOnDemand(name, options, (outDir) => buildSite({ ...options, outDir }));
@@ -57,8 +73,8 @@ function successorOf(name: string, replaced: Build): Build {
 }
 
 /**
- * Most tests need only this version, so another site is made when a test first asks for its folder. All tests of the
- * same sources then share it.
+ * A site is made when its folder is first asked for, which the test commands do before they start a browser. All tests
+ * of the same sources then share it.
  */
 function madeOnDemand(name: string, version: Omit<Build, 'outDir'>, write: (folder: string) => void): Build {
   const outDir = join(others, `${id}-${name}`);
@@ -66,7 +82,7 @@ function madeOnDemand(name: string, version: Omit<Build, 'outDir'>, write: (fold
     mkdirSync(others, { recursive: true });
     for (const old of readdirSync(others).filter((folder) => !folder.startsWith(id)))
       rmSync(join(others, old), { recursive: true, force: true });
-    // Two workers may build at the same time, so the folder gets its name only when it is complete.
+    // A run may be interrupted, or a second one may build too, so the folder gets its name only when it is complete.
     const draft = `${outDir}-${process.pid}`;
     write(draft);
     if (existsSync(outDir)) rmSync(draft, { recursive: true });

@@ -1,0 +1,21 @@
+/** Builds sites before the browsers start, so that two workers never build the same one. The argument says which. */
+import { ensureDist } from '#tests/support/built-site.ts';
+import { LAST_RELEASE, lacksHistory, OLDER_RELEASES, siteOfCommit } from '#tests/support/other-commits.ts';
+import { newerDatabase, nextVersion, nextVersionBelow, thisVersionBelow } from './builds.ts';
+
+const sitesOfCommits = (...commits: readonly string[]): readonly string[] =>
+  commits.filter((commit) => !lacksHistory(commit)).map(siteOfCommit);
+
+const builders: Readonly<Record<string, () => unknown>> = {
+  this: ensureDist,
+  others: () => [thisVersionBelow, nextVersion, nextVersionBelow, newerDatabase].map(({ outDir }) => outDir),
+  last: () => sitesOfCommits(LAST_RELEASE),
+  older: () => sitesOfCommits(...OLDER_RELEASES),
+};
+
+export function main(): number {
+  const build = builders[process.argv[3] ?? ''];
+  if (build === undefined) throw new Error(`Name the sites to build: ${Object.keys(builders).join(', ')}.`);
+  build();
+  return 0;
+}
