@@ -1,8 +1,9 @@
 /** The figure below an answer can be seen whole on a phone, and each of its signs has one meaning. */
 import type { Locator, Page } from '@playwright/test';
-import { expect, open, test } from './support/app-test.ts';
+import { expect, open } from './support/app-test.ts';
 import { deck } from './support/course.ts';
 import { openCard } from './support/learner.ts';
+import { test } from './support/looking-test.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
 

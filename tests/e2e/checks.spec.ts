@@ -15,8 +15,6 @@ test.use({ viewport: { width: 360, height: 740 } });
 test.beforeEach(async ({ context, page }) => {
   await fixDraws(context);
   await open(page, '');
-  await installed(page);
-  await context.setOffline(true);
 });
 
 const tap = (page: Page, name: string | RegExp) =>
@@ -71,6 +69,8 @@ async function answerRight(page: Page, item: Item): Promise<void> {
 test('a senior tests out of two modules, skips a section, takes a note, finishes the course and prints the record', async ({
   page,
 }) => {
+  await installed(page);
+  await page.context().setOffline(true);
   await tap(page, 'Take the check first');
   await takeCheck(page, '5.1');
   await expect(page.getByText(/^Module 5.1 counts as done/)).toBeVisible();

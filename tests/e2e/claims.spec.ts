@@ -1,10 +1,11 @@
 /** Saying that a round is impossible, on a phone. */
 import type { Page } from '@playwright/test';
-import { expect, open, test } from './support/app-test.ts';
+import { expect, open } from './support/app-test.ts';
 import { violationsOn } from './support/axe.ts';
 import { flawsOfBoard, machine, reachOf, tapMachine, tapMessage } from './support/board.ts';
 import { press, tabTo } from './support/keyboard.ts';
 import { openRound, skipPractice } from './support/puzzle-player.ts';
+import { test } from './support/looking-test.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 

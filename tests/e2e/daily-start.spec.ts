@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { expect, installed, open, test } from './support/app-test.ts';
 import { looksOf } from './support/looks.ts';
-import { restoreStudiedWeeks } from './support/studied-weeks.ts';
+import { restoreStudiedWeeks, storeStudiedWeeks } from './support/studied-weeks.ts';
 
 test('the installed app has the learner’s settings at once, and requests its way to the first card in one wave', async ({
   page,
@@ -51,7 +51,7 @@ for (const viewport of [
     site,
   }) => {
     await page.setViewportSize(viewport);
-    await restoreStudiedWeeks(page, site.url);
+    await storeStudiedWeeks(page, site.url);
     await open(page, '');
     await page.locator('[data-visitor=returning]').waitFor();
     await expectSameWithAllStyles(page, 'header *, nav[aria-label=Main] *, main .stack > section:first-of-type *');
@@ -64,7 +64,7 @@ test('a page beyond the daily path waits for the whole stylesheet, and the first
   page,
   site,
 }) => {
-  await restoreStudiedWeeks(page, site.url);
+  await storeStudiedWeeks(page, site.url);
   let release = (): void => {};
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.route('**/assets/style-*.css', (route) => released.then(() => route.continue()));

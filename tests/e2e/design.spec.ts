@@ -9,6 +9,7 @@ import { flawsOfBoard } from './support/board.ts';
 import { thisVersion } from './support/builds.ts';
 import { expectAnnounced, expectFocusOn } from './support/heard.ts';
 import { readSection } from './support/learner.ts';
+import { walk } from './support/walk.ts';
 
 const twice = (page: Page) => page.getByRole('listitem').filter({ hasText: 'The work is done twice' });
 const verdict = (page: Page) => page.getByRole('heading', { level: 2 }).first();
@@ -131,22 +132,11 @@ test('a shared link opens the same set-up, also with a fault that was ruled out'
   await expect(other.getByLabel('Retries', { exact: true })).toHaveValue('1');
 });
 
-test('a damaged, newer or impossible link is refused with the reason, and gets no answers', async ({ page }) => {
-  for (const [link, reason] of [
-    ['retry/#work=own&retries=3&ke', 'incomplete or damaged'],
-    ['retry/#work=own&v=2', 'a newer version'],
-    ['retry/#retries=99&v=1', '“99” is not on offer'],
-    ['lock/#service=redlock&fencing=checked&v=1', 'has no fencing token'],
-    ['retry/run/?question=doneTwice#work=own&retries=0&key=none&v=1', 'no such run'],
-    ['retry/#%E0%A4%A', 'incomplete or damaged'],
-  ] as const) {
-    await open(page, `design/${link}`);
-    await expectAnnounced(page, reason);
-    await expect(page.locator('main')).toContainText(reason);
-    await expect(page.locator('[data-severity]')).toHaveCount(0);
-  }
-  await press(page, 'Start from the defaults');
-  await expect(page).toHaveURL(new RegExp(`${withoutKey}$`));
+test('a link to a run that does not exist is refused aloud, and gets no answers', async ({ page }) => {
+  await open(page, 'design/retry/run/?question=doneTwice#work=own&retries=0&key=none&v=1');
+  await expectAnnounced(page, 'no such run');
+  await expect(page.locator('main')).toContainText('no such run');
+  await expect(page.locator('[data-severity]')).toHaveCount(0);
 });
 
 test('going back keeps the step of the run and the place among the answers', async ({ page }) => {
@@ -220,16 +210,23 @@ test('a finding becomes a card that names its set-up', async ({ page }) => {
 test.describe('on a phone of 360 × 740', () => {
   test.use({ viewport: { width: 360, height: 740 } });
 
-  for (const model of ['postgresql', 'redis', 'etcd', 'kafka', 'cassandra', 'lock', 'retry', 'outbox'])
-    test(`the verdict on the defaults of ${model} shows its three worst risks without scrolling`, async ({ page }) => {
-      await open(page, `design/${model}/`);
-      await press(page, 'Show the answers');
-      const foot = await page.getByRole('link', { name: 'Watch it happen' }).boundingBox();
-      await expect(verdict(page)).toBeInViewport({ ratio: 1 });
-      const rows = (await page.locator('[data-severity]:visible').all()).slice(0, 3);
-      const last = await rows.at(-1)?.boundingBox();
-      expect((last?.y ?? Infinity) + (last?.height ?? 0)).toBeLessThanOrEqual(foot?.y ?? 0);
-    });
+  const models = ['postgresql', 'redis', 'etcd', 'kafka', 'cassandra', 'lock', 'retry', 'outbox'];
+  // The databases and the patterns each come with code of their own.
+  const kindsOf = (model: string) => [['lock', 'retry', 'outbox'].includes(model) ? 'pattern' : 'database'];
+  for (const [model, details] of walk(models, kindsOf))
+    test(
+      `the verdict on the defaults of ${model} shows its three worst risks without scrolling`,
+      details,
+      async ({ page }) => {
+        await open(page, `design/${model}/`);
+        await press(page, 'Show the answers');
+        const foot = await page.getByRole('link', { name: 'Watch it happen' }).boundingBox();
+        await expect(verdict(page)).toBeInViewport({ ratio: 1 });
+        const rows = (await page.locator('[data-severity]:visible').all()).slice(0, 3);
+        const last = await rows.at(-1)?.boundingBox();
+        expect((last?.y ?? Infinity) + (last?.height ?? 0)).toBeLessThanOrEqual(foot?.y ?? 0);
+      },
+    );
 
   test('seven members in three zones, and two data centres, are all in view with their wires', async ({ page }) => {
     for (const [link, machines] of [

@@ -16,7 +16,7 @@ import {
 import { button } from './support/own-cards.ts';
 import { skipPractice } from './support/puzzle-player.ts';
 import { stored, storedRows } from './support/stored.ts';
-import { restoreStudiedWeeks } from './support/studied-weeks.ts';
+import { storeStudiedWeeks } from './support/studied-weeks.ts';
 
 test.use({ serviceWorkers: 'block' });
 
@@ -64,7 +64,7 @@ test('a section that was finished elsewhere stays read', async ({ page, context 
 });
 
 test('a review does not ask the cards again that were graded elsewhere', async ({ page, context, site }) => {
-  await restoreStudiedWeeks(page, site.url);
+  await storeStudiedWeeks(page, site.url);
   await openReview(page);
   const total = Number(/of (\d+)/.exec(await counter(page).innerText())?.[1]);
   const other = await context.newPage();

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
-import { expect, open, test } from './support/app-test.ts';
+import { expect, open } from './support/app-test.ts';
 import { expectAnnounced } from './support/heard.ts';
+import { test } from './support/looking-test.ts';
 
 const scrolled = (page: Page) => page.evaluate(() => Math.round(scrollY));
 

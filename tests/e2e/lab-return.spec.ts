@@ -1,7 +1,8 @@
 /** Whoever comes back to the lab finds the run as they left it, but a link always gives its own run. */
 import type { Page } from '@playwright/test';
-import { expect, open, test } from './support/app-test.ts';
+import { expect, open } from './support/app-test.ts';
 import { labNode, tapNode } from './support/lab.ts';
+import { test } from './support/looking-test.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 

@@ -1,5 +1,5 @@
 /** A reader is on call in a real outage, from its alert to its card. After the course, Today offers one a week. */
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#scheduling/study-day.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
@@ -11,13 +11,18 @@ import { expect, open, test } from './support/app-test.ts';
 import { expectAnnounced, expectFocusOn } from './support/heard.ts';
 import { openCard, readAnswer } from './support/learner.ts';
 import { layoutFaults, playOutage } from './support/outage.ts';
+import { keysOf, walk } from './support/walk.ts';
+import { test as lookingTest } from './support/looking-test.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ reducedMotion: 'reduce' });
 
-const ids = readdirSync(`${root}/content/distributed-systems/outages`).map((name) => name.replace('.json', ''));
+const folder = `${root}/content/distributed-systems/outages`;
+const outages = readdirSync(folder).map((name): { id: string } =>
+  JSON.parse(readFileSync(`${folder}/${name}`, 'utf8')),
+);
 
-for (const id of ids)
-  test(`every moment of ${id} fits a phone, and nothing in it overlaps`, async ({ page }) => {
+for (const [{ id }, details] of walk(outages, keysOf))
+  lookingTest(`every moment of ${id} fits a phone, and nothing in it overlaps`, details, async ({ page }) => {
     const faults: string[] = [];
     for (const width of [360, 320]) {
       await page.setViewportSize({ width, height: 740 });

@@ -1,9 +1,10 @@
 /** The end of a puzzle, and a dead end, on a phone. */
 import type { Page } from '@playwright/test';
-import { expect, open, test } from './support/app-test.ts';
+import { expect, open } from './support/app-test.ts';
 import { machine } from './support/board.ts';
 import { roundOf } from './support/course.ts';
 import { claimRightly } from './support/puzzle-player.ts';
+import { test } from './support/looking-test.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 

@@ -1,9 +1,10 @@
 /** A phone that is held sideways has little height, and the way on must still be in view. */
-import { expect, open, test } from './support/app-test.ts';
+import { expect, open } from './support/app-test.ts';
 import { conceptPages } from './support/course.ts';
 import { playRuns } from './support/learner.ts';
 import { openStep } from './support/open-step.ts';
 import { answerStep, verdictOf } from './support/steps.ts';
+import { test } from './support/looking-test.ts';
 
 test.use({ viewport: { width: 740, height: 360 } });
 

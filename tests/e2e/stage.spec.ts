@@ -1,12 +1,13 @@
 /** The board with large text, on short screens and by ear, in a puzzle and in a lesson. */
 import type { Page } from '@playwright/test';
-import { expect, open, test } from './support/app-test.ts';
+import { expect, open } from './support/app-test.ts';
 import { flawsOfBoard, machine, node, reachOf, shapeOfFacts, tapMachine, tapMessage } from './support/board.ts';
 import { moduleContent } from './support/course.ts';
 import { expectAnnounced } from './support/heard.ts';
 import { press, tabTo } from './support/keyboard.ts';
 import { skipPractice } from './support/puzzle-player.ts';
 import { stepIsReady, verdictOf } from './support/steps.ts';
+import { test } from './support/looking-test.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 

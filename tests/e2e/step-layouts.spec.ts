@@ -2,9 +2,10 @@
 import type { Page } from '@playwright/test';
 import { actionsForAuthors } from '#authoring/actions.ts';
 import type { Step } from '#content/step.ts';
-import { expect, open, test } from './support/app-test.ts';
+import { expect, open } from './support/app-test.ts';
 import { moduleContent } from './support/course.ts';
 import { stepIsReady } from './support/steps.ts';
+import { test } from './support/looking-test.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 

@@ -1,28 +1,23 @@
 /** Walks through every step of the course on a small phone. */
-import { readdirSync, readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { actionOf } from '#authoring/actions.ts';
 import { rulesOf } from '#content/actions.ts';
 import { plainText } from '#content/markup.ts';
 import type { Section } from '#content/section.ts';
-import { expect, open, test } from './support/app-test.ts';
+import type { Step } from '#content/step.ts';
+import { expect, open } from './support/app-test.ts';
 import { deeperSections, moduleContent } from './support/course.ts';
-import { atStep } from './support/learner.ts';
+import { atStep, toTheCards } from './support/learner.ts';
 import { openStep } from './support/open-step.ts';
 import { answerStep, awaitedIn, enterAnswer, flawsOfStep, stepIsReady, tryAgain, verdictOf } from './support/steps.ts';
 import { stored } from './support/stored.ts';
+import { overflow, resize } from './support/overflow.ts';
+import { walk } from './support/walk.ts';
+import { test } from './support/looking-test.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-
-/** The tests are listed before the build is ready, so their names come from the written content. */
-function sectionsInSteps(module: string): readonly string[] {
-  const folder = new URL(`../../content/distributed-systems/modules/${module}/sections/`, import.meta.url);
-  return readdirSync(folder)
-    .map((file) => JSON.parse(readFileSync(new URL(file, folder), 'utf8')) as Section)
-    .flatMap(({ id, steps }) => (steps ? id : []));
-}
 
 const picture = (page: Page) => page.locator('[data-step] :is([data-scene], [data-board])');
 const position = (page: Page, label: string) => page.locator('[data-position]').filter({ hasText: label }).first();
@@ -54,6 +49,12 @@ async function expectVerdict(page: Page, text: string, name: string): Promise<vo
     .toEqual([]);
 }
 
+async function expectToFitNarrowest(page: Page, name: string): Promise<void> {
+  await resize(page, 320, 568);
+  expect.soft(await overflow(page), `${name}, at 320 px`).toEqual([]);
+  await resize(page, 360, 740);
+}
+
 async function walkThrough(page: Page, { steps = [] }: Section): Promise<void> {
   expect(steps.length).toBeGreaterThan(1);
   for (const step of steps) {
@@ -62,32 +63,48 @@ async function walkThrough(page: Page, { steps = [] }: Section): Promise<void> {
     expect.soft(await flawsOfStep(page), `${id}, before its answer`).toEqual([]);
     const awaited = awaitedIn(page, step);
     if (awaited) await expect(awaited).toBeInViewport({ ratio: 1 });
+    await expectToFitNarrowest(page, `${id}, before its answer`);
     const marking = ask && rulesOf(ask).marking;
-    for (const wrong of (ask && actionOf(ask).wrongAnswers?.(ask)) ?? []) {
+    const wrongAnswers = (ask && actionOf(ask).wrongAnswers?.(ask)) ?? [];
+    for (const wrong of wrongAnswers) {
       await enterAnswer(page, ask!, wrong);
       await expectVerdict(page, marking!.mistake(ask!, wrong).why!, `${id}, after ${marking!.toLog(wrong)}`);
+      if (wrong === wrongAnswers[0]) await expectToFitNarrowest(page, `${id}, after a miss`);
       await tryAgain(page, ask!);
     }
     await answerStep(page, step, true);
     if (marking) await expectVerdict(page, why, `${id}, after the right answer`);
+    await expectToFitNarrowest(page, `${id}, after the right answer`);
     await button(page, 'Next').click();
   }
   await expect(page.getByRole('button', { name: /you missed again$/ })).toBeVisible();
   expect.soft(await flawsOfStep(page), 'the summary').toEqual([]);
+  await expectToFitNarrowest(page, 'the summary');
+  await toTheCards(page).click();
+  await button(page, 'Show answer').click();
+  await expectToFitNarrowest(page, 'the first card');
 }
 
-for (const module of ['5.1', '5.2', '5.3'])
-  for (const id of sectionsInSteps(module))
-    test(`every step of ${id} fits, and shows the reason for each wrong answer and for the right one`, async ({
-      page,
-    }) => {
+const sectionsInSteps = ['5.1', '5.2', '5.3']
+  .flatMap((module) => [...moduleContent(module).sections, ...deeperSections(module)])
+  .filter(({ steps }) => steps);
+
+/** What a step asks, and how its picture is drawn. */
+const kindsOf = ({ ask, picture }: Step): readonly string[] => [
+  ask && 'isSeveral' in ask && ask.isSeveral ? `${ask.kind} several` : (ask?.kind ?? 'read'),
+  picture?.kind ?? 'no picture of its own',
+];
+
+for (const [section, details] of walk(sectionsInSteps, ({ steps = [] }) => steps.flatMap(kindsOf)))
+  test(
+    `every step of ${section.id} fits, and shows the reason for each wrong answer and for the right one`,
+    details,
+    async ({ page }) => {
       test.slow();
-      await open(page, `learn/${module}/${id}/`);
-      await walkThrough(
-        page,
-        [...moduleContent(module).sections, ...deeperSections(module)].find((section) => section.id === id)!,
-      );
-    });
+      await open(page, `learn/${section.module}/${section.id}/`);
+      await walkThrough(page, section);
+    },
+  );
 
 test('the parts of a picture stay where they are while a mistake and the answer play out', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 1000 });

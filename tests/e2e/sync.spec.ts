@@ -6,7 +6,7 @@ import { type FakeGitHub, startFakeGitHub } from '#tests/support/sync/fake-githu
 import { expect, installed, open, test as base } from './support/app-test.ts';
 import { gradeCard, openReview } from './support/learner.ts';
 import { stored } from './support/stored.ts';
-import { restoreStudiedWeeks, studiedBackup, studiedMorning } from './support/studied-weeks.ts';
+import { storeStudiedWeeks, studiedBackup, studiedMorning } from './support/studied-weeks.ts';
 import { enterAccess, join, renameReview, shownCode, status, syncNow } from './support/syncing.ts';
 
 const test = base.extend<{ github: FakeGitHub; code: string }>({
@@ -46,7 +46,7 @@ test.describe(() => {
     const { access } = await github.newStorage();
     const urls = requestsOf(context);
     const origins = () => [...new Set(urls.map(({ origin }) => origin))];
-    await restoreStudiedWeeks(page, site.url);
+    await storeStudiedWeeks(page, site.url);
     await open(page, '');
     await openReview(page);
     await gradeCard(page, 'Good');
@@ -84,7 +84,7 @@ test.describe(() => {
 });
 
 test('a second device joins from its first visit by scanning the code', async ({ page, browser, site, code }) => {
-  await restoreStudiedWeeks(page, site.url);
+  await storeStudiedWeeks(page, site.url);
   await join(page, code);
   await shownCode(page);
   const picture = await page.getByRole('img', { name: 'The code as a QR code' }).screenshot();
@@ -124,7 +124,7 @@ test('it syncs by itself after studying and when the network is back, and a sile
   github,
   code,
 }) => {
-  await restoreStudiedWeeks(page, site.url);
+  await storeStudiedWeeks(page, site.url);
   await join(page, code);
   await installed(page);
   const { promise: released, resolve: release } = held();
@@ -215,7 +215,7 @@ for (const [status, message] of [
   [403, 'Timed out validating rule, please try again'],
 ] as const) {
   test(`one stray ${status} asks for no repair, and sync goes on by itself`, async ({ page, site, github, code }) => {
-    await restoreStudiedWeeks(page, site.url);
+    await storeStudiedWeeks(page, site.url);
     await join(page, code);
     await openReview(page);
     github.interfere = ({ method }) => (method === 'PUT' ? { status, body: { message } } : undefined);
@@ -242,7 +242,7 @@ test('Today begins with a text that has two versions and with a refused token, a
   github,
   code,
 }) => {
-  await restoreStudiedWeeks(page, site.url);
+  await storeStudiedWeeks(page, site.url);
   await join(page, code);
   const phone = await browser.newPage({ baseURL: site.url });
   await phone.clock.setFixedTime(studiedMorning);

@@ -1,11 +1,11 @@
 /** The same learner has the app open in two tabs. */
 import { expect, installed, open, test } from './support/app-test.ts';
 import { counter, gradeCard, openCard, openReview, place, readSection, turnPage } from './support/learner.ts';
-import { restoreStudiedWeeks } from './support/studied-weeks.ts';
+import { storeStudiedWeeks } from './support/studied-weeks.ts';
 import { stored } from './support/stored.ts';
 
 test('a grade in one tab moves the counter in the other tab at once', async ({ page, context, site }) => {
-  await restoreStudiedWeeks(page, site.url);
+  await storeStudiedWeeks(page, site.url);
   const today = await context.newPage();
   await open(today, '');
   // If Today suggests only a part of the review, the whole of it is named last.
@@ -21,7 +21,7 @@ test('a grade in one tab moves the counter in the other tab at once', async ({ p
 });
 
 test('the learner can grade cards in both tabs, and no answer is lost', async ({ page, context, site }) => {
-  await restoreStudiedWeeks(page, site.url);
+  await storeStudiedWeeks(page, site.url);
   const other = await context.newPage();
   await openReview(page);
   await openReview(other);
@@ -55,7 +55,8 @@ test('when everything is deleted in one tab, it also disappears from the other, 
   context,
   site,
 }) => {
-  await restoreStudiedWeeks(page, site.url);
+  await storeStudiedWeeks(page, site.url);
+  await open(page, '');
   await installed(page);
   const other = await context.newPage();
   await open(other, 'learn/5.1/no-clock-to-agree-on/');

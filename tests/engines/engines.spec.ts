@@ -31,43 +31,38 @@ async function bringStudiedWeeks(screen: Screen, url: string): Promise<number> {
 const isInstalled = (screen: Screen) =>
   screen.evaluate<boolean>(`navigator.serviceWorker.ready.then(() => navigator.serviceWorker.controller !== null)`);
 
-test('a learner guesses, reads a section and reviews its cards, and every answer is saved', async ({
-  site,
-  newDevice,
-}) => {
-  const { screen } = await newDevice();
-  await screen.open(site.url);
-  await answerFirstQuestion(screen);
-  await screen.tap('link', 'Start the first lesson');
-  await readSection(screen);
-  await expect.poll(async () => (await logOf(screen)).map(({ kind }) => kind)).toContain('sectionRead');
+test(
+  'a learner reads a section, reviews its cards without a server after a restart, and every answer is saved',
+  { tag: '@submission' },
+  async ({ site, newDevice }) => {
+    const device = await newDevice();
+    const { screen } = device;
+    await screen.open(site.url);
+    await answerFirstQuestion(screen);
+    await screen.tap('link', 'Start the first lesson');
+    await readSection(screen);
+    await expect.poll(async () => (await logOf(screen)).map(({ kind }) => kind)).toContain('sectionRead');
 
-  await screen.tap('link', 'Stop here');
-  await screen.tap('link', /Today’s review/);
-  let graded = 0;
-  do {
-    await gradeCard(screen);
-    graded++;
-  } while (await screen.has('button', 'Show answer'));
-  await screen.waitForText('Done for today');
-  const reviews = (await logOf(screen)).filter((event) => 'during' in event && event.during === 'review');
-  expect(reviews).toHaveLength(graded);
-});
+    await screen.tap('link', 'Stop here');
+    await expect.poll(() => isInstalled(screen)).toBe(true);
 
-test('after one visit, the app starts without a server, and saves the grade of a card', async ({ site, newDevice }) => {
-  const device = await newDevice();
-  const { screen } = device;
-  const entries = await bringStudiedWeeks(screen, site.url);
-  await expect.poll(() => isInstalled(screen)).toBe(true);
-  await site.close();
-  await device.restartBrowser();
-  await screen.open(`${site.url}review/`);
-  await gradeCard(screen);
-  await device.restartBrowser();
-  await screen.open(`${site.url}review/`);
-  await screen.waitFor('button', 'Show answer');
-  expect(await logOf(screen)).toHaveLength(entries + 1);
-});
+    await site.close();
+    await device.restartBrowser();
+    await screen.open(site.url);
+    await screen.tap('link', /Today’s review/);
+    let graded = 0;
+    do {
+      await gradeCard(screen);
+      graded++;
+    } while (await screen.has('button', 'Show answer'));
+    await screen.waitForText('Done for today');
+
+    await device.restartBrowser();
+    await screen.open(site.url);
+    const reviews = (await logOf(screen)).filter((event) => 'during' in event && event.during === 'review');
+    expect(reviews).toHaveLength(graded);
+  },
+);
 
 test('one tap installs a new version, and the whole log is still there', async ({ site, newDevice }) => {
   const device = await newDevice();

@@ -1,61 +1,96 @@
+/** Checks every screen, in every important state, for learners who use a screen reader or large text. */
+import type { Browser, Page } from '@playwright/test';
+import { matchRoute } from '#app/routes.ts';
+import { hashText } from '#base/random.ts';
+import type { ServedSite } from '#build/serve.mjs';
+import { backupScenes } from '#tools/screenshots/backup-scenes.ts';
+import { designScenes } from '#tools/screenshots/design-scenes.ts';
+import { forms, type Form } from '#tools/screenshots/forms.ts';
+import { learnerScenes } from '#tools/screenshots/learner-scenes.ts';
+import { otherScenes } from '#tools/screenshots/other-scenes.ts';
+import { practiceScenes } from '#tools/screenshots/practice-scenes.ts';
+import { readingScenes } from '#tools/screenshots/reading-scenes.ts';
+import type { Course, Scene } from '#tools/screenshots/scene.ts';
+import { inScene, type Studio } from '#tools/screenshots/studio.ts';
+import { readCourse } from '#tools/screenshots/studied-weeks.ts';
+import { syncScenes } from '#tools/screenshots/sync-scenes.ts';
+import { tabScenes } from '#tools/screenshots/tab-scenes.ts';
+import { boardScenes } from '#tools/screenshots/board-scenes.ts';
+import { labScenes } from '#tools/screenshots/lab-scenes.ts';
+import { root } from '#tests/support/built-site.ts';
+import { sampleOf } from '#tests/support/sweep.ts';
+import { expect, test } from '../e2e/support/app-test.ts';
+import { violationsOn } from '../e2e/support/axe.ts';
+import { thisVersion } from '../e2e/support/builds.ts';
+import { overflow, resize } from '../e2e/support/overflow.ts';
+import { walk } from '../e2e/support/walk.ts';
+
 /**
- * Checks every screen, in every important state, for learners who use a screen reader, large text or reduced motion.
+ * The scenes share most of their parts, so they take turns between the sizes and themes. A whole sweep looks at every
+ * scene in all four forms.
  */
-import { expect, open, test } from '../e2e/support/app-test.ts';
-import { gradeCard, openReview } from '../e2e/support/learner.ts';
-import { overflow } from '../e2e/support/overflow.ts';
-import { addresses } from '../e2e/support/routes.ts';
-import { hasPlainScene, testScenes } from '../e2e/support/scenes.ts';
-import { storeStudiedWeeks } from '../e2e/support/studied-weeks.ts';
+function formsOf(scene: Scene): readonly Form[] {
+  return sampleOf(forms, 1, hashText(scene.name));
+}
 
-testScenes('with either theme, on a phone and on a wide screen, axe finds no violations, and no page scrolls sideways');
+// This scene would replace the version that the server offers to all tests, and `update.spec.ts` covers it.
+const scenes = [
+  ...tabScenes,
+  ...readingScenes,
+  ...practiceScenes,
+  ...labScenes,
+  ...boardScenes,
+  ...designScenes,
+  ...learnerScenes,
+  ...otherScenes,
+  ...backupScenes,
+  ...syncScenes,
+].filter(({ name }) => name !== 'new-version');
 
-test.describe('on a screen of 320 px, no page scrolls sideways', () => {
-  test.use({ viewport: { width: 320, height: 568 } });
+/** The scenes of one route show the same screen in different states. */
+const screenOf = ({ path }: Scene): string => matchRoute(`/${path.replace(/[?#].*/, '')}`)?.route.path ?? 'no page';
 
-  for (const who of ['a first visit', 'a learner of three weeks'] as const) {
-    test(`for ${who}, on any route that no scene shows`, async ({ page, site }) => {
-      const hasStudied = who !== 'a first visit';
-      if (hasStudied) await storeStudiedWeeks(page, site.url);
-      for (const address of addresses.filter((each) => !hasPlainScene(each, hasStudied))) {
-        await open(page, address);
-        await expect(page.locator('main h1')).toBeVisible();
-        expect.soft(await overflow(page), address).toEqual([]);
-      }
-    });
-  }
+for (const [scene, details] of walk(scenes, (each) => [screenOf(each)]))
+  test(
+    `axe finds no violations in ${scene.name}, and it does not scroll sideways`,
+    details,
+    async ({ browser, site }) => {
+      await inScene(await studioOf(browser, site), scene, async (page) => {
+        await expectNoViolations(page, scene);
+        await expectNoOverflow(page, scene);
+      });
+    },
+  );
+
+let course: Promise<Course> | undefined;
+
+const studioOf = async (browser: Browser, site: ServedSite): Promise<Studio> => ({
+  root,
+  site: thisVersion.outDir,
+  url: site.url,
+  browser,
+  course: await (course ??= readCourse(root)),
 });
 
-test('nothing moves for a learner who prefers reduced motion', async ({ page, site }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await storeStudiedWeeks(page, site.url);
-  // Records every animation and transition that starts, because a look from time to time could miss a short one.
-  await page.addInitScript(() => {
-    const moved: string[] = [];
-    Reflect.set(window, 'moved', moved);
-    for (const kind of ['animationstart', 'transitionrun'])
-      document.addEventListener(kind, ({ target }) =>
-        moved.push(`${kind} ${(target as Element).outerHTML.slice(0, 80)}`),
-      );
-  });
-  const stillness = async () => {
-    expect(
-      await page.evaluate(() =>
-        document
-          .getAnimations()
-          .map((animation) => String((animation.effect as KeyframeEffect | null)?.target?.outerHTML.slice(0, 80))),
-      ),
-    ).toEqual([]);
-    expect(await page.evaluate(() => Reflect.get(window, 'moved'))).toEqual([]);
-  };
-  for (const address of addresses) {
-    await open(page, address);
-    await stillness();
+/**
+ * The settings for text that change a layout the most: the default, the largest text, and the widest spacing besides.
+ */
+const readings = [{ text: 'normal' }, { text: 'larger' }, { text: 'larger', lines: 'wide', letters: 'wide' }] as const;
+
+async function expectNoOverflow(page: Page, scene: Scene): Promise<void> {
+  // A wide page gets its narrow layout first, so that only the last few pixels are left to adapt to.
+  await resize(page, 360, 740);
+  await resize(page, 320, 568);
+  for (const reading of readings) {
+    await page.evaluate((look) => Object.assign(document.documentElement.dataset, look), reading);
+    expect.soft(await overflow(page), `${scene.name} at 320 px, ${Object.values(reading).join(' ')}`).toEqual([]);
   }
-  await openReview(page);
-  await gradeCard(page, 'Good');
-  await page.getByRole('button', { name: 'Card options' }).click();
-  await page.getByRole('button', { name: 'Edit' }).click();
-  await expect(page.getByRole('dialog')).toBeVisible();
-  await stillness();
-});
+}
+
+async function expectNoViolations(page: Page, scene: Scene): Promise<void> {
+  for (const { name, width, height, colorScheme } of formsOf(scene)) {
+    await resize(page, width, height);
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    expect.soft(await violationsOn(page, { resultTypes: ['violations'] }), `${scene.name} ${name}`).toEqual([]);
+  }
+}

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { answerUntil, knewDrilledCards } from '#tools/screenshots/practice-scenes.ts';
+import { sampleOf } from '#tests/support/sweep.ts';
 import { readCourse, studiedFor } from '#tools/screenshots/studied-weeks.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { root } from '#tests/support/built-site.ts';
@@ -13,7 +14,7 @@ import { studiedMorning } from '../e2e/support/studied-weeks.ts';
 
 test.use({ serviceWorkers: 'block' });
 
-for (const module of ['5.1', '5.2', '5.3']) {
+for (const module of sampleOf(['5.1', '5.2', '5.3'], 1)) {
   test(`check ${module} can be passed with its drills, which a backup takes to another device`, async ({
     page,
     browser,

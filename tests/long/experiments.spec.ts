@@ -1,4 +1,4 @@
-/** Plays every figure of the deeper sections offline, by touch or with the keyboard, and compares its text version. */
+/** Plays every figure of the deeper sections, by touch or with the keyboard, and compares its text version. */
 import type { Locator, Page } from '@playwright/test';
 import type { Figure } from '#content/figure.ts';
 import { runsOf } from '#content/figure.ts';
@@ -8,6 +8,8 @@ import { violationsOn } from '../e2e/support/axe.ts';
 import { deeperSections } from '../e2e/support/course.ts';
 import { keptFiles } from '../e2e/support/replaceable-site.ts';
 import { chooseByArrows, press, tabTo } from '../e2e/support/keyboard.ts';
+import { walk } from '../e2e/support/walk.ts';
+import { test as lookingTest } from '../e2e/support/looking-test.ts';
 
 interface Experiment {
   readonly path: string;
@@ -87,22 +89,18 @@ async function playExperiment(page: Page, { path, figure: { title, ...figure } }
   await expect(shown.getByText(/^(You were right|Not quite)\.$/)).toBeVisible();
 }
 
-for (const module of ['5.1', '5.2', '5.3']) {
-  for (const [name, hand, isTurn] of [
-    ['touch', touch, (index: number) => index % 2 === 0],
-    ['keyboard', keys, (index: number) => index % 2 === 1],
-  ] as const) {
-    test(`the figures of ${module} work offline, by ${name} and as text`, async ({ page }) => {
-      await goOffline(page);
-      for (const experiment of experimentsOf(module).filter((_, index) => isTurn(index))) {
-        await test.step(experiment.path, async () => {
-          await playExperiment(page, experiment, hand);
-          expect.soft(await violationsOn(page, { resultTypes: ['violations'] }), experiment.path).toEqual([]);
-        });
-      }
-    });
-  }
-}
+/** The figures take turns between the two hands. */
+const plays = ['5.1', '5.2', '5.3']
+  .flatMap(experimentsOf)
+  .map((experiment, index) => ({ experiment, by: index % 2 === 0 ? 'touch' : 'keyboard' }));
+const kindsOf = ({ experiment, by }: (typeof plays)[number]) => [`${runsOf(experiment.figure).length} runs by ${by}`];
+
+for (const [{ experiment, by }, details] of walk(plays, kindsOf))
+  lookingTest(`the figure ${experiment.path} works by ${by} and as text`, details, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await playExperiment(page, experiment, by === 'touch' ? touch : keys);
+    expect(await violationsOn(page, { resultTypes: ['violations'] })).toEqual([]);
+  });
 
 test('offline, a large question has its answer ready, and the device finds what can happen in a small one', async ({
   page,

@@ -1,40 +1,45 @@
 /**
  * Plays the puzzles on a phone by tapping on the board. In each position no text may be clipped and no two targets or labels
  * may overlap, and with up to five machines the learner never has to scroll to the move. At 360 px, the message that has
- * to move next is never folded for lack of room. The table of facts keeps its shape. The test also counts the taps.
+ * to move next is never folded for lack of room. The table of facts keeps its shape.
  */
 import { gameFor } from '#authoring/loaded-protocols.ts';
-import { sampleOf } from '#tests/support/sweep.ts';
-import { expect, test } from '../e2e/support/app-test.ts';
+import type { ProvenRound } from '#content/compiled.ts';
+import type { Game } from '#puzzles/game.ts';
+import { expect } from '../e2e/support/app-test.ts';
 import { puzzlesOf } from '../e2e/support/course.ts';
 import { emptyTally, playByTouch } from './round-by-touch.ts';
+import { walk } from '../e2e/support/walk.ts';
+import { test } from '../e2e/support/looking-test.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
 /** With more machines than this, a phone may have no room for all of them at once. */
 const MOST_MACHINES_IN_VIEW = 5;
 
-for (const width of [360, 320])
-  for (const module of ['5.1', '5.2', '5.3'])
-    test(`at ${width} px, nothing overlaps in the puzzles of ${module}, and their moves are in reach`, async ({
-      page,
-    }) => {
-      await page.setViewportSize({ width, height: 740 });
+const plays = ['5.1', '5.2', '5.3']
+  .flatMap(puzzlesOf)
+  .flatMap((puzzle) => [360, 320].map((width) => ({ puzzle, width })));
+
+function gameOf({ system }: ProvenRound): Game {
+  const game = gameFor(system);
+  if (!game.ok) throw new Error(game.error.reason);
+  return game.value;
+}
+
+/** What makes boards and their endings differ, at each width. */
+const kindsOf = ({ puzzle, width }: (typeof plays)[number]): readonly string[] =>
+  puzzle.rounds.flatMap((round) => [`${gameOf(round).names.length} machines`, `${round.truth.kind} at ${width} px`]);
+
+for (const [{ puzzle, width }, details] of walk(plays, kindsOf))
+  test(`at ${width} px, nothing overlaps in ${puzzle.id}, and its moves are in reach`, details, async ({ page }) => {
+    await page.setViewportSize({ width, height: 740 });
+    for (const round of puzzle.rounds) {
+      const game = gameOf(round);
       const tally = emptyTally();
-      for (const { id, rounds } of sampleOf(puzzlesOf(module), 4, width))
-        for (const round of rounds) {
-          const game = gameFor(round.system);
-          if (!game.ok) throw new Error(game.error.reason);
-          const known = tally.outOfView.length;
-          await test.step(`${id}, ${round.id}`, () =>
-            playByTouch(page, { puzzle: id, round, game: game.value }, tally));
-          if (width === 360 && game.value.names.length <= MOST_MACHINES_IN_VIEW)
-            expect.soft(tally.outOfView.slice(known)).toEqual([]);
-        }
-      const { moves, taps, scrolling, outOfView, folded, flaws } = tally;
-      console.log(
-        `${module}: ${taps} taps for ${moves} moves, ${outOfView.length} out of view, ${scrolling.length} can scroll`,
-      );
-      if (width === 360) expect.soft(folded).toEqual([]);
-      expect(flaws).toEqual([]);
-    });
+      await playByTouch(page, { puzzle: puzzle.id, round, game }, tally);
+      if (width === 360 && game.names.length <= MOST_MACHINES_IN_VIEW) expect.soft(tally.outOfView).toEqual([]);
+      if (width === 360) expect.soft(tally.folded).toEqual([]);
+      expect.soft(tally.flaws).toEqual([]);
+    }
+  });

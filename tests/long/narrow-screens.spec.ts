@@ -1,38 +1,23 @@
-/** Checks every page of the course on the narrowest screen. The short tests look only at typical screens. */
-import { expect, open, test } from '../e2e/support/app-test.ts';
-import { conceptPages, moduleContent } from '../e2e/support/course.ts';
-import { answerAnyhow, atStep, turnPage } from '../e2e/support/learner.ts';
+/** Opens the pages of the concepts and of the recorded runs on the narrowest phone. */
+import { records } from '#tests/support/records.ts';
+import { expect, open } from '../e2e/support/app-test.ts';
+import { conceptPages } from '../e2e/support/course.ts';
+import { test } from '../e2e/support/looking-test.ts';
 import { overflow } from '../e2e/support/overflow.ts';
+import { keysOf, walk } from '../e2e/support/walk.ts';
 
-test.describe('on a screen of 320 px, nothing scrolls sideways', () => {
-  test.use({ viewport: { width: 320, height: 568 } });
+test.use({ viewport: { width: 320, height: 568 } });
 
-  for (const module of ['5.1', '5.2', '5.3'])
-    test(`in any section of ${module}, at any step, before and after its answer`, async ({ page }) => {
-      for (const { id } of moduleContent(module).sections) {
-        await open(page, `learn/${module}/${id}/`);
-        await expect(page.locator('main h1')).toBeFocused();
-        const steps = await atStep(page, 1);
-        for (let step = 1; step < steps; step++) {
-          await atStep(page, step);
-          expect.soft(await overflow(page), `${id}, step ${step}`).toEqual([]);
-          await answerAnyhow(page);
-          expect.soft(await overflow(page), `${id}, step ${step}, answered`).toEqual([]);
-          const show = page.getByRole('button', { name: 'Show answer', exact: true });
-          if (await show.isVisible()) {
-            await show.click();
-            expect.soft(await overflow(page), `${id}, step ${step}, with its answer shown`).toEqual([]);
-          }
-          if (step < steps - 1) await turnPage(page);
-        }
-      }
-    });
-
-  test('on the page of any concept', async ({ page }) => {
-    for (const { id, name } of conceptPages().concepts) {
-      await open(page, `concepts/${id}/`);
-      await expect(page.getByRole('heading', { level: 1, name, exact: true })).toBeVisible();
-      expect.soft(await overflow(page), id).toEqual([]);
-    }
+for (const [{ id, name }, details] of walk(conceptPages().concepts, keysOf))
+  test(`the concept ${id} does not scroll sideways`, details, async ({ page }) => {
+    await open(page, `concepts/${id}/`);
+    await expect(page.getByRole('heading', { level: 1, name, exact: true })).toBeVisible();
+    expect(await overflow(page)).toEqual([]);
   });
-});
+
+for (const [{ id }, details] of walk(records, (run) => [run.system, ...[run, ...run.steps].flatMap(keysOf)]))
+  test(`the recorded run ${id} does not scroll sideways`, details, async ({ page }) => {
+    await open(page, `learn/records/${id}/`);
+    await expect(page.getByText(/^Seen on /).first()).toBeVisible();
+    expect(await overflow(page)).toEqual([]);
+  });

@@ -1,5 +1,5 @@
 /**
- * Plays a sample of the puzzles offline and with the keyboard alone: the shortest solution through the list of moves, or the claim
+ * Plays a puzzle offline and with the keyboard alone: the shortest solution through the list of moves, or the claim
  * that there is none. `moves-in-reach.spec.ts` plays all of them by touch.
  */
 import type { Browser, Page } from '@playwright/test';
@@ -8,7 +8,7 @@ import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import { boardMoves } from '#figures/play/run-of-game.ts';
 import { testOf } from '#puzzles/condition.ts';
 import { replayAll } from '#simulator/replay.ts';
-import { sampleOf } from '#tests/support/sweep.ts';
+import { sampleOrWhole } from '#tests/support/sweep.ts';
 import { expect, installed, open, test } from '../e2e/support/app-test.ts';
 import { violationsOn } from '../e2e/support/axe.ts';
 import { puzzlesOf } from '../e2e/support/course.ts';
@@ -65,12 +65,15 @@ async function playPuzzle(page: Page, puzzle: ProvenPuzzle): Promise<void> {
   expect.soft(await violationsOn(page, { resultTypes: ['violations'] }), id).toEqual([]);
 }
 
-for (const module of ['5.1', '5.2', '5.3'])
-  test(`the puzzles of ${module} can be solved offline with the keyboard`, async ({ page, context }) => {
+const puzzles = ['5.1', '5.2', '5.3'].flatMap(puzzlesOf);
+const withBothEndings = puzzles.filter(({ rounds }) => playedOf(rounds.filter(({ isExtra }) => !isExtra)).length > 1);
+
+for (const puzzle of sampleOrWhole(withBothEndings.slice(0, 1), puzzles))
+  test(`${puzzle.id} can be solved offline with the keyboard`, async ({ page, context }) => {
     await skipPractice(page, 'puzzles/charged-or-not/');
     await installed(page);
     await context.setOffline(true);
-    for (const puzzle of sampleOf(puzzlesOf(module), 3)) await playPuzzle(page, puzzle);
+    await playPuzzle(page, puzzle);
   });
 
 /** Another device, which has only the app and no network. */

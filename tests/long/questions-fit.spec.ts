@@ -9,12 +9,14 @@ import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
 import { type Level, levels } from '#assessment/drill-head.ts';
 import type { Family } from '#drills/family.ts';
 import { sampleOf } from '#tests/support/sweep.ts';
-import { expect, test } from '../e2e/support/app-test.ts';
+import { expect } from '../e2e/support/app-test.ts';
 import { checkBank, deeperBank } from '../e2e/support/course.ts';
+import { test } from '../e2e/support/looking-test.ts';
 import { askOnly } from '../e2e/support/one-question.ts';
+import { walk } from '../e2e/support/walk.ts';
 
 const phone = { width: 360, height: 740 };
-test.use({ viewport: phone, reducedMotion: 'reduce', serviceWorkers: 'block' });
+test.use({ viewport: phone, reducedMotion: 'reduce' });
 
 const SEEDS = 200;
 
@@ -29,7 +31,8 @@ const longestDrill = (family: Family, level: Level): Item =>
 
 /** The longest items are the likeliest not to fit, so a sample always has them. */
 function sampleWithLongest(items: readonly Item[], size: number): readonly Item[] {
-  const byLength = items.toSorted((one, other) => lengthOf(other) - lengthOf(one));
+  const lengths = new Map(items.map((item) => [item, lengthOf(item)]));
+  const byLength = items.toSorted((one, other) => lengths.get(other)! - lengths.get(one)!);
   return [...byLength.slice(0, size), ...sampleOf(byLength.slice(size), size)];
 }
 
@@ -44,29 +47,30 @@ const measure = (page: Page) =>
     };
   });
 
-async function checkFit(page: Page, module: string, items: readonly Item[]): Promise<void> {
-  const bank = checkBank(module);
-  const long: string[] = [];
-  for (const item of items) {
-    await page.setViewportSize(phone);
-    await askOnly(page, bank, item);
-    const { coveredPx, neededPx } = await measure(page);
-    expect.soft(coveredPx, `the buttons cover a part of ${item.id}`).toBeLessThan(1);
-    if (!('run' in item)) expect.soft(neededPx, `${item.id} is too long`).toBeLessThanOrEqual(phone.height);
-    if (neededPx > phone.height) long.push(`${item.id} (${item.kind}) needs ${neededPx} px`);
-    await page.setViewportSize({ ...phone, width: 320 });
-    expect.soft((await measure(page)).isTooWide, `${item.id} is too wide for 320 px`).toBe(false);
-  }
-  console.log([`${test.info().title}: ${items.length - long.length} of ${items.length}`, ...long].join('\n  '));
+async function expectToFit(page: Page, module: string, item: Item): Promise<void> {
+  await askOnly(page, checkBank(module), item);
+  const { coveredPx, neededPx } = await measure(page);
+  expect.soft(coveredPx, 'the buttons cover a part of it').toBeLessThan(1);
+  if (!('run' in item)) expect.soft(neededPx, 'it is too long').toBeLessThanOrEqual(phone.height);
+  await page.setViewportSize({ ...phone, width: 320 });
+  expect.soft((await measure(page)).isTooWide, 'it is too wide for 320 px').toBe(false);
 }
 
-for (const module of ['5.1', '5.2', '5.3']) {
-  test(`the questions of ${module} fit a phone`, ({ page }) =>
-    checkFit(page, module, sampleWithLongest([...checkBank(module).items, ...deeperBank(module).items], 10)));
+const modules = ['5.1', '5.2', '5.3'];
+const questions = modules.flatMap((module) =>
+  sampleWithLongest([...checkBank(module).items, ...deeperBank(module).items], 10).map((item) => ({ module, item })),
+);
+const drills = modules.flatMap((module) =>
+  families
+    .filter(({ id }) => checkBank(module).drills.some((placed) => placed.id === id))
+    .flatMap((family) => levels.map((level) => ({ module, family, level }))),
+);
 
-  test(`the drills of ${module} fit a phone`, ({ page }) => {
-    const own = families.filter(({ id }) => checkBank(module).drills.some((placed) => placed.id === id));
-    const drills = own.flatMap((family) => levels.map((level) => longestDrill(family, level)));
-    return checkFit(page, module, sampleWithLongest(drills, 4));
-  });
-}
+// The longest questions of a module come first, so they are the ones that stand for their kinds.
+for (const [{ module, item }, details] of walk(questions, (each) => [`${each.module} ${each.item.kind}`]))
+  test(`the question ${item.id} fits a phone`, details, ({ page }) => expectToFit(page, module, item));
+
+for (const [{ module, family, level }, details] of walk(drills, (each) => [`${each.module} ${each.level}`]))
+  test(`the longest drill of ${family.id} at level ${level} fits a phone in check ${module}`, details, ({ page }) =>
+    expectToFit(page, module, longestDrill(family, level)),
+  );

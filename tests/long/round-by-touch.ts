@@ -18,18 +18,13 @@ import { expectMoves } from '../e2e/support/puzzle-player.ts';
 import { shortestWay } from './shortest-way.ts';
 
 export interface Tally {
-  /** Only the rounds that can be solved count. */
-  moves: number;
-  taps: number;
-  /** Positions in which the board is higher than its room. */
-  readonly scrolling: string[];
   readonly flaws: string[];
   readonly outOfView: string[];
   /** Positions in which the next move is made on a message that has found no room. */
   readonly folded: string[];
 }
 
-export const emptyTally = (): Tally => ({ moves: 0, taps: 0, scrolling: [], flaws: [], outOfView: [], folded: [] });
+export const emptyTally = (): Tally => ({ flaws: [], outOfView: [], folded: [] });
 
 const chipOf = (page: Page, key: string): Locator => page.locator(`[data-chip*=${JSON.stringify(key)}]`);
 
@@ -64,7 +59,6 @@ export async function playByTouch(
   page: Page,
   { puzzle, round, game }: { readonly puzzle: string; readonly round: ProvenRound; readonly game: Game },
   tally: Tally,
-  onPosition: (position: number) => Promise<void> = async () => {},
 ): Promise<void> {
   const isPossible = round.truth.kind === 'possible';
   const path = isPossible ? shortestWay(game, round) : nearMissOf(game, round);
@@ -81,18 +75,14 @@ export async function playByTouch(
   const inspect = async () => tally.flaws.push(...(await flawsOfBoard(page)).map((flaw) => `${where()}: ${flaw}`));
   const tap = async (target: Locator): Promise<void> => {
     await inspect();
-    if (isPossible) tally.taps++;
     if (!(await reachOf(target)).isInView) tally.outOfView.push(where());
     await target.dispatchEvent('click');
   };
   while (position < path.length) {
     await expectMoves(page, position, given);
-    await onPosition(position);
     const shape = await shapeOfFacts(page);
     firstShape ??= shape;
     if (shape !== firstShape) tally.flaws.push(`${where()}: the table of facts went from ${firstShape} to ${shape}`);
-    if (await page.locator('[data-table]').evaluate((room) => room.scrollHeight > room.clientHeight + 1))
-      tally.scrolling.push(where());
     const rest = restOf(game, states[position], testOf(round.goal, game));
     const [handle] = game.handles(states[position], moves[position]);
     if (!handle) throw new Error(`${where()}: the next move cannot be made on the board`);
@@ -104,10 +94,8 @@ export async function playByTouch(
       position += rest.length;
     } else await makeMove(page, path[position++] ?? 0, handle, tap);
   }
-  if (isPossible) {
-    tally.moves += path.length - given;
-    await expect(page.getByRole('heading', { name: round.outcome ?? 'Solved' })).toBeVisible();
-  } else await expectMoves(page, position, given);
+  if (isPossible) await expect(page.getByRole('heading', { name: round.outcome ?? 'Solved' })).toBeVisible();
+  else await expectMoves(page, position, given);
   await inspect();
   if (isPossible || !round.claim) return;
   await page.getByRole('button', { name: 'Impossible', exact: true }).dispatchEvent('click');

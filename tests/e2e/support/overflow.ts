@@ -10,3 +10,9 @@ export const overflow = (page: Page): Promise<readonly string[]> =>
     );
     return [`${scrollWidth} px`, ...wide.slice(0, 5).map((element) => element.outerHTML.slice(0, 120))];
   });
+
+/** Waits for two frames: in the first one the page reacts to its new size, and in the second one the result is painted. */
+export async function resize(page: Page, width: number, height: number): Promise<void> {
+  await page.setViewportSize({ width, height });
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+}
