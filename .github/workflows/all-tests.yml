@@ -1,4 +1,4 @@
-# Runs all steps of `.ci/run` on Linux: the long ones in three jobs, and the quick ones in a job each for the oldest
+# Runs all steps of `.ci/run` on Linux: the long ones in two jobs, and the quick ones in a job each for the oldest
 # Node that the README promises and for the newest. The other workflows call this one.
 name: All tests
 
@@ -31,12 +31,9 @@ jobs:
           - name: end-to-end
             node: '24'
             command: npm run test:long -- 'everything else'
-          - name: chromium
+          - name: long-runs
             node: '24'
-            command: npm run test:long -- 'long runs in chromium'
-          - name: searches-and-engines
-            node: '24'
-            command: npm run test:long -- 'long searches' 'every engine' 'bench'
+            command: npm run test:long -- 'only tests use' 'long searches' 'one journey' 'long runs in chromium'
     runs-on: ubuntu-latest
     # The tests need Debian's packages of the browsers. These leave processes behind that only an init collects, and
     # they need more shared memory than a container normally has.
@@ -48,7 +45,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-          # Some tests build an earlier release from the history.
+          # Some tests build an earlier release, and in CI they fail without the history.
           fetch-depth: 0
       # The tests of sync install their servers with it.
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0

@@ -12,6 +12,8 @@ export interface Module {
   readonly patterns: readonly string[];
   /** The beginnings of the paths that it reads from the disk. */
   readonly reads: readonly string[];
+  /** Whether it has tests that Vitest runs only for a release. */
+  readonly hasReleaseTests: boolean;
 }
 
 export const isCode = (file: string): boolean => /\.(tsx?|mts|mjs)$/.test(file);
@@ -25,7 +27,14 @@ export function moduleAt(root: string, file: string): Module {
     imports.some((name) => /^node:(fs|child_process)\b/.test(name)) ||
     imports.includes('build/import-graph.ts') ||
     /\.toMatch(File)?Snapshot\(/.test(text);
-  return { file, imports, patterns: patternStartsIn(file, text), reads: usesDisk ? filesReadBy(file) : [] };
+  const hasReleaseTests = /\.release\.test\./.test(file) || /^import .*\bsampleUntilRelease\b.*'#tests\//m.test(text);
+  return {
+    file,
+    imports,
+    hasReleaseTests,
+    patterns: patternStartsIn(file, text),
+    reads: usesDisk ? filesReadBy(file) : [],
+  };
 }
 
 /** For each `import.meta.glob`, the part of its pattern before the first wildcard. */

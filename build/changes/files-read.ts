@@ -25,7 +25,7 @@ const readers: readonly (readonly [module: string, reads: readonly string[]])[] 
   ['tests/build/changed.test.ts', NOTHING],
   ['tests/build/command-line.test.ts', NOTHING],
   ['tests/build/content-plugin.test.ts', NOTHING],
-  ['tests/build/run-steps.test.ts', NOTHING],
+  ['tests/build/run-steps.test.ts', ['tests/e2e/support/release-tags.ts']],
   ['tests/build/serve.test.ts', NOTHING],
   ['tests/build/workflows.test.ts', ['.github/', '.ci/']],
   ['tests/content/figure-eight.test.ts', COURSE],

@@ -1,6 +1,7 @@
 /** Decides what `npm test -- changed` runs. The names are those of the steps in `build/commands/steps.mjs`. */
 import { affectedFiles, importersOf, isCode, moduleAt, type Module } from './affected-files.ts';
 import { changedFiles, projectFiles } from './changed-files.ts';
+import { affectedReleaseParts, allReleaseParts } from './release-parts.ts';
 
 /** A step that the plan does not name runs as usual. */
 export interface TestPlan {
@@ -10,6 +11,8 @@ export interface TestPlan {
   readonly postponed: readonly string[];
   /** The steps that look only at these files. */
   readonly filesOf: Readonly<Record<string, readonly string[]>>;
+  /** The steps of `npm run test:release` that the changes affect. They are only named. */
+  readonly releaseParts: readonly string[];
 }
 
 /** Every step depends on the packages and on the configuration of the tools. */
@@ -19,13 +22,7 @@ const configuration = [
   /^(vitest\.config\.ts|knip\.json|\.oxlintrc\.json|\.oxfmtrc\.json|\.gitignore)$/,
 ];
 const setUpOfTests = ['tests/support/clean-slate.ts', 'tests/support/every-test.ts'];
-const checksOfCode = [
-  'types',
-  'types of the pure folders',
-  'types of the service worker',
-  'unused code',
-  'code that only tests use',
-];
+const checksOfCode = ['types', 'types of the pure folders', 'types of the service worker', 'unused code'];
 
 /** A longer list would not fit into a command line on Windows, so the step then looks at all files. */
 const MOST_CHARACTERS = 7000;
@@ -43,7 +40,8 @@ export function planOfWorkTree(root: string): TestPlan | undefined {
 
 export function testPlan(modules: readonly Module[], changed: readonly string[]): TestPlan {
   const hasChanged = (pattern: RegExp): boolean => changed.some((file) => pattern.test(file));
-  if (configuration.some(hasChanged)) return { unaffected: [], postponed: [], filesOf: {} };
+  if (configuration.some(hasChanged))
+    return { unaffected: [], postponed: [], filesOf: {}, releaseParts: allReleaseParts };
 
   const affected = affectedFiles(modules, changed);
   const existing = modules.map(({ file }) => file);
@@ -74,8 +72,8 @@ export function testPlan(modules: readonly Module[], changed: readonly string[])
     postponed.push('build', 'what is shipped');
   if (!hasChanged(/^tests\/e2e\/(support\/|learning-loop\.spec\.ts$|playwright\.config\.ts$)/))
     postponed.push('end to end: the learning loop');
-  return { unaffected, postponed, filesOf };
+  return { unaffected, postponed, filesOf, releaseParts: affectedReleaseParts(modules, changed) };
 }
 
 const isQuickTest = (file: string): boolean =>
-  /\.test\.tsx?$/.test(file) && !/\.slow\.test\.|^tests\/(long|site)\//.test(file);
+  /\.test\.tsx?$/.test(file) && !/\.(slow|release)\.test\.|^tests\/(long|site)\//.test(file);

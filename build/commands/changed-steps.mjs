@@ -42,12 +42,16 @@ export function plannedStages(stages, { unaffected, postponed, filesOf }) {
 }
 
 /** @param {TestPlan} plan */
-function descriptionOf({ unaffected, postponed, filesOf }) {
+export function descriptionOf({ unaffected, postponed, filesOf, releaseParts }) {
   const quoted = (names) => names.map((name) => `"${name}"`).join(', ');
   const lines = Object.entries(filesOf).map(([name, files]) => `Files that "${name}" looks at: ${files.length}.`);
   if (unaffected.length > 0) lines.push(`The changes cannot affect ${quoted(unaffected)}.`);
   const left = ['all steps of "npm run test:long"'];
   if (postponed.length > 0) left.unshift(quoted(postponed));
   if (filesOf.lint !== undefined) left.unshift('the lint of the other files');
-  return [...lines, `Left to the full run: ${left.join('; ')}.`].join('\n');
+  lines.push(`Left to the full run: ${left.join('; ')}.`);
+  const parts = releaseParts.map((name) => `"${name}"`).join(' ');
+  if (parts === '') lines.push('The changes affect no part of "npm run test:release".');
+  else lines.push(`Before you land the changes, also run: npm run test:release -- ${parts}`);
+  return lines.join('\n');
 }

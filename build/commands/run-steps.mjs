@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import { dearestFiles, readFileTimes } from './file-times.mjs';
 import { launchOf, root } from './set-up.mjs';
 
 /** @typedef {'passed' | 'FAILED' | 'skipped'} Verdict */
@@ -14,9 +15,11 @@ import { launchOf, root } from './set-up.mjs';
  *   step needs, and returns its program and arguments, or a verdict if there is nothing to run. Some steps can be
  *   limited to `files`.
  * @property {boolean} [isOnRequest] Whether the step runs only if it is named.
+ * @property {readonly TestStep[]} [needs] These run first, side by side, and only once for all steps that need them.
  */
 /** @typedef {readonly (readonly TestStep[])[]} Stage Its lanes run side by side, and the steps of a lane one after the other. */
-/** @typedef {{ name: string, verdict: Verdict }} Outcome */
+/** @typedef {{ name: string, verdict: Verdict, times: readonly FileTime[] }} Outcome */
+/** @typedef {import('./file-times.mjs').FileTime} FileTime */
 /** @typedef {{ print: (text: string) => void, logFolder: string }} Output */
 
 /** @type {Output} */
@@ -39,12 +42,17 @@ export async function runSteps(stages, wanted, output = terminal) {
   mkdirSync(output.logFolder, { recursive: true });
   output.print(`You can follow each step in its log, in ${relative(root, output.logFolder)}.\n`);
   const startedMs = performance.now();
-  /** @type {Outcome[]} */
-  const outcomes = [];
+  /** @type {Map<TestStep, Promise<Outcome>>} */
+  const started = new Map();
+  const runOnce = (step) => {
+    if (!started.has(step)) started.set(step, runAfterNeeds(step, runOnce, output));
+    return started.get(step);
+  };
   const runLane = async (lane) => {
-    for (const step of lane) if (chosen.includes(step)) outcomes.push(await runStep(step, output));
+    for (const step of lane) if (chosen.includes(step)) await runOnce(step);
   };
   for (const stage of stages) await Promise.all(stage.map(runLane));
+  const outcomes = await Promise.all(started.values());
   output.print(summaryOf(outcomes, startedMs));
   return outcomes.some(({ verdict }) => verdict === 'FAILED') ? 1 : 0;
 }
@@ -62,33 +70,48 @@ export function chosenSteps(stages, wanted) {
 
 /**
  * @param {TestStep} step
+ * @param {(step: TestStep) => Promise<Outcome>} runOnce
+ * @param {Output} output
+ * @returns {Promise<Outcome>}
+ */
+async function runAfterNeeds(step, runOnce, output) {
+  const needed = await Promise.all((step.needs ?? []).map(runOnce));
+  const failed = needed.find(({ verdict }) => verdict === 'FAILED');
+  if (failed === undefined) return runStep(step, output);
+  return runStep({ ...step, command: () => Promise.reject(new Error(`It needs "${failed.name}".`)) }, output);
+}
+
+/**
+ * @param {TestStep} step
  * @param {Output} output
  * @returns {Promise<Outcome>}
  */
 async function runStep({ name, command }, { print, logFolder }) {
   const startedMs = performance.now();
-  const logFile = join(logFolder, `${name.replaceAll(/\W+/g, '-')}.log`);
-  rmSync(logFile, { force: true });
-  const { verdict, log } = await runCommand(command, logFile).catch((error) => ({
+  const [logFile, timesFile] = ['log', 'times'].map((end) => join(logFolder, `${name.replaceAll(/\W+/g, '-')}.${end}`));
+  for (const file of [logFile, timesFile]) rmSync(file, { force: true });
+  const { verdict, log } = await runCommand(command, logFile, timesFile).catch((error) => ({
     verdict: /** @type {Verdict} */ ('FAILED'),
     log: error.message,
   }));
   print(`${verdict.padEnd(7)} ${timeSince(startedMs).padStart(8)}  ${name}${skippedTestsIn(log)}`);
   if (verdict === 'FAILED') print(`\n${withoutPassedTests(log)}\n`);
-  return { name, verdict };
+  return { name, verdict, times: readFileTimes(timesFile) };
 }
 
 /**
  * @param {TestStep['command']} command
  * @param {string} logFile
+ * @param {string} timesFile
  * @returns {Promise<{ verdict: Verdict, log: string }>}
  */
-async function runCommand(command, logFile) {
+async function runCommand(command, logFile, timesFile) {
   const words = await command();
   if (typeof words === 'string') return { verdict: words, log: '' };
   const [program, ...args] = words;
   const file = openSync(logFile, 'a');
-  const child = spawn(...launchOf(program, args, { stdio: ['ignore', file, file] }));
+  const env = { ...process.env, FILE_TIMES: timesFile };
+  const child = spawn(...launchOf(program, args, { env, stdio: ['ignore', file, file] }));
   closeSync(file);
   const status = await new Promise((resolve, reject) => child.on('close', resolve).on('error', reject));
   return { verdict: status === 0 ? 'passed' : 'FAILED', log: stripVTControlCharacters(readFileSync(logFile, 'utf8')) };
@@ -111,7 +134,10 @@ const withoutPassedTests = (log) => log.replaceAll(/^ *✓ .*\n/gm, '').trim();
 function summaryOf(outcomes, startedMs) {
   const namesWith = (wanted) => outcomes.filter(({ verdict }) => verdict === wanted).map(({ name }) => name);
   const [passed, failed, skipped] = [namesWith('passed'), namesWith('FAILED'), namesWith('skipped')];
-  const lines = [`\nThe steps took ${timeSince(startedMs)} from start to end.`];
+  const lines = [
+    ...dearestFiles(outcomes.flatMap(({ times }) => times)),
+    `\nThe steps took ${timeSince(startedMs)} from start to end.`,
+  ];
   if (failed.length > 0) lines.push(`Failed: ${failed.join(', ')}`);
   const counts = [`${passed.length} passed`, `${failed.length} failed`];
   if (skipped.length > 0) counts.push(`${skipped.length} skipped`);

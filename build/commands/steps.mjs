@@ -1,11 +1,18 @@
-// The steps of `npm test` and of `npm run test:long`, in stages and lanes as `run-steps.mjs` describes them.
+// The steps of `npm test`, `npm run test:long` and `npm run test:release`, in stages and lanes as `run-steps.mjs`
+// describes them.
 import { ensureChromium, ensureHeadlessChromium, ensurePhoneFont } from '../../tests/support/chromium.mjs';
 import { ensureEngine } from '../../tests/support/engines.mjs';
 import { localProgram } from './set-up.mjs';
 
+/** @typedef {readonly import('./run-steps.mjs').Stage[]} Stages */
+
 const local = (name, ...args) => [localProgram(name), ...args];
 const script = (file, ...args) => [process.execPath, 'build/run.mjs', file, ...args];
-const vitest = (...projects) => local('vitest', 'run', ...projects.flatMap((name) => ['--project', name]));
+
+function vitest(...projects) {
+  const reporters = ['--reporter', 'default', '--reporter', './tests/support/reporters/vitest-times.ts'];
+  return local('vitest', 'run', ...reporters, ...projects.flatMap((name) => ['--project', name]));
+}
 
 const quickTests = ['pure', 'shared', 'page', 'isolated'];
 const sweeps = ['pure-sweeps', 'sweeps'];
@@ -16,32 +23,54 @@ function sourceTests(files) {
   return [...vitest(...quickTests, ...sweeps), ...files];
 }
 
-function playwright(folder, project) {
+/** Playwright empties its output folder when it starts, so steps that may run side by side each need their own. */
+function playwright(folder, choice) {
   ensurePhoneFont();
-  return local('playwright', 'test', '-c', `tests/${folder}/playwright.config.ts`, '--project', project);
+  const output = `node_modules/.cache/playwright/${choice.join('').replaceAll(/\W+/g, '-')}`;
+  return local('playwright', 'test', '-c', `tests/${folder}/playwright.config.ts`, '--output', output, ...choice);
 }
 
-async function inHeadlessChromium(folder, project) {
+async function inHeadlessChromium(folder, choice) {
   await ensureHeadlessChromium();
-  return playwright(folder, project);
+  return playwright(folder, choice);
 }
 
 /** For tests of which some start the whole browser themselves, such as the killed browsers and the screen reader. */
-async function withWholeChromium(folder, project) {
-  const command = await inHeadlessChromium(folder, project);
+async function withWholeChromium(folder, choice) {
+  const command = await inHeadlessChromium(folder, choice);
   await ensureChromium();
   return command;
 }
 
 /** If an engine cannot be installed, its step fails in CI, but a developer may go on without it. */
-function inEngine(engine) {
-  if (ensureEngine(engine)) return playwright('engines', engine);
+function inEngine(engine, ...choice) {
+  if (ensureEngine(engine)) return playwright('engines', ['--project', engine, ...choice]);
   return process.env.CI ? 'FAILED' : 'skipped';
 }
 
+const forSubmission = (project) => ['--project', project, '--grep-invert', '@release'];
+
+const sites = (name, which, needs = []) => ({
+  name,
+  needs,
+  command: () => script('tests/e2e/support/build-sites.ts', which),
+});
+const thisSite = sites('the site of this version', 'this');
+// The first build compiles the course, and the others find it in the cache.
+const otherSites = sites('the packed file and the sites of later versions', 'others', [thisSite]);
+const lastSite = sites('the site of the last release', 'last');
+const olderSites = sites('the sites of older releases', 'older');
+
+/** A step that runs the browser tests with this tag. */
+const tagged = (name, tag, needs, inChromium = inHeadlessChromium) => ({
+  name,
+  needs,
+  command: () => inChromium('e2e', ['--grep', tag]),
+});
+
 /**
  * What a change must pass at once.
- * @type {readonly import('./run-steps.mjs').Stage[]}
+ * @type {Stages}
  */
 export const quickStages = [
   [
@@ -55,11 +84,7 @@ export const quickStages = [
       },
       { name: 'lint', command: (files = []) => local('oxlint', '--type-aware', '--deny-warnings', ...files) },
     ],
-    [
-      { name: 'unused code', command: () => local('knip', '--cache') },
-      // Counts only the entries in `knip.json` that end with `!`, so it also finds code that nothing but a test uses.
-      { name: 'code that only tests use', command: () => local('knip', '--cache', '--production') },
-    ],
+    [{ name: 'unused code', command: () => local('knip', '--cache') }],
     [
       { name: 'content', command: () => script('build/check-content.ts') },
       { name: 'build', command: () => local('vite', 'build', '--logLevel', 'warn') },
@@ -68,27 +93,69 @@ export const quickStages = [
   ],
   [
     [{ name: 'source', command: sourceTests }],
-    [{ name: 'end to end: the learning loop', command: () => inHeadlessChromium('e2e', 'loop') }],
+    [{ name: 'end to end: the learning loop', command: () => inHeadlessChromium('e2e', forSubmission('loop')) }],
   ],
 ];
 
-/** @type {readonly import('./run-steps.mjs').Stage[]} */
+/**
+ * What a submission must pass besides. Browsers often wait, so the lanes run side by side to keep the processor busy.
+ * @type {Stages}
+ */
 export const longStages = [
-  [[{ name: 'end to end: everything else', command: () => inHeadlessChromium('e2e', 'rest') }]],
-  [[{ name: 'long runs in chromium', command: () => withWholeChromium('long', 'long') }]],
-  // The engines and the bench each drive one browser at a time, and the searches use the time in which those wait.
   [
-    [{ name: 'long searches', command: () => vitest('long', ...sweeps) }],
     [
-      { name: 'every engine: webkit', command: () => inEngine('webkit') },
-      { name: 'every engine: firefox', command: () => inEngine('firefox') },
+      {
+        name: 'end to end: everything else',
+        needs: [otherSites, lastSite],
+        command: () => withWholeChromium('e2e', forSubmission('rest')),
+      },
+    ],
+    [
+      // Counts only the entries in `knip.json` that end with `!`, so it also finds code that nothing but a test uses.
+      { name: 'code that only tests use', command: () => local('knip', '--cache', '--production') },
+      { name: 'long searches', command: () => vitest('long', ...sweeps) },
+      { name: 'one journey in webkit', needs: [thisSite], command: () => inEngine('webkit', '--grep', '@submission') },
+      {
+        name: 'long runs in chromium',
+        needs: [otherSites, lastSite],
+        command: () => withWholeChromium('e2e', forSubmission('long')),
+      },
+    ],
+  ],
+];
+
+/**
+ * What seldom breaks and costs much. `build/changes/release-parts.ts` says which changes affect each of these steps.
+ * @type {Stages}
+ */
+export const releaseStages = [
+  [
+    [
+      tagged('whole walks', '@walk', [thisSite]),
+      tagged('older releases', '@older-releases', [thisSite, olderSites]),
+      tagged('the largest import', '@largest-import', [thisSite]),
+      tagged('other installs', '@other-installs', [otherSites]),
+    ],
+    [
+      { name: 'slow proofs', command: () => vitest('release') },
+      { name: 'samples of the guides', command: () => vitest('guides') },
+      tagged('other courses', '@other-courses', [thisSite]),
+    ],
+  ],
+  // Each of these drives one browser at a time.
+  [
+    [
+      { name: 'every engine: webkit', needs: [otherSites], command: () => inEngine('webkit') },
+      { name: 'every engine: firefox', needs: [otherSites], command: () => inEngine('firefox') },
       {
         name: 'every engine: chromium',
-        command: () => withWholeChromium('engines', 'chromium'),
+        needs: [otherSites],
+        command: () => withWholeChromium('engines', ['--project', 'chromium']),
         // The end-to-end tests make the same journeys in Chromium.
         isOnRequest: process.env.WHOLE_SWEEPS !== '1',
       },
     ],
-    [{ name: 'a short run of the bench', command: () => script('tools/bench/bench.ts', '--short') }],
+    [{ name: 'a short run of the bench', needs: [thisSite], command: () => script('tools/bench/bench.ts', '--short') }],
+    [tagged('the screen reader', '@screen-reader', [thisSite], withWholeChromium)],
   ],
 ];

@@ -6,8 +6,9 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { changedFiles } from '#build/changes/changed-files.ts';
 import { planOfWorkTree, type TestPlan } from '#build/changes/test-plan.ts';
-import { plannedStages } from '#build/commands/changed-steps.mjs';
-import { quickStages } from '#build/commands/steps.mjs';
+import { descriptionOf, plannedStages } from '#build/commands/changed-steps.mjs';
+import { chosenSteps } from '#build/commands/run-steps.mjs';
+import { quickStages, releaseStages } from '#build/commands/steps.mjs';
 
 const READS = "import { readFileSync } from 'node:fs';";
 const project = {
@@ -25,6 +26,9 @@ const project = {
   'src/simulation/protocols/raft.ts': "import '#base/random.ts';",
   'tests/base/sum.test.ts': "import '#base/sum.ts';",
   'tests/base/sum.slow.test.ts': "import '#base/sum.ts';",
+  'tests/simulation/raft.release.test.ts': "import '#protocols/raft.ts';",
+  'tests/long/screen-reader.spec.ts': "import './keys.ts'; import '#base/sum.ts';",
+  'tests/long/keys.ts': '',
   'tests/base/types.test.ts': "import type { Sum } from '#base/sum.ts';",
   'tests/view/screens/today.test.tsx': "await import('#screens/today/today-screen.tsx');",
   'tests/authoring/course.test.ts': "import '#authoring/read-content.ts';",
@@ -66,6 +70,7 @@ function planAfter(...changed: string[]): TestPlan {
 
 const stepsOf = (plan: TestPlan) => plannedStages(quickStages, plan).flat(2);
 const namesOf = (plan: TestPlan) => stepsOf(plan).map(({ name }) => name);
+const namesOfRelease = chosenSteps(releaseStages, []).map(({ name }) => name);
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'changed-'));
@@ -140,11 +145,36 @@ test('a change of what every test loads runs all tests, and a change of the pack
   const plan = planAfter('tests/support/seed.ts');
   expect(namesOf(plan)).toContain('source');
   expect(plan.filesOf.source).toBeUndefined();
-  expect(planAfter('package.json')).toEqual({ unaffected: [], postponed: [], filesOf: {} });
+  expect(planAfter('package.json')).toEqual({
+    unaffected: [],
+    postponed: [],
+    filesOf: {},
+    releaseParts: expect.arrayContaining(namesOfRelease),
+  });
+});
+
+test.each([
+  ['README.md', []],
+  ['src/base/sum.ts', []],
+  ['src/base/random.ts', ['slow proofs']],
+  ['content/course/track.json', ['whole walks']],
+  ['src/view/screens/today/today.module.css', ['whole walks']],
+  ['tests/long/keys.ts', ['the screen reader']],
+  ['docs/how-to/add-a-drill.md', ['samples of the guides']],
+])('a change of %s names the parts of a release that it affects', (file, parts) => {
+  expect(planAfter(file).releaseParts).toEqual(parts);
+});
+
+test('the parts of a release are named in a command that runs them', () => {
+  expect(descriptionOf(planAfter('README.md'))).toContain('no part of "npm run test:release"');
+  expect(descriptionOf(planAfter('src/base/random.ts', 'content/course/track.json'))).toContain(
+    'npm run test:release -- "whole walks" "slow proofs"',
+  );
 });
 
 test('a plan names only steps that exist', () => {
   const { unaffected, postponed, filesOf } = planAfter('README.md');
   const names = quickStages.flat(2).map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining([...unaffected, ...postponed, ...Object.keys(filesOf)]));
+  expect(namesOfRelease).toEqual(expect.arrayContaining([...planAfter('package.json').releaseParts]));
 });

@@ -1,9 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { runSteps, type Stage, type TestStep, type Verdict } from '#build/commands/run-steps.mjs';
-import { longStages, quickStages } from '#build/commands/steps.mjs';
+import { longStages, quickStages, releaseStages } from '#build/commands/steps.mjs';
 
 const logFolder = mkdtempSync(join(tmpdir(), 'steps-'));
 afterAll(() => rmSync(logFolder, { recursive: true }));
@@ -85,6 +85,43 @@ test('words choose steps by their names, including those that run only on reques
   });
 });
 
+test('what several steps need runs once and before them, even if it is not named, and they fail without it', async () => {
+  const [site, broken] = [ends('site', 'passed'), ends('broken site', 'FAILED')];
+  const needing = (name: string, needed: TestStep): TestStep => ({ ...ends(name, 'passed'), needs: [needed] });
+  const stages = [[[needing('walk', site)], [needing('update', site)]], [[needing('sync', broken)]]];
+  expect((await run(stages, 'walk', 'update')).lines.slice(1, -2)).toEqual([
+    'passed site',
+    'passed walk',
+    'passed update',
+  ]);
+  expect((await run(stages, 'sync')).lines.slice(1, 4)).toEqual([
+    'FAILED broken site',
+    'FAILED sync',
+    'It needs "broken site".',
+  ]);
+});
+
+test('the run ends with the ten files that took longest, with the times of their tests added up', async () => {
+  const noting = (name: string, times: readonly (readonly [string, number])[]) =>
+    node(
+      name,
+      `import('./build/commands/file-times.mjs').then(({ noteFileTime }) => {
+        for (const [file, ms] of ${JSON.stringify(times).replaceAll('"', "'")}) noteFileTime(file, ms);
+      })`.replaceAll('\n', ''),
+    );
+  const cheap = Array.from({ length: 11 }, (_, index) => [`${index}.test.ts`, index * 1000] as const);
+  const twice = [['twice.spec.ts', 6000] as const, ['twice.spec.ts', 6000] as const];
+  const { lines } = await run([[[noting('node', cheap), noting('browser', twice)]]]);
+  const listed = lines.slice(lines.indexOf('The files that took longest:') + 1, -2).map((line) => line.trim());
+  expect(listed).toEqual(['twice.spec.ts', ...[10, 9, 8, 7, 6, 5, 4, 3, 2].map((index) => `${index}.test.ts`)]);
+});
+
+test('a step of a release runs the tests of each tag that a submission leaves out', () => {
+  const tags = readFileSync('tests/e2e/support/release-tags.ts', 'utf8').match(/(?<=inStep\(')[^']+/g) ?? [];
+  const run = readFileSync('build/commands/steps.mjs', 'utf8').match(/(?<=tagged\('[^']+', ')[^']+/g) ?? [];
+  expect(run.toSorted()).toEqual([...tags, '@walk'].toSorted());
+});
+
 test('every released name still chooses a step', () => {
   const namesOf = (stages: readonly Stage[]) => stages.flat(2).map(({ name }) => name);
   const quick = ['format', 'types', 'types of the pure folders', 'types of the service worker', 'lint', 'unused code'];
@@ -98,6 +135,7 @@ test('every released name still chooses a step', () => {
   );
   const long = ['end to end: everything else', 'long searches', 'long runs in chromium', 'a short run of the bench'];
   long.push('every engine: chromium', 'every engine: webkit', 'every engine: firefox');
-  expect(namesOf(quickStages)).toEqual(expect.arrayContaining(quick));
-  expect(namesOf(longStages)).toEqual(expect.arrayContaining(long));
+  // A command also finds the steps of the dearer sets, if they are named.
+  expect(namesOf([...quickStages, ...longStages])).toEqual(expect.arrayContaining(quick));
+  expect(namesOf([...longStages, ...releaseStages])).toEqual(expect.arrayContaining(long));
 });

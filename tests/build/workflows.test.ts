@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { chosenSteps, type TestStep } from '#build/commands/run-steps.mjs';
-import { longStages, quickStages } from '#build/commands/steps.mjs';
+import { longStages, quickStages, releaseStages } from '#build/commands/steps.mjs';
 
 const workflow = readFileSync('.github/workflows/all-tests.yml', 'utf8');
 const jobs = Array.from(workflow.matchAll(/^ +node: '?(.+?)'?\n +command: (.+)$/gm), ([, node, command = '']) => ({
@@ -14,14 +14,14 @@ function stepsOf(command: string): readonly TestStep[] {
   if (command === 'npm test') return chosenSteps(quickStages, []);
   expect(command).toMatch(/^npm run test:long --( '[^']+')+$/);
   const words = Array.from(command.matchAll(/'([^']+)'/g), ([, word = '']) => word);
-  return chosenSteps(longStages, words);
+  return chosenSteps([...longStages, ...releaseStages], words);
 }
 
 const namesOf = (steps: readonly TestStep[]): readonly string[] => steps.map(({ name }) => name).toSorted();
 
-test('the long run has three jobs, and the commands together run every step once', () => {
+test('the long run has two jobs, and the commands together run every step once', () => {
   expect(workflow).toContain('- run: HOME=/root ${{ matrix.command }}');
-  expect(commands.filter((command) => command.includes('test:long'))).toHaveLength(3);
+  expect(commands.filter((command) => command.includes('test:long'))).toHaveLength(2);
   expect(namesOf(commands.flatMap(stepsOf))).toEqual(namesOf([...quickStages, ...longStages].flat(2)));
 });
 
@@ -30,6 +30,15 @@ test('the quick tests run on the oldest Node that the package allows, and on the
   expect(workflow).toContain('image: node:${{ matrix.node }}-bookworm');
   const versions = jobs.filter(({ command }) => command === 'npm test').map(({ node }) => node);
   expect(versions).toEqual([engines.node.replace('>=', ''), 'current']);
+});
+
+test('the weekly workflow runs the tests of a release', () => {
+  expect(readFileSync('.github/workflows/weekly.yml', 'utf8')).toMatch(/run: .*npm run test:release$/m);
+});
+
+test.each(['all-tests', 'tests', 'weekly'])('%s.yml fetches the history whenever it checks out', (name) => {
+  const text = readFileSync(`.github/workflows/${name}.yml`, 'utf8');
+  expect(text.match(/fetch-depth: 0/g)).toHaveLength(text.split('actions/checkout@').length - 1);
 });
 
 test('every action is named by a commit, and by the same one in all workflows', () => {

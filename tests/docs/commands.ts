@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 /** Whether a command never ends, needs a browser or takes minutes, so that tests can only check that it exists. */
 export const isEndless = (command: string): boolean =>
-  /^(npm start|npm test\b|npm run (dev|test:long|bench|screens)\b)/.test(command);
+  /^(npm start|npm test\b|npm run (dev|test:long|test:release|bench|screens)\b)/.test(command);
 
 /** Every command that a document mentions, in its text or in a block. */
 export const commandsIn = (markdown: string): readonly string[] =>

@@ -7,10 +7,12 @@ const isRoot = process.getuid?.() === 0;
 export default defineConfig({
   testDir: '.',
   testMatch: '**/*.spec.ts',
-  // `npm test` runs the learning loop, and `npm run test:long` the rest.
+  // `npm test` runs the learning loop, and `npm run test:long` the others, except for what is tagged for a release.
   projects: [
     { name: 'loop', testMatch: 'learning-loop.spec.ts' },
     { name: 'rest', testIgnore: 'learning-loop.spec.ts' },
+    // These have more to compute, and other work may hold them up for much longer than the short tests.
+    { name: 'long', testDir: '../long', expect: { timeout: 120_000 }, use: { actionTimeout: 120_000 } },
   ],
   outputDir: '../../node_modules/.cache/playwright',
   // Each worker starts its own server on its own port, and a small machine can handle two of them.
@@ -20,7 +22,7 @@ export default defineConfig({
   timeout: 600_000,
   expect: { timeout: 60_000 },
   forbidOnly: Boolean(process.env['CI']),
-  reporter: [['list'], ['../support/failure-list.ts']],
+  reporter: [['list'], ['../support/reporters/failure-list.ts'], ['../support/reporters/playwright-times.ts']],
   globalSetup: './build-first.ts',
   use: {
     ...devices['Pixel 7'],

@@ -11,7 +11,7 @@ export default defineConfig<EngineOptions>({
   timeout: 300_000,
   expect: { timeout: 60_000, toPass: { timeout: 60_000 } },
   forbidOnly: Boolean(process.env['CI']),
-  reporter: [['list'], ['../support/failure-list.ts']],
+  reporter: [['list'], ['../support/reporters/failure-list.ts'], ['../support/reporters/playwright-times.ts']],
   globalSetup: '../e2e/build-first.ts',
   projects: [
     { name: 'chromium', use: { engine: 'chromium' } },

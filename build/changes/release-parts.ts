@@ -1,0 +1,72 @@
+/** Decides which steps of `npm run test:release` a change affects. The names are those in `build/commands/steps.mjs`. */
+import { affectedFiles, type Module } from './affected-files.ts';
+
+interface ReleasePart {
+  readonly name: string;
+  /** Matches the files with its tests. */
+  readonly tests: RegExp;
+  /**
+   * Matches the sources that it covers. A test in a browser uses the whole app without importing it, so this has to be
+   * said by hand. If it is absent, the part covers what its tests import or read.
+   */
+  readonly covers?: RegExp;
+}
+
+const engines = {
+  tests: /^tests\/engines\//,
+  covers: /^(src\/device\/|src\/view\/app\/|public\/|build\/(browsers\/|service-worker))/,
+};
+
+const parts: readonly ReleasePart[] = [
+  {
+    name: 'whole walks',
+    tests:
+      /^tests\/(e2e\/(steps|outages|design)|long\/(accessibility|experiments|moves-in-reach|narrow-screens|questions-fit))\./,
+    covers:
+      /^src\/view\/.*\.(css|tsx)$|^(content|src\/view\/(figures|ui)|src\/simulation\/puzzles|tools\/screenshots)\//,
+  },
+  {
+    name: 'older releases',
+    tests: /^tests\/(e2e\/(import-\w+|update-stalls|design-review-released)|long\/[\w-]*release)\.spec\.ts$/,
+    covers: /^(src\/device\/|src\/study\/(progress|card-files)\/|public\/|build\/service-worker)/,
+  },
+  {
+    name: 'the largest import',
+    tests: /^tests\/long\/many-cards\./,
+    covers: /^src\/(study\/(card-files|text-search)|device\/(storage|workers|services\/(cards|backup)))\//,
+  },
+  { name: 'other installs', tests: /^tests\/long\/package\./, covers: /^(build\/|vite\.config\.ts$)/ },
+  { name: 'slow proofs', tests: /^tests\/(?!docs\/).*\.test\.tsx?$/ },
+  {
+    name: 'samples of the guides',
+    tests: /^tests\/docs\/how-to\./,
+    covers: /^(docs\/(how-to\/|writing-content)|authoring\/|src\/(content|simulation|study\/(assessment|drills))\/)/,
+  },
+  {
+    name: 'other courses',
+    tests: /^tests\/long\/(another-course|released-courses)\./,
+    covers: /^(authoring|build|src\/content|src\/view\/screens\/(lesson|puzzles|outages))\//,
+  },
+  { name: 'every engine: webkit', ...engines },
+  { name: 'every engine: firefox', ...engines },
+  { name: 'a short run of the bench', tests: /^tools\/bench\// },
+  { name: 'the screen reader', tests: /^tests\/long\/(screen-reader\.|orca\/)/, covers: /^src\/view\/.*\.tsx$/ },
+];
+
+export const allReleaseParts: readonly string[] = parts.map(({ name }) => name);
+
+export function affectedReleaseParts(modules: readonly Module[], changed: readonly string[]): readonly string[] {
+  const otherTests = modules.filter(({ file, hasReleaseTests }) => /\.test\.tsx?$/.test(file) && !hasReleaseTests);
+  const ignored = new Set(otherTests.map(({ file }) => file));
+  const affected = [...affectedFiles(modules, changed)].filter((file) => !ignored.has(file));
+  // A browser test imports a few modules of the app, which says nothing about what it covers.
+  const changedTests = changed.filter((file) => /^(tests|tools)\//.test(file));
+  const affectedTests = [...affectedFiles(modules.map(withoutReads), changedTests)];
+  const isAffected = ({ tests, covers }: ReleasePart): boolean => {
+    if (covers === undefined) return affected.some((file) => tests.test(file));
+    return changed.some((file) => covers.test(file)) || affectedTests.some((file) => tests.test(file));
+  };
+  return parts.filter(isAffected).map(({ name }) => name);
+}
+
+const withoutReads = (module: Module): Module => ({ ...module, reads: [] });
