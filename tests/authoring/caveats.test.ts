@@ -22,7 +22,7 @@ test.each([
 test.each([
   ['operating-etcd', 'end-the-alarm', /ends every alarm/, 'https://etcd.io/'],
   ['changing-the-members', 'move-a-member', /does not count yet/, 'https://etcd.io/'],
-  ['leaders-and-their-followers', 'synchronous-commit', /may never catch up/, 'https://www.postgresql.org/'],
+  ['when-postgresql-says-saved', 'synchronous-commit', /may never catch up/, 'https://www.postgresql.org/'],
 ])(
   '%s#%s, which once printed a command, says what is at stake and links to the maker',
   (section, id, danger, maker) => {
