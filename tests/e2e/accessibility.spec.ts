@@ -16,3 +16,16 @@ test('when the learner changes the text size, the setting stays at the same plac
     expect(Math.abs((await top()) - before)).toBeLessThan(2);
   }
 });
+
+test('a theme that the learner has chosen wins over that of the device', async ({ page }) => {
+  await open(page, 'you/settings/');
+  const scheme = () => page.evaluate(() => getComputedStyle(document.documentElement).colorScheme);
+  for (const [name, device, shown] of [
+    ['Light', 'dark', 'light'],
+    ['Dark', 'light', 'dark'],
+  ] as const) {
+    await page.emulateMedia({ colorScheme: device });
+    await page.getByRole('radio', { name, exact: true }).check();
+    await expect.poll(scheme).toBe(shown);
+  }
+});

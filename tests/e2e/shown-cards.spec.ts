@@ -61,6 +61,15 @@ test('a new card loses no sign, even with a picture, and a screen reader is give
   expect(await overflow(page)).toEqual([]);
 });
 
+test('a plain card keeps the indents of its lines', async ({ page }) => {
+  const typed = 'spec:\n    replicas: 3';
+  await beginCard(page, typed, 'Three pods.');
+  await saveCard(page);
+  await openReview(page);
+  await expect(page.locator(':focus')).toHaveText(typed);
+  expect(await page.locator(':focus').innerText()).toBe(typed);
+});
+
 test('pictures and formulas are legible in both themes', async ({ page }) => {
   await beginCard(
     page,
