@@ -12,18 +12,22 @@ const guides = ['tests/docs/how-to.release.test.ts'];
 const site = ['tests/site/**/*.test.ts'];
 const pure = [`tests/{${pureLayers.join(',')},authoring}/**/*.test.{ts,tsx}`];
 
-// These files try many seeds or every case, so they belong to the long run, but they are too short for a process each.
+// These files try many seeds or search many states, so they belong to the long run. `npm test -- changed` still runs
+// those that a change affects.
 const pureSweeps = [
   'tests/study/drills/families/*.test.ts',
-  'tests/simulation/lab/comparison/{laws,warnings}.test.ts',
+  'tests/simulation/{lab,protocols}/**/*.test.ts',
+  'tests/authoring/queue/*.test.ts',
   'tests/study/progress/writing.test.ts',
-  'tests/simulation/protocols/every/laws.test.ts',
   'tests/simulation/simulator/{laws,search}.test.ts',
 ];
 const sweeps = [
-  'tests/view/screens/lab/what-ifs.test.ts',
+  'tests/view/screens/lab/{lab-model,what-ifs}.test.ts',
+  'tests/view/screens/design/filed-findings.test.ts',
+  'tests/view/screens/puzzles/last-move-words.test.ts',
+  'tests/device/services/cards/imported-history.test.ts',
   'tests/device/storage/merging.test.ts',
-  'tests/device/sync/schedules.test.ts',
+  'tests/device/sync/{github,schedules}.test.ts',
   'tests/device/workers/{protocol-search,read-package}.test.ts',
 ];
 

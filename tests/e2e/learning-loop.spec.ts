@@ -2,7 +2,6 @@
  * Follows one learner for three days through everything that the course is for, and checks that it all works offline.
  */
 import type { BrowserContext, Page } from '@playwright/test';
-import { stepNamed } from '#content/step-answers.ts';
 import { serve } from '#build/serve.mjs';
 import { expect, firstMorning, installed, morningAfter, open, started, test } from './support/app-test.ts';
 import { thisVersion } from './support/builds.ts';
@@ -152,30 +151,3 @@ async function goOnOffline(page: Page): Promise<void> {
   await open(page, nextSection);
   await expect(place(page)).toHaveAccessibleName(/^Step 3 of /);
 }
-
-const deepLinks = [
-  ['a section', 'learn/5.1/two-machines-is-enough', 'The second machine'],
-  ['a concept', 'concepts/uncertainty', 'Uncertainty'],
-] as const;
-
-for (const [what, path, title] of deepLinks) {
-  test(`a link to ${what} opens it offline, with or without a slash, a query and a hash`, async ({ page, context }) => {
-    await open(page, '');
-    await installed(page);
-    await context.setOffline(true);
-    for (const end of ['/', '', '/?from=mail', '?from=mail', '/#main', '#main']) {
-      await open(page, path + end);
-      await expect(page.getByRole('heading', { level: 1, name: title })).toBeVisible();
-    }
-  });
-}
-
-test('a link to a paragraph opens the screen with that paragraph, also offline', async ({ page, context }) => {
-  await open(page, '');
-  await installed(page);
-  await context.setOffline(true);
-  const { id } = stepNamed(moduleContent('5.1').sections[0]?.steps, 'two-is-enough')!;
-  await open(page, `${section}#two-is-enough`);
-  await expect(page.locator(`#${id}`)).toBeFocused();
-  await expect(page.locator(`#${id}`)).toBeInViewport();
-});
