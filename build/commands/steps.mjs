@@ -133,13 +133,13 @@ export const releaseStages = [
     [
       tagged('whole walks', '@walk', [thisSite]),
       tagged('older releases', '@older-releases', [thisSite, olderSites]),
-      tagged('the largest import', '@largest-import', [thisSite]),
-      tagged('other installs', '@other-installs', [otherSites]),
     ],
     [
       { name: 'slow proofs', command: () => vitest('release') },
       { name: 'samples of the guides', command: () => vitest('guides') },
       tagged('other courses', '@other-courses', [thisSite]),
+      tagged('the largest import', '@largest-import', [thisSite]),
+      tagged('other installs', '@other-installs', [otherSites]),
     ],
   ],
   // Each of these drives one browser at a time.
