@@ -75,7 +75,9 @@ export async function answerAnyhow(page: Page): Promise<void> {
     .evaluateAll((steps) => steps.map((step) => step.getAttribute('data-step')));
   if (!kind || ['read', 'own-words', 'move'].includes(kind)) return;
   if (kind !== 'dial') await options.or(page.locator('[data-step] [data-scene] button')).first().click();
-  const [confirm, verdict] = [page.getByRole('button', { name: 'Check', exact: true }), page.locator('[data-verdict]')];
+  // The other names are those of ac334263.
+  const confirm = page.getByRole('button', { name: /^(Check|This one|That is all)$/ });
+  const verdict = page.locator('[data-verdict]');
   await confirm.or(verdict).first().waitFor();
   if ((await verdict.count()) === 0) await confirm.click();
   await verdict.first().waitFor();
