@@ -130,10 +130,7 @@ export const longStages = [
  */
 export const releaseStages = [
   [
-    [
-      tagged('whole walks', '@walk', [thisSite]),
-      tagged('older releases', '@older-releases', [thisSite, olderSites]),
-    ],
+    [tagged('whole walks', '@walk', [thisSite]), tagged('older releases', '@older-releases', [thisSite, olderSites])],
     [
       { name: 'slow proofs', command: () => vitest('release') },
       { name: 'samples of the guides', command: () => vitest('guides') },
