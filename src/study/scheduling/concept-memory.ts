@@ -1,7 +1,6 @@
 /** Says how long a learner will remember a concept, so that progress shows long before the concept is durable. */
 import { type DurabilityCard, isConceptDurable } from './durable.ts';
 import { recallProbability } from './forgetting-curve.ts';
-import { isOptionalCard, type PlacedCard } from './optional-card.ts';
 import type { StudyDay } from './study-day.ts';
 
 export type MemoryStage = 'new' | 'hours' | 'days' | 'weeks' | 'months' | 'durable';
@@ -55,8 +54,8 @@ export function conceptMemory(
  * Those of a concept's cards that its memory is measured by: the cards of main steps, or all if it has only optional ones.
  * They do not depend on what the learner has begun, because beginning an optional card would then shorten the memory.
  */
-export function measuredCards<Card extends PlacedCard>(cards: readonly Card[]): readonly Card[] {
-  const main = cards.filter((card) => !isOptionalCard(card));
+export function measuredCards<Card extends { readonly isDeeper?: true }>(cards: readonly Card[]): readonly Card[] {
+  const main = cards.filter(({ isDeeper }) => !isDeeper);
   return main.length > 0 ? main : cards;
 }
 

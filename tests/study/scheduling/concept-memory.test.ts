@@ -60,7 +60,7 @@ test('learning one more card never shortens the memory of its concept', () => {
 });
 
 test('a concept is measured by the cards of main steps, unless it has only optional ones', () => {
-  const optional = [{ isDeeper: true as const }, { extraStep: 'section#step' }];
+  const optional = [{ isDeeper: true as const }, { isDeeper: true as const, extraStep: 'section#step' }];
   expect(measuredCards([{}, ...optional])).toEqual([{}]);
   expect(measuredCards(optional)).toEqual(optional);
 });

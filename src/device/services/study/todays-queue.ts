@@ -14,7 +14,6 @@ import { isBackFromPause } from '#progress/usual-minutes.ts';
 import { isWeekly, lastReviewDay, reviewMinutesOn } from '#progress/weekly-review.ts';
 import { newCardsToday } from '#scheduling/new-cards.ts';
 import { isImpossible, isBuried, isDueBy } from '#scheduling/next-day.ts';
-import { isOptionalCard } from '#scheduling/optional-card.ts';
 import { dueOwnCards, roomForOwnCards } from '#scheduling/own-cards-today.ts';
 import { forgettingRatio } from '#scheduling/own-forgetting.ts';
 import { isDueOn, type QueuedCard, reviewQueue, slotsOf } from '#scheduling/queue.ts';
@@ -140,7 +139,7 @@ export function queueOfDay(deck: Deck, studyRows: StudyRows, today: StudyDay, { 
   const toLearn = toStart.filter(isPlanned).length;
   const hasPlan = settings.readyBy >= today;
   const isOptionalOfKept = (card: DeckCard): boolean =>
-    keptConcepts.has(card.concept) && isOptionalCard(card) && !isTaught(card, readSections, played);
+    keptConcepts.has(card.concept) && card.isDeeper === true && !isTaught(card, readSections, played);
   const ofStudy = unseen.filter(isStudied);
   // What the learner is reading now comes before what they knew already, and a kept concept begins with its main cards.
   const available = [

@@ -19,7 +19,7 @@ type RowsByCard = ReadonlyMap<string, Pick<CardRow, 'memory' | 'isSuspended'>>;
  * other screens still call fading, because most of its cards are overdue.
  */
 export function biggestGain(
-  cards: readonly Pick<DeckCard, 'id' | 'concept' | 'isDeeper' | 'extraStep'>[],
+  cards: readonly Pick<DeckCard, 'id' | 'concept' | 'isDeeper'>[],
   graded: ReadonlyMap<string, Grade>,
   before: RowsByCard,
   after: RowsByCard,
