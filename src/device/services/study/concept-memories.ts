@@ -1,3 +1,4 @@
+import { groupedBy } from '#base/grouped-by.ts';
 import type { DeckCard } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
 import type { CardRow } from '#progress/rows.ts';
@@ -27,14 +28,8 @@ export function memoriesOf(
       const row = rowOf.get(card.id);
       return row?.memory && row.major >= majorOf(card) ? [row] : [];
     });
-  const byConcept = new Map<string, DeckCard[]>();
-  for (const card of deck) {
-    const others = byConcept.get(card.concept);
-    if (others) others.push(card);
-    else byConcept.set(card.concept, [card]);
-  }
   const concepts = new Map<string, ConceptMemory>();
-  for (const [concept, cards] of byConcept) {
+  for (const [concept, cards] of groupedBy(deck, (card) => card.concept)) {
     const measured = measuredCards(cards);
     const memory = conceptMemory(begun(measured), today, retention, countToLearn(measured, rowOf));
     if (memory.stage !== 'new') concepts.set(concept, memory);
