@@ -64,11 +64,11 @@ export function restoreVisit(opened: LessonState, visit: LessonVisit | undefined
 function isGoingOn(opened: LessonState, visit: LessonVisit, { fragment, isReturn, knowsLog }: Arrival): boolean {
   // Another device has finished the section, or the log has lost that it was read.
   if (knowsLog && opened.isRead !== visit.isRead) return false;
-  return isReturn || !visit.isRead || [SUMMARY_ID, EXTRA_ID].includes(fragment) || isUnderWay(opened, visit);
+  return isReturn || !visit.isRead || [SUMMARY_ID, EXTRA_ID].includes(fragment) || isInTheMiddle(opened, visit);
 }
 
 /** Whether the reader was in the middle of something for which the log has no place. */
-function isUnderWay({ section }: LessonState, { at, repeated, onePageAt, work, isRead }: LessonVisit): boolean {
+function isInTheMiddle({ section }: LessonState, { at, repeated, onePageAt, work, isRead }: LessonVisit): boolean {
   if (repeated.length > 0 || at === 'questions') return true;
   if (at === 'cards') return work.recalled.length > 0;
   return isRead ? isExtra(section, at) : onePageAt !== null;
@@ -80,5 +80,5 @@ function takesPlace(opened: LessonState, visit: LessonVisit, { fragment, isRetur
   if (fragment === ONE_PAGE_ID) return visit.onePageAt !== null;
   if (placeNamed(opened, fragment) !== null) return isReturn && visit.onePageAt !== null;
   const hasGoneOnElsewhere = knowsLog && !opened.isRead && opened.savedAt !== visit.savedAt;
-  return !hasGoneOnElsewhere && (isReturn || isUnderWay(opened, visit));
+  return !hasGoneOnElsewhere && (isReturn || isInTheMiddle(opened, visit));
 }

@@ -6,7 +6,7 @@ import { loadExtraOffers, type ExtraOffers } from '#features/modules/extra-offer
 import { sectionMarks, type SectionMarks } from '#features/modules/section-marks.ts';
 import { keepLoading, stateOf } from '#features/page/screen-model.ts';
 
-interface ModuleProgress {
+interface ModulePageState {
   readonly marks: SectionMarks;
   readonly extras: ExtraOffers;
   /** `undefined` until the log has been read. */
@@ -18,7 +18,7 @@ export function createModuleModel(
   { progress, content }: Pick<Services, 'progress' | 'content'>,
   module: ModuleSummary,
 ) {
-  const { state, set } = stateOf<ModuleProgress>({ marks: new Map(), extras: new Map(), state: undefined });
+  const { state, set } = stateOf<ModulePageState>({ marks: new Map(), extras: new Map(), state: undefined });
   /** A load that began earlier but ends later has older data, so it shows nothing. */
   let loads = 0;
   const load = async () => {
