@@ -9,7 +9,7 @@ import { expect, installed, open, test } from '../e2e/support/app-test.ts';
 import { plainTextRelease, thisVersion } from '../e2e/support/builds.ts';
 import { answerItem } from '../e2e/support/check-taker.ts';
 import { checkBank } from '../e2e/support/course.ts';
-import { counter, place, readAnswer } from '../e2e/support/learner.ts';
+import { answerAnyhow, counter, place, readAnswer } from '../e2e/support/learner.ts';
 import { beginCard, button, openCard, saveCard } from '../e2e/support/own-cards.ts';
 import {
   lookForUpdate,
@@ -119,6 +119,13 @@ test(
     await expect(place(page)).toHaveAccessibleName(`Step 3 of ${total}`);
     await button(page, 'Open your bookmark').tap();
     await expect(page.getByRole('textbox', { name: 'Your note' })).toHaveValue('Our billing job needs this.');
+    // The first answer saves the corrected place, and from then on Today names the same step.
+    await open(page, LESSON);
+    await expect(place(page)).toHaveAccessibleName(`Step 3 of ${total}`);
+    await answerAnyhow(page);
+    await expectSaved(page, '"stepIndex":2');
+    await open(page, '');
+    await expect(place(page)).toHaveAccessibleName(`Step 3 of ${total}`);
 
     await open(page, 'learn/');
     await expect(page.getByText('5.1 · passed, 9 of 10')).toBeVisible();
