@@ -41,7 +41,7 @@ import { removedRecords } from './removed-records.ts';
 import { searchFile } from './search-entries.ts';
 import { withSolvedSteps } from './solved-steps.ts';
 import { storedName } from '#content/stored-name.ts';
-import { makeRevisionSheet } from '#content/summary.ts';
+import { canMakeRevisionSheet } from '#content/summary.ts';
 import { citedBy, meaningsIn, written } from './taken-over.ts';
 import type { Block, Section } from '#content/section.ts';
 
@@ -133,7 +133,7 @@ function summaryOf(module: CourseModule, course: Course, sectionOf: SectionOf): 
     sections: module.sections.map(summarized),
     deeper: module.deeper.map(summarized),
     keyConcepts: keyConceptsOf(module, course),
-    ...(makeRevisionSheet(module.sections.map(({ value }) => value)) && { hasRevisionSheet: true }),
+    ...(canMakeRevisionSheet(module.sections.map(({ value }) => value)) && { hasRevisionSheet: true }),
     items: module.items.length,
   };
 }

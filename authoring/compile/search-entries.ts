@@ -1,7 +1,7 @@
 import type { SearchEntry, SearchFile } from '#content/compiled.ts';
 import { sectionsOf, type Course, type CourseModule } from '../course.ts';
 import { plainText } from '#content/markup.ts';
-import { makeRevisionSheet } from '#content/summary.ts';
+import { canMakeRevisionSheet } from '#content/summary.ts';
 import { linkText } from '#lab/settings-text.ts';
 import { meaningfulWords } from '../meaningful-words.ts';
 import { textsOfOutage, toldOutages } from './told-outages.ts';
@@ -95,7 +95,7 @@ function moduleEntries(each: CourseModule, course: Course): readonly SearchEntry
       ),
       about: deeper.includes(section) ? `${id} ${title} · deeper` : `${id} ${title}`,
     })),
-    ...(makeRevisionSheet(sections.map(({ value }) => value)) ? [sheet] : []),
+    ...(canMakeRevisionSheet(sections.map(({ value }) => value)) ? [sheet] : []),
     ...(items.length > 0 ? [check] : []),
   ];
 }

@@ -4,7 +4,7 @@ import { type ContentIssue, type Located, issueAt, issueIf } from '../issue.ts';
 import { blocksOf, isExperiment, proseWords } from '#content/minutes.ts';
 import type { Item } from '#content/item.ts';
 import type { Section } from '#content/section.ts';
-import { makeRevisionSheet } from '#content/summary.ts';
+import { canMakeRevisionSheet } from '#content/summary.ts';
 import { isWithin, itemsPerDeeperSection, rangeText, wordsOfScreen } from './amounts.ts';
 import { completeModules, type Rule } from './known.ts';
 
@@ -19,7 +19,7 @@ export const modulesAreWhole: Rule = (course) =>
 
 function partIssues({ module, sections }: CourseModule): readonly ContentIssue[] {
   const { openingCase, mistakes, didYouKnow, takeaways, furtherReading, questions } = module.value;
-  const hasSheet = makeRevisionSheet(sections.map(({ value }) => value));
+  const hasSheet = canMakeRevisionSheet(sections.map(({ value }) => value));
   const parts = { mistakes, didYouKnow, ...(!hasSheet && { takeaways }), furtherReading, questions };
   const missing = Object.entries(parts)
     .filter(([, part]) => part === undefined || part.length === 0)

@@ -1,7 +1,7 @@
 import { blocksOf } from '#content/minutes.ts';
 import type { Section } from '#content/section.ts';
 import { stepNamed } from '#content/step-answers.ts';
-import { makeRevisionSheet, SUMMARY_ID } from '#content/summary.ts';
+import { canMakeRevisionSheet, SUMMARY_ID } from '#content/summary.ts';
 import { allSections, type CourseModule } from '../course.ts';
 import { issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { uncitedNumber } from './claims.ts';
@@ -41,6 +41,6 @@ function missingIssues(section: Located<Section>): readonly ContentIssue[] {
 }
 
 function takeawayIssues({ module, sections }: CourseModule): readonly ContentIssue[] {
-  const isUnused = module.value.takeaways !== undefined && makeRevisionSheet(sections.map(({ value }) => value));
+  const isUnused = module.value.takeaways !== undefined && canMakeRevisionSheet(sections.map(({ value }) => value));
   return issueIf(isUnused, module, 'takeaways', 'the revision sheet has taken their place, so remove them');
 }

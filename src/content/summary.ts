@@ -8,5 +8,5 @@ export const textsOfSummary = ({ takeaway, summary }: Pick<Section, 'takeaway' |
   summary ? [...(takeaway === undefined ? [] : [takeaway]), ...summary.points] : [];
 
 /** The summaries of a module's core make its revision sheet, but only if none is missing. */
-export const makeRevisionSheet = (sections: readonly Section[]): boolean =>
+export const canMakeRevisionSheet = (sections: readonly Section[]): boolean =>
   sections.length > 0 && sections.every(({ summary }) => summary !== undefined);
