@@ -10,11 +10,11 @@ export interface Import {
   readonly to: string;
   /** Whether only types are imported, so that nothing of the import is left at run time. */
   readonly isType: boolean;
-  /** Whether it is an `import()`, which loads its file only when it runs. */
+  /** Whether it is an `import()` or the address of a worker, which loads its file only when it runs. */
   readonly isDynamic: boolean;
 }
 
-/** Reads every import of the TypeScript files in a folder of `root`: static and dynamic ones, and those of types. */
+/** Reads every import of the TypeScript files in a folder of `root`: static and dynamic ones, types and workers. */
 export function importsIn(root: string, folder: string): readonly Import[] {
   return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
     .filter((file) => /\.tsx?$/.test(file))
@@ -47,7 +47,9 @@ export function importsOf(root: string, from: string): readonly Import[] {
   return imports;
 }
 
-function importsInText(from: string, text: string): readonly Import[] {
+const WORKER_ADDRESS = /new URL\(\s*'(\.[^']*\.tsx?)',\s*import\.meta\.url/g;
+
+export function importsInText(from: string, text: string): readonly Import[] {
   const { module, errors } = parseSync(from, text);
   if (errors.length > 0) throw new Error(`${from} cannot be parsed: ${errors[0]?.message}`);
   const found = (specifier: string, isType: boolean, isDynamic = false) => ({
@@ -68,6 +70,7 @@ function importsInText(from: string, text: string): readonly Import[] {
       .map(({ moduleRequest }) => text.slice(moduleRequest.start, moduleRequest.end))
       .filter((written) => /^['"`]/.test(written))
       .map((quoted) => found(quoted.slice(1, -1), false, true)),
+    ...Array.from(text.matchAll(WORKER_ADDRESS), ([, path = '']) => found(path, false, true)),
   ];
 }
 

@@ -1,8 +1,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { importsIn, type Import } from '#build/import-graph.ts';
+import { importsIn, importsInText, type Import } from '#build/import-graph.ts';
 import { ARCHITECTURE, withFolderTable } from '#tools/import-rules/folder-table.ts';
-import { folders, layers, packages, pathOf } from '#tools/import-rules/import-rules.ts';
+import {
+  coreFiles,
+  folders,
+  layers,
+  optionalParts,
+  packages,
+  pathOf,
+  ROUTES,
+} from '#tools/import-rules/import-rules.ts';
 
 const imports = Object.keys(folders).flatMap((folder) => importsIn('.', pathOf(folder)));
 
@@ -10,11 +18,21 @@ const imports = Object.keys(folders).flatMap((folder) => importsIn('.', pathOf(f
 const folderOf = (file: string): string | undefined =>
   Object.keys(folders).find((folder) => file.startsWith(`${pathOf(folder)}/`));
 const screenOf = (file: string) => /^src\/view\/screens\/([^/]+)\//.exec(file)?.[1];
+const partOf = (file: string): string | undefined =>
+  coreFiles.includes(file)
+    ? undefined
+    : Object.keys(optionalParts).find((part) => optionalParts[part]!.paths.some((path) => file.startsWith(path)));
 
 /** Which rule an import breaks, or `null` if it is allowed. */
 function brokenRule({ from, to, isType }: Omit<Import, 'isDynamic'>): string | null {
   const [folder, other] = [folderOf(from)!, folderOf(to)];
   if (screenOf(from) && screenOf(to) && screenOf(from) !== screenOf(to)) return 'a screen imports no other screen';
+  const part = partOf(to);
+  if (part !== undefined && part !== partOf(from) && folder !== 'authoring') {
+    const { entry } = optionalParts[part]!;
+    const isRoute = from === ROUTES && to.endsWith('-screen.tsx');
+    if (to !== entry && !isRoute) return `${part} is reached only through the routes and ${entry}`;
+  }
   if (other === folder || to.startsWith('virtual:') || (to.startsWith('node:') && folder === 'authoring')) return null;
   const { imports: allowed, importsTypes = [] } = folders[folder]!;
   if (other !== undefined)
@@ -73,6 +91,23 @@ test.each([
   ['src/view/app/a.ts', 'node:fs'],
 ])('%s may not import %s', (from, to) => {
   expect(brokenRule({ from, to, isType: false })).not.toBeNull();
+});
+
+test.each([
+  ['src/view/screens/today/a.ts', "import { a } from '#design/catalog.ts';", 'the design tool'],
+  ['src/view/screens/lab/a.ts', "export * from '#design/catalog.ts';", 'the design tool'],
+  ['src/view/features/page/a.ts', "import type { A } from '#lab/settings.ts';", 'the lab'],
+  ['src/view/app/a.ts', "import('#screens/card-import/import-screen.tsx');", 'the import of cards'],
+  [ROUTES, "import('#screens/sync/join-form.tsx');", 'sync'],
+  ['src/device/services/a.ts', "new Worker(new URL('../workers/sync-worker.ts', import.meta.url));", 'sync'],
+])('in %s, %s goes past the entry of %s', (from, code, part) => {
+  expect(importsInText(from, code).map(brokenRule)).toEqual([expect.stringContaining(`${part} is reached only`)]);
+});
+
+test.each(Object.entries(optionalParts))('%s has its files, and the architecture names its entry', (part, rule) => {
+  expect(rule.paths.filter((path) => !imports.some(({ to }) => to.startsWith(path)))).toEqual([]);
+  expect(partOf(rule.entry)).toBe(part);
+  expect(readFileSync(ARCHITECTURE, 'utf8')).toContain(rule.entry);
 });
 
 test('a widget may name a type of a pure folder, but not one of a service', () => {

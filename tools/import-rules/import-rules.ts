@@ -146,6 +146,67 @@ export const folders: Readonly<Record<string, Folder>> = {
   },
 };
 
+interface OptionalPart {
+  /** How the paths of its files begin. */
+  readonly paths: readonly string[];
+  /** The one file of it that the rest of `src` may import. */
+  readonly entry: string;
+}
+
+/** The routes may also load the screens of a part. */
+export const ROUTES = 'src/view/app/routes.ts';
+
+/** These lie among the files of a part, but belong to the core: the fields of a stored review, and an encoding. */
+export const coreFiles: readonly string[] = [
+  'src/device/services/design-review/review-fields.ts',
+  'src/device/sync/base64.ts',
+];
+
+/** What a newcomer may skip. Another part is outside like the rest of `src`, but `authoring` may import any file. */
+export const optionalParts: Readonly<Record<string, OptionalPart>> = {
+  'the design tool': {
+    paths: [
+      'src/simulation/design/',
+      'src/device/workers/design-search.ts',
+      'src/device/services/design/',
+      'src/device/services/design-review/',
+      'src/view/screens/design/',
+      'src/view/screens/design-review/',
+    ],
+    entry: 'src/device/services/design-review/design-entry.ts',
+  },
+  'the lab': {
+    paths: ['src/simulation/lab/', 'src/view/screens/lab/'],
+    entry: 'src/view/screens/lab/lab-screen.tsx',
+  },
+  'the import of cards': {
+    paths: [
+      'src/study/card-files/',
+      'src/device/workers/import',
+      'src/device/workers/package',
+      'src/device/services/cards/card-export.ts',
+      'src/device/services/cards/card-file-text.ts',
+      'src/device/services/cards/card-import.ts',
+      'src/device/services/cards/course-note.ts',
+      'src/device/services/cards/import-',
+      'src/device/services/cards/package-service.ts',
+      'src/device/services/cards/source-preview.ts',
+      'src/view/screens/card-import/',
+    ],
+    entry: 'src/device/services/cards/card-export.ts',
+  },
+  sync: {
+    paths: [
+      'src/device/sync/',
+      'src/device/workers/sync-worker.ts',
+      'src/device/services/sync/',
+      'src/view/features/sync/',
+      'src/view/screens/sync/',
+    ],
+    entry: 'src/view/features/sync/sync-entry.ts',
+  },
+};
+
 const drawing = ['ui', 'services', 'figures', 'features', 'screens', 'app'];
 
 /**

@@ -24,6 +24,9 @@ export const noImports: ImportsRow = { changes: [], pairings: [] };
 /** The name of an import that has no file. */
 export const PASTED = 'Pasted rows';
 
+/** The version of the edits that undo an import. */
+export const undoVersionOf = (version: string): string => `${version}-undone`;
+
 export const importLabel = (name: string, { at, offset }: Instant): string =>
   // oxlint-disable-next-line no-restricted-globals -- This converts a given time and does not read the clock.
   `${name.slice(0, 60)}, ${new Date(at + offset * 60_000).toISOString().slice(0, 16).replace('T', ' ')}`;

@@ -3,6 +3,7 @@ import { contentFiles } from 'virtual:content';
 import { createBrowserDevice, type BrowserDevice } from '#services/device/browser-device.ts';
 import { systemClock } from '#services/device/clock.ts';
 import { fetchedContent } from '#services/content/fetched-content.ts';
+import { keptText } from '#services/device/kept-text.ts';
 import { createJournal, type Journal } from '#services/journal/journal.ts';
 import { moveJournalToLog } from '#services/journal/journal-to-log.ts';
 import { newToken } from '#storage/new-token.ts';
@@ -11,7 +12,7 @@ import { storageName } from '#services/device/storage-names.ts';
 import { reloadOnMissingChunk } from '#services/updates/chunk-reload.ts';
 import { createUpdateService, type UpdateService } from '#services/updates/update-service.ts';
 import { lazyProgress } from '#services/study/lazy-progress.ts';
-import { createSyncSwitch } from '#services/sync/sync-switch.ts';
+import type { SyncControls } from '#services/sync-switch.ts';
 import { lazyService } from '#services/lazy-service.ts';
 import type { ProgressStore } from '#storage/progress-store.ts';
 import { createNavigation, type AppNavigation } from './app-navigation.ts';
@@ -56,6 +57,11 @@ export function createServices(): RunningServices {
   const openBackup = () => import('./open-backup.ts').then((file) => file.openBackup(progress, finishWriting));
   const backup = lazyService(async () => (await openBackup()).backup);
   const snapshots = lazyService(async () => (await openBackup()).snapshots);
+  let sync: SyncControls | undefined;
+  const openSync = async (): Promise<SyncControls> => {
+    const open = await (await import('#features/sync/sync-entry.ts')).loadSync();
+    return (sync ??= open({ progress, clock, device, finishWriting }));
+  };
   const navigation = createNavigation(update, async () => {
     await finishWriting();
     return journal.survivesReload();
@@ -73,7 +79,7 @@ export function createServices(): RunningServices {
     searches,
     backup,
     snapshots,
-    sync: createSyncSwitch({ progress, clock, device, finishWriting }),
+    sync: { isOn: () => keptText('localStorage', 'syncCode') !== null, open: openSync },
     newSeed,
   };
   return { services, navigation, device, update };

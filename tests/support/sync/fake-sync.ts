@@ -3,7 +3,7 @@ import 'fake-indexeddb/auto';
 import { failed, ok } from '#base/result.ts';
 import type { Services } from '#services/services.ts';
 import { createSync, type RunningSync, type RunTask, type SyncDependencies } from '#services/sync/create-sync.ts';
-import type { SyncSwitch } from '#services/sync/sync-service.ts';
+import type { SyncSwitch } from '#services/sync-switch.ts';
 import { openKnownFiles } from '#sync/known-files.ts';
 import { addressOf, type RemoteAccess } from '#sync/pairing.ts';
 import type { Remote } from '#sync/remote.ts';

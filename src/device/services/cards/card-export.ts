@@ -1,4 +1,5 @@
 /** The one file of cards that Quorum writes, for Anki or for a colleague's Quorum. It holds no schedules. */
+import { LARGEST_FILE_BYTES, MOST_CARDS } from '#card-files/limits.ts';
 import { noteOf } from '#card-files/own-note.ts';
 import { sharedFile, SUSPENDED_TAG } from '#card-files/shared-file.ts';
 import type { ImageFileNames } from '#card-files/side-html.ts';
@@ -15,6 +16,9 @@ interface ExportedCards {
   /** An own text is written once and whole, so this includes its other cards. */
   readonly count: number;
 }
+
+export const canBeImported = (cards: number, text: string): boolean =>
+  cards <= MOST_CARDS && new Blob([text]).size <= LARGEST_FILE_BYTES;
 
 /** Every note has an id of Quorum's, so Anki updates the notes of an earlier export and touches no others. */
 export function exportCards(cards: readonly (DeckCard | OwnCard)[], rows: ReadonlyMap<string, CardRow>): ExportedCards {

@@ -2,12 +2,11 @@
 import { ok, type Result } from '#base/result.ts';
 import { markdownOfPlain } from '#content/markdown-escapes.ts';
 import type { EventBody, ImportedSchedule, WritingEdit } from '#progress/event.ts';
-import { importChanged } from '#progress/imports.ts';
+import { importChanged, undoVersionOf } from '#progress/imports.ts';
 import { deletionOf, editOf, inBatches, MOST_EDITS, textsWritten } from '#progress/writing-edits.ts';
 import { isPresent, MARKUP_FIELD, textOf, type Texts, type WritingRow } from '#progress/writing.ts';
 import type { Services } from '#services/services.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
-import { undoVersionOf } from '#workers/import/import-history.ts';
 import { changesHoldings, type ImportPlan, type PlannedText, writtenSchedulesOf } from './import-plan.ts';
 import { mapInSlices } from './pauses.ts';
 

@@ -1,8 +1,8 @@
 import { ok, type Result } from '#base/result.ts';
+import { undoVersionOf } from '#progress/imports.ts';
 import { isKnown } from '#progress/subjects.ts';
 import { IMPORT_FIELD } from '#progress/writing.ts';
 import type { ProgressStore, StorageError } from '#services/study/progress-service.ts';
-import { undoVersionOf } from '#workers/import/import-history.ts';
 
 /** The keys of the imported texts that the learner has changed by hand. It reads the whole log. */
 export async function readEditedKeys(progress: ProgressStore): Promise<Result<ReadonlySet<string>, StorageError>> {

@@ -1,9 +1,7 @@
-import type { Pause } from '#card-files/limits.ts';
-
 const SLICE_MS = 20;
 
 /** Lets the page respond, and reports the progress, whenever work has gone on for longer than a moment. */
-export function pauses(onProgress: (fraction: number) => void = () => {}): Pause {
+export function pauses(onProgress: (fraction: number) => void = () => {}): (fraction: number) => Promise<void> {
   let since = performance.now();
   return async (fraction) => {
     if (performance.now() - since < SLICE_MS) return;

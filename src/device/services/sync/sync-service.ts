@@ -1,5 +1,6 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { Result } from '#base/result.ts';
+import type { SyncControls } from '#services/sync-switch.ts';
 import type { StorageError } from '#storage/progress-store.ts';
 import type { Pairing } from '#sync/pairing.ts';
 import type { SyncError, SyncProgress, SyncReport } from '#sync/sync-parts.ts';
@@ -36,7 +37,7 @@ export interface SyncState extends SyncStatus {
   readonly progress: SyncProgress | null;
 }
 
-export interface SyncService {
+export interface SyncService extends SyncControls {
   readonly state: ReadonlySignal<SyncState>;
   /** Tests the connection. If it works, switches sync on and starts the first one, and otherwise changes nothing. */
   readonly connect: (pairing: Pairing, isCodeKept: boolean) => Promise<Result<void, SyncProblem>>;
@@ -47,16 +48,4 @@ export interface SyncService {
   /** How many events and images the storage is not known to hold. */
   readonly countUnsent: () => Promise<Result<number, StorageError>>;
   readonly confirmCodeKept: () => void;
-  /** Forgets the token and the key, and resolves when no tab is syncing any more. The log and the storage stay. */
-  readonly disconnect: () => Promise<void>;
-  /** Like `takeBack` of the store, but refuses once any of the events may have reached the storage. */
-  readonly takeBack: (
-    addedIds: readonly string[],
-  ) => Promise<Result<void, StorageError | { readonly kind: 'uploaded' }>>;
-}
-
-/** All that a page knows of sync until it is used, so that nobody else loads its code. */
-export interface SyncSwitch {
-  readonly isOn: () => boolean;
-  readonly open: () => Promise<SyncService>;
 }

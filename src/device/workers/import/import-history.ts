@@ -5,6 +5,7 @@
 import { checksumOf } from '#base/checksum.ts';
 import { guidPrefix } from '#content/own-card-id.ts';
 import type { EventOf, ImportedRow, LogEvent, WritingEdit } from '#progress/event.ts';
+import { undoVersionOf } from '#progress/imports.ts';
 import { isKnown } from '#progress/subjects.ts';
 import { IMPORT_FIELD, type Texts } from '#progress/writing.ts';
 
@@ -47,9 +48,6 @@ export const importedRowOf = (row: string, texts: Texts): ImportedRow => ({
   checksums: Object.fromEntries(mergedFields.map((field) => [field, checksumOf(texts[field] ?? '')])),
   tags: texts['tags'] ?? '',
 });
-
-/** The version of the edits that undo an import. */
-export const undoVersionOf = (version: string): string => `${version}-undone`;
 
 /** The histories of the texts with these keys. `events` is the whole log in its order. */
 export function historiesOf(keys: ReadonlySet<string>, events: readonly LogEvent[]): ReadonlyMap<string, TextHistory> {

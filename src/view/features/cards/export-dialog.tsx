@@ -1,6 +1,5 @@
 import { useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import { LARGEST_FILE_BYTES, MOST_CARDS } from '#card-files/limits.ts';
 import { partsOfText } from '#content/own-card.ts';
 import { missingPartWords } from '#features/page/missing-part.tsx';
 import type { CardRow } from '#progress/rows.ts';
@@ -85,7 +84,7 @@ async function saveCards(
   if (!file.ok) return { isGood: false, words: backupErrorWords(file.error) };
   const { name, content, images: pictures, missing } = file.value;
   device.saveFile(name, 'text/plain', content);
-  const fits = exported.count <= MOST_CARDS && new Blob([text]).size <= LARGEST_FILE_BYTES;
+  const fits = exporter.canBeImported(exported.count, text);
   const sentences = [
     `Saved ${counted(exported.count, 'card')}${andPictures(pictures)} as ${name}.${missingPictureWords(file.value)}`,
     pictures > 0 && UNPACK_FOR_ANKI,

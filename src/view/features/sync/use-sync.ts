@@ -7,6 +7,6 @@ export function useSync(): SyncService | null {
   const { sync } = useServices();
   const [service, setService] = useState<SyncService | null>(null);
   // If the code cannot be loaded, the app already offers to reload the page.
-  useEffect(() => void sync.open().then(setService, () => {}), []);
+  useEffect(() => void (sync.open() as Promise<SyncService>).then(setService, () => {}), []);
   return service;
 }

@@ -8,7 +8,7 @@ import { Deferred } from '#ui/layout/deferred.tsx';
 import type { KeepingModel } from './keeping-model.ts';
 import styles from './settings-screen.module.css';
 
-const loadBeforeLeaving = async () => (await import('#features/sync/before-leaving.tsx')).BeforeLeaving;
+const loadBeforeLeaving = async () => (await import('#features/sync/sync-entry.ts')).loadBeforeLeaving();
 
 interface DeleteEverythingProps {
   readonly model: KeepingModel;

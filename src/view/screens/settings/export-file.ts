@@ -3,7 +3,7 @@ import { counted } from '#base/counted.ts';
 import { ok, type Result } from '#base/result.ts';
 import { isPresent } from '#progress/writing.ts';
 import { reviewLogCsv } from '#services/backup/exports.ts';
-import { designReviewMarkdown } from '#services/design-review/review-markdown.ts';
+import { designReviewMarkdown } from '#services/design-review/design-entry.ts';
 import { fullHref } from '#services/device/navigation-service.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import { countMissingImages } from '#services/images/missing-images.ts';
 import { useServices } from '#services/services.ts';
-import { useLastSync } from '#features/sync/use-last-sync.ts';
+import { useLastSync } from './use-last-sync.ts';
 import { Notice } from '#ui/layout/notice.tsx';
 
 /** Says for as long as it is so that cards lack their pictures. `isBusy` is true during a restore or a deletion. */

@@ -4,7 +4,7 @@ import { removeUnusedImages } from '#services/images/unused-images.ts';
 import { useServices } from '#services/services.ts';
 import { backupErrorWords, megabytes } from '#features/backup/backup-words.ts';
 import { type Outcome, OutcomeNotice } from '#features/backup/outcome-notice.tsx';
-import { useLastSync } from '#features/sync/use-last-sync.ts';
+import { useLastSync } from './use-last-sync.ts';
 import { Button } from '#ui/controls/button.tsx';
 
 interface StoredPicturesProps {

@@ -1,11 +1,10 @@
 /** What only the learner can settle. It stands at the top of Today, so it comes with the first render and moves nothing. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import { useSync } from '#features/sync/use-sync.ts';
+import { needsLearner, needsNewToken, statusIn, useSync } from '#features/sync/sync-entry.ts';
 import { keptText } from '#services/device/kept-text.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
-import { needsLearner, needsNewToken, statusIn } from '#services/sync/sync-status.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Deferred } from '#ui/layout/deferred.tsx';
 import { announce } from '#ui/layout/live-region.tsx';

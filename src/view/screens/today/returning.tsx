@@ -7,6 +7,7 @@ import { useMedia } from '#ui/layout/use-media.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import { InstallOffer, ProgressFromSafari, useIsAtRisk } from '#features/saving/install-offer.tsx';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { loadSyncLine } from '#features/sync/sync-entry.ts';
 import { DeadlineLine } from './deadline-line.tsx';
 import { NeedsYou } from './needs-you.tsx';
 import styles from './returning.module.css';
@@ -30,7 +31,6 @@ interface ReturningProps {
 
 const loadCoursePath = async () => (await import('./course-path.tsx')).CoursePath;
 const loadAfterCourse = async () => (await import('./after-course.tsx')).AfterCourse;
-const loadSyncLine = async () => (await import('./sync-line.tsx')).SyncLine;
 
 /** What a returning learner sees: what to do today and, on a wide screen, their path through the course. */
 export function Returning({ track, onVisitor }: ReturningProps) {

@@ -2,8 +2,8 @@ import { useEffect } from 'preact/hooks';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { lineWords } from '#features/sync/status-words.ts';
-import { useSync } from '#features/sync/use-sync.ts';
+import { lineWords } from './status-words.ts';
+import { useSync } from './use-sync.ts';
 
 /** Says when sync last worked. A learner who comes here has finished a step, so their answers are sent now. */
 export function SyncLine() {

@@ -1,11 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
 import { useServices } from '#services/services.ts';
-import type { SyncStatus } from '#services/sync/sync-service.ts';
 
 /** The last sync that has worked, for screens that show what a sync may bring. While sync is off, its code is not loaded. */
-export function useLastSync(): SyncStatus['worked'] {
+export function useLastSync(): object | undefined {
   const { sync } = useServices();
-  const [lastSync, setLastSync] = useState<SyncStatus['worked']>();
+  const [lastSync, setLastSync] = useState<object>();
   useEffect(() => {
     if (!sync.isOn()) return undefined;
     // If the code of sync cannot be loaded, nothing arrives.
