@@ -2,22 +2,22 @@
  * Carries the gaps of a side through the Markdown parser, as two rare signs. They are punctuation, so that emphasis
  * works on either side of them. The words of a hidden gap never reach the parser, so nothing can give them away.
  */
-import type { Run } from './own-card-sides.ts';
+import type { WordRun } from './own-card-sides.ts';
 
 const [OPEN, CLOSE] = ['\u2e20', '\u2e21'];
 
 export interface MarkedGaps {
   readonly source: string;
   /** Splits a text that the parser has found. A gap may go on in the next text, so pass them in their order. */
-  readonly runsIn: (text: string) => readonly Run[];
+  readonly runsIn: (text: string) => readonly WordRun[];
   /** Whether a gap begins or ends in this encoded address. */
   readonly hasMark: (address: string) => boolean;
 }
 
-export function markGaps(runs: readonly Run[], isShown: boolean): MarkedGaps {
+export function markGaps(runs: readonly WordRun[], isShown: boolean): MarkedGaps {
   const hints: string[] = [];
   let isAtLineStart = true;
-  const pieceOf = (run: Run): string => {
+  const pieceOf = (run: WordRun): string => {
     const text = run.text.replaceAll(OPEN, '⊢').replaceAll(CLOSE, '⊣');
     if (!run.isGap) return text;
     return isShown ? marked(text, isAtLineStart) : `${OPEN}${hints.push(text) - 1}${CLOSE}`;

@@ -6,7 +6,7 @@ import type { Token } from 'markdown-it';
 import { imageIdOf } from './card-images.ts';
 import { type MarkedGaps, markGaps } from './markdown-gaps.ts';
 import { tokensOf } from './markdown-parser.ts';
-import type { Run } from './own-card-sides.ts';
+import type { WordRun } from './own-card-sides.ts';
 
 const tags = [
   ...(['p', 'heading', 'blockquote', 'ul', 'ol', 'li', 'pre', 'hr', 'br'] as const),
@@ -28,14 +28,14 @@ export interface CardElement {
 
 export type CardNode =
   | CardElement
-  | ({ readonly kind: 'words' } & Run)
+  | ({ readonly kind: 'words' } & WordRun)
   | { readonly kind: 'image'; readonly id: string; readonly description: string }
-  | { readonly kind: 'formula'; readonly runs: readonly Run[]; readonly isBlock: boolean };
+  | { readonly kind: 'formula'; readonly runs: readonly WordRun[]; readonly isBlock: boolean };
 
 /** Elements that lie deeper keep only their words, because a browser cannot lay out thousands of levels. */
 const DEEPEST = 40;
 
-export function markdownNodes(runs: readonly Run[], isShown: boolean): readonly CardNode[] {
+export function markdownNodes(runs: readonly WordRun[], isShown: boolean): readonly CardNode[] {
   const gaps = markGaps(runs, isShown);
   return treeOf(tokensOf(gaps.source), gaps);
 }

@@ -1,7 +1,7 @@
 /** Finds the words in which a side of a card differs from another version, so that they can be marked where they stand. */
 import { filledIn, parseClozes } from './clozes.ts';
 import { markdownOfPlain } from './markdown-escapes.ts';
-import type { Run } from './own-card-sides.ts';
+import type { WordRun } from './own-card-sides.ts';
 import type { CardText } from './own-card.ts';
 
 export interface SideVersion {
@@ -12,9 +12,9 @@ export interface SideVersion {
 /** In both lists of runs, the gaps are what differs. */
 export interface Difference {
   /** The side in Markdown, with its own gaps filled in. */
-  readonly shown: readonly Run[];
+  readonly shown: readonly WordRun[];
   /** The side as it is typed. It is only given if no word differs, but formatting, a gap, a link or a picture does. */
-  readonly typed?: readonly Run[];
+  readonly typed?: readonly WordRun[];
 }
 
 export function differenceOf(side: SideVersion, other: SideVersion): Difference {
@@ -57,14 +57,14 @@ const typedTokensOf = ({ text }: SideVersion): readonly Token[] =>
   Array.from(text.matchAll(/[\p{L}\p{N}]+|[^]/gu), ([token]) => ({ text: token, isWord: true }));
 
 /** Changed words that follow each other make one mark, together with the spaces between them. */
-function runsOf(tokens: readonly Token[], others: readonly Token[]): readonly Run[] {
+function runsOf(tokens: readonly Token[], others: readonly Token[]): readonly WordRun[] {
   const words = tokens.filter(({ isWord }) => isWord);
   const changed = changedAmong(
     words,
     others.filter(({ isWord }) => isWord),
   );
   const isMarked = (at: number): boolean => changed.has(tokens[at] as Token);
-  const runs: Run[] = [];
+  const runs: WordRun[] = [];
   for (const [at, { text }] of tokens.entries()) {
     const isGap = isMarked(at) || (text === ' ' && isMarked(at - 1) && isMarked(at + 1));
     const before = runs.at(-1)?.isGap === isGap ? runs.pop() : undefined;

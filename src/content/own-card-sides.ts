@@ -5,7 +5,7 @@ import { type CardPart, partOfOwnCard } from './own-card-id.ts';
 import type { OwnCard } from './own-card.ts';
 
 /** Words that are either all inside the gap that the card asks for, or all outside it. */
-export interface Run {
+export interface WordRun {
   readonly text: string;
   readonly isGap: boolean;
 }
@@ -13,14 +13,14 @@ export interface Run {
 /** A part of a side that is all text, all code within a line, or one block of code, or else a whole side in Markdown. */
 export interface Stretch {
   readonly kind: 'text' | 'code' | 'block' | 'markdown';
-  readonly runs: readonly Run[];
+  readonly runs: readonly WordRun[];
 }
 
 /** The question of a card, with its gaps hidden until `isShown`, and the answer below it. */
 export function sidesOf({ id, text }: Pick<OwnCard, 'id' | 'text'>, isShown: boolean) {
   const part = partOfOwnCard(id);
   const [prompt, answer] = part === 'back' ? [text.answer, text.prompt] : [text.prompt, text.answer];
-  const sideOf = (source: string, runs: readonly Run[]): readonly Stretch[] =>
+  const sideOf = (source: string, runs: readonly WordRun[]): readonly Stretch[] =>
     text.markup === 'markdown' && hasMarkdownSigns(source) ? [{ kind: 'markdown', runs }] : stretchesOf(runs);
   return {
     prompt: sideOf(prompt, runsOf(parseClozes(prompt), part, isShown)),
@@ -30,7 +30,7 @@ export function sidesOf({ id, text }: Pick<OwnCard, 'id' | 'text'>, isShown: boo
 }
 
 /** A hidden gap keeps only its hint, or a space so that it has a place in the text. */
-function runsOf(nodes: readonly ClozeNode[], part: CardPart, isShown: boolean): readonly Run[] {
+function runsOf(nodes: readonly ClozeNode[], part: CardPart, isShown: boolean): readonly WordRun[] {
   return nodes.flatMap((node) => {
     if (typeof node === 'string') return { text: node, isGap: false };
     if (!node.numbers.some((number) => number === part)) return runsOf(node.children, part, isShown);
@@ -39,7 +39,7 @@ function runsOf(nodes: readonly ClozeNode[], part: CardPart, isShown: boolean): 
 }
 
 /** Code may contain gaps and gaps may contain code, so the code is looked for in the text of all runs together. */
-function stretchesOf(runs: readonly Run[]): readonly Stretch[] {
+function stretchesOf(runs: readonly WordRun[]): readonly Stretch[] {
   const whole = runs.map(({ text }) => text).join('');
   const slice = slicerOf(runs);
   const stretches: Stretch[] = [];
@@ -59,10 +59,10 @@ function stretchesOf(runs: readonly Run[]): readonly Stretch[] {
 }
 
 /** Each slice must lie after the one before it, so that all of them together pass through the runs only once. */
-function slicerOf(runs: readonly Run[]): (from: number, to: number) => readonly Run[] {
+function slicerOf(runs: readonly WordRun[]): (from: number, to: number) => readonly WordRun[] {
   let [index, start] = [0, 0];
   return (from, to) => {
-    const slice: Run[] = [];
+    const slice: WordRun[] = [];
     for (let run = runs[index]; run !== undefined; run = runs[++index]) {
       const text = run.text.slice(Math.max(0, from - start), to - start);
       if (text !== '') slice.push({ text, isGap: run.isGap });

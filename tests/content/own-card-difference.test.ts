@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sideHtml } from '#card-files/side-html.ts';
 import { differenceOf } from '#content/own-card-difference.ts';
-import type { Run } from '#content/own-card-sides.ts';
+import type { WordRun } from '#content/own-card-sides.ts';
 
 const inMarkdown = (text: string) => ({ text, markup: 'markdown' as const });
 const compare = (text: string, other: string) => differenceOf(inMarkdown(text), inMarkdown(other));
-const htmlOf = (runs: readonly Run[]) => sideHtml([{ kind: 'markdown', runs }], true, new Map());
-const marksOf = (runs: readonly Run[] = []) => runs.filter(({ isGap }) => isGap).map(({ text }) => text);
+const htmlOf = (runs: readonly WordRun[]) => sideHtml([{ kind: 'markdown', runs }], true, new Map());
+const marksOf = (runs: readonly WordRun[] = []) => runs.filter(({ isGap }) => isGap).map(({ text }) => text);
 
 test.each([
   [

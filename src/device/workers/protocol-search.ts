@@ -12,7 +12,7 @@ import type { AnyProtocol } from '#simulator/protocol.ts';
 import { searchInSlices, type SearchProgress } from '#simulator/search.ts';
 import { systemOf } from '#simulator/system.ts';
 import {
-  findingPath,
+  searchingPath,
   provingRound,
   type ProofAnswer,
   type ProofQuestion,
@@ -98,7 +98,7 @@ async function* searchingExample(
 
 /** Chooses the search that can answer the question, and starts it. */
 export function answering(question: WorkerQuestion, slice?: number): AsyncGenerator<SearchProgress, WorkerAnswer> {
-  if ('made' in question) return findingPath(question, slice);
+  if ('made' in question) return searchingPath(question, slice);
   return 'goal' in question ? provingRound(question, slice) : searching(question, slice);
 }
 

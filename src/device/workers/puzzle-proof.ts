@@ -69,7 +69,7 @@ export async function* provingRound(
 }
 
 /** Yields its progress like `provingRound`. */
-export async function* findingPath(
+export async function* searchingPath(
   { system, goal, limit, made }: PathQuestion,
   slice?: number,
 ): AsyncGenerator<SearchProgress, PathAnswer> {

@@ -10,7 +10,7 @@ import type { AnyHarmSearch, DesignModel, SettingValues, SetUp } from './model.t
 import { countOf, easiestFinding, openFindings, ranked } from './risks.ts';
 
 /** How the verdict differs with other settings. */
-export interface Effect {
+export interface VerdictEffect {
   /** All settings after the change. */
   readonly settings: SettingValues;
   /** The most serious first. There is at least one. */
@@ -19,7 +19,7 @@ export interface Effect {
   readonly setbacks: readonly Setback[];
 }
 
-export interface Alternative extends Effect {
+export interface Alternative extends VerdictEffect {
   /** The ids of the changes that lead to it, in an order in which each applies. */
   readonly changes: readonly string[];
 }
@@ -57,7 +57,7 @@ export function alternativesFor(
 }
 
 /** `null` if the settings help against none of the findings, or if they make it easier to lose data. */
-export type EffectFinder = (settings: SettingValues, findings: readonly FindingId[]) => Effect | null;
+export type EffectFinder = (settings: SettingValues, findings: readonly FindingId[]) => VerdictEffect | null;
 
 /** Compares other settings with those of `setUp`, whose answers are `answers`. */
 export function createEffectFinder(model: DesignModel, setUp: SetUp, answers: readonly DesignAnswer[]): EffectFinder {

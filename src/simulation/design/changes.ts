@@ -1,5 +1,5 @@
 /** Applies a written change to the settings of a set-up. */
-import { holds, type Condition } from './condition.ts';
+import { holds, type SettingCondition } from './condition.ts';
 import type { DesignModel, Setting, SettingValues } from './model.ts';
 import { completeSettings } from './settings.ts';
 
@@ -7,7 +7,7 @@ import { completeSettings } from './settings.ts';
 export interface ChangeRule {
   readonly id: string;
   readonly against: readonly string[];
-  readonly cases: readonly { readonly when: Condition; readonly set: SettingValues }[];
+  readonly cases: readonly { readonly when: SettingCondition; readonly set: SettingValues }[];
 }
 
 /** `null` if the change does not apply to these settings, or if `changedSettings` refuses it. */

@@ -3,12 +3,12 @@
  * apart from the models and the course, because a saved review and a course for an earlier release have to name them too.
  * Wherever a careful answer has an entry, each riskier answer has one as well, so that it never looks calmer.
  */
-import { holds, type Condition } from './condition.ts';
+import { holds, type SettingCondition } from './condition.ts';
 import type { SettingValues } from './model.ts';
 
 interface UnseenLoss {
   /** The link in a saved review leaves out the default of an added setting, so list an empty text beside that default. */
-  readonly when: Condition;
+  readonly when: SettingCondition;
   /** Backticks mark code. */
   readonly text: string;
 }

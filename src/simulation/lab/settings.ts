@@ -57,10 +57,10 @@ export interface LabSettings {
   /** Compares the run that the other settings lead to with a changed one. */
   readonly change?: ChosenChange | undefined;
   /** Where the changed run stands, if it is the one on the board. */
-  readonly changed?: Place | undefined;
+  readonly changed?: RunPlace | undefined;
 }
 
-export type Place = Pick<LabSettings, 'position' | 'time'>;
+export type RunPlace = Pick<LabSettings, 'position' | 'time'>;
 
 export interface ChosenChange {
   /** Such as `preVote~true` or `size~5`. Links hold it, so it must not change. */

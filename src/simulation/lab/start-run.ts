@@ -6,7 +6,7 @@ import { scriptLine } from '#simulator/script-line.ts';
 import { systemOf } from '#simulator/system.ts';
 import { createLabRun, type LabRun, nothingYet } from './lab-run.ts';
 import { labSetUp, type LabSetUp } from './lab-set-up.ts';
-import type { LabSettings, Place } from './settings.ts';
+import type { LabSettings, RunPlace } from './settings.ts';
 
 export interface StartedRun {
   readonly setUp: LabSetUp;
@@ -46,7 +46,7 @@ export function startLabRun(entries: readonly CatalogEntry[], wanted: LabSetting
 /** The run at the place that a link names. If it cannot get there, the error says why. */
 export function runAt(
   setUp: LabSetUp,
-  { position, script, time }: Place & Pick<LabSettings, 'script'>,
+  { position, script, time }: RunPlace & Pick<LabSettings, 'script'>,
 ): { readonly run: LabRun; readonly error: string | null } {
   let run = createLabRun(setUp, position);
   let error: string | null = null;
@@ -65,7 +65,7 @@ export function runAt(
 }
 
 /** What a link needs to lead to a kept happening, or with `null` to the latest moment. */
-export function placeOf({ setUp, run }: StartedRun, index: number | null): Place {
+export function placeOf({ setUp, run }: StartedRun, index: number | null): RunPlace {
   const world = index === null ? run.world() : (run.kept()[index]?.world ?? run.before());
   const past = (index === null ? run.past() : run.kept()[index]?.past) ?? nothingYet;
   const position = { ...past, end: shortDigest(systemOf(setUp.config), world) };

@@ -77,7 +77,7 @@ export function sharedAttempt(roundInPlay: RoundInPlay, path: MovePath): Current
     : { ...attempt, otherHelp: 1 };
 }
 
-export const pathOf = ({ truth }: ProvenRound): MovePath => (truth.kind === 'possible' ? truth.path : []);
+export const solutionPathOf = ({ truth }: ProvenRound): MovePath => (truth.kind === 'possible' ? truth.path : []);
 
 export function applyAction(roundInPlay: RoundInPlay, attempt: CurrentAttempt, action: Action): CurrentAttempt {
   const { round, game } = roundInPlay;

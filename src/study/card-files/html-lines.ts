@@ -4,7 +4,7 @@ import { escapeMarkdown } from '#content/markdown-escapes.ts';
 import { type Look, lookOf } from './html-style.ts';
 import { gapOfExport } from './html-text.ts';
 import { type HtmlElement, type HtmlNode, isBlock, isHidden } from './html-tree.ts';
-import { addressOf, joined, type Run } from './markdown-line.ts';
+import { addressOf, joined, type LineRun } from './markdown-line.ts';
 
 export interface Field {
   /** The id of each picture that was found, by its `src`. */
@@ -17,7 +17,7 @@ export interface Field {
 
 export interface WordsLine {
   readonly kind: 'words';
-  readonly runs: readonly Run[];
+  readonly runs: readonly LineRun[];
   readonly margin: number;
 }
 
@@ -49,7 +49,7 @@ export const isBlank = (line: Line): boolean =>
 /** Collects words into lines, and collapses their white space by the rules of CSS. */
 class Page {
   readonly lines: Line[] = [];
-  private runs: Run[] = [];
+  private runs: LineRun[] = [];
   private margin = 0;
   /** A space that can collapse is dropped at the start of a line, and after another such space. */
   private dropsSpace = true;
@@ -59,7 +59,7 @@ class Page {
     this.keepsBreaks = keepsBreaks;
   }
 
-  addRun(run: Run, { margin }: Look): void {
+  addRun(run: LineRun, { margin }: Look): void {
     if (run.text === '') return;
     this.runs.push(run);
     this.margin = margin;
@@ -125,7 +125,11 @@ function layOut(node: HtmlNode, outer: Look, field: Field, page: Page): void {
 }
 
 /** The run of an element whose children are not laid out: a picture, a formula or the gap of an exported card. */
-function wholeRunOf({ name, attributes, children }: HtmlElement, { kind, marks }: Look, field: Field): Run | undefined {
+function wholeRunOf(
+  { name, attributes, children }: HtmlElement,
+  { kind, marks }: Look,
+  field: Field,
+): LineRun | undefined {
   const gap = attributes['data-cloze'];
   if (gap !== undefined) return { kind, marks, text: gapOfExport(gap, typedText(children)) };
   if (name === 'anki-mathjax') {

@@ -1,10 +1,10 @@
 /** Finds out how the words of an element look, from its name and its style. */
 import { pixelsOf, type Style } from './css-declarations.ts';
 import type { HtmlElement } from './html-tree.ts';
-import type { Mark, Marks, Run } from './markdown-line.ts';
+import type { Mark, Marks, LineRun } from './markdown-line.ts';
 
 export interface Look {
-  readonly kind: Exclude<Run['kind'], 'markdown'>;
+  readonly kind: Exclude<LineRun['kind'], 'markdown'>;
   readonly marks: Marks;
   /** What is shown as it was typed, while other white space counts as one space. */
   readonly keeps: 'nothing' | 'breaks' | 'spaces';

@@ -9,7 +9,7 @@ export type Mark = (typeof MARKS)[number];
 /** The value of `link` is its address. */
 export type Marks = Readonly<Partial<Record<Mark, string>>>;
 
-export interface Run {
+export interface LineRun {
   /** `markdown` is written as it is. `typewriter` is text in a font of fixed width, which people paste as code. */
   readonly kind: 'text' | 'code' | 'typewriter' | 'markdown';
   readonly text: string;
@@ -21,7 +21,7 @@ const SIGNS: Partial<Record<Mark, string>> = { b: '**', i: '*', s: '~~' };
 export const NO_BREAK_SPACE = '\u00a0';
 
 /** Markdown would drop an indent of ordinary spaces or tabs, or start a block of code with it. */
-export function lineOf(runs: readonly Run[]): string {
+export function lineOf(runs: readonly LineRun[]): string {
   const first = runs.findIndex(({ text }) => text.trim() !== '');
   const run = runs[first];
   if (run === undefined) return '';
@@ -39,7 +39,7 @@ export const withFirstSpaceKept = (line: string): string => line.replace(/^\s/, 
 const entityOf = (space: string): string => (/[ \u00a0]/.test(space) ? '&nbsp;' : `&#${space.charCodeAt(0)};`);
 
 /** The text of runs as it was typed. */
-export function joined(runs: readonly Pick<Run, 'text'>[]): string {
+export function joined(runs: readonly Pick<LineRun, 'text'>[]): string {
   let end = '';
   const pieces = runs.map(({ text }) => {
     const piece = seamBetween(end, text) + text;
@@ -50,7 +50,7 @@ export function joined(runs: readonly Pick<Run, 'text'>[]): string {
 }
 
 /** `before` and `after` are the characters around these runs, which decide whether asterisks can mark them. */
-function marked(runs: readonly Run[], depth: number, before: string, after: string): string {
+function marked(runs: readonly LineRun[], depth: number, before: string, after: string): string {
   const mark = MARKS[depth];
   const groups = groupsOf(runs, (run) =>
     mark === undefined ? run.kind.replace('typewriter', 'code') : run.marks[mark],
@@ -72,13 +72,16 @@ function marked(runs: readonly Run[], depth: number, before: string, after: stri
   return joined(pieces);
 }
 
-function firstSignOf(run: Run | undefined): string | undefined {
+function firstSignOf(run: LineRun | undefined): string | undefined {
   if (run === undefined) return undefined;
   return Object.values(run.marks).some(Boolean) ? '*' : run.text.charAt(0);
 }
 
-function groupsOf(runs: readonly Run[], keyOf: (run: Run) => string | undefined): readonly (readonly Run[])[] {
-  const groups: Run[][] = [];
+function groupsOf(
+  runs: readonly LineRun[],
+  keyOf: (run: LineRun) => string | undefined,
+): readonly (readonly LineRun[])[] {
+  const groups: LineRun[][] = [];
   for (const run of runs) {
     const first = groups.at(-1)?.[0];
     if (first && keyOf(first) === keyOf(run) && keyOf(run) !== 'markdown') groups.at(-1)?.push(run);
@@ -87,7 +90,7 @@ function groupsOf(runs: readonly Run[], keyOf: (run: Run) => string | undefined)
   return groups;
 }
 
-function written(runs: readonly Run[], startsLine: boolean): string {
+function written(runs: readonly LineRun[], startsLine: boolean): string {
   const [kind, text] = [runs[0]?.kind, joined(runs)];
   if (kind === 'markdown') return text;
   if (kind !== 'text') return withinSpaces(text, codeOf);

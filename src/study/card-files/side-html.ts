@@ -1,6 +1,6 @@
 /** Writes a side of an own card as HTML for Anki. */
 import { type CardElement, type CardNode, markdownNodes } from '#content/markdown-nodes.ts';
-import type { Run, Stretch } from '#content/own-card-sides.ts';
+import type { WordRun, Stretch } from '#content/own-card-sides.ts';
 
 /** The name of the file that holds an image, by the image's id. */
 export type ImageFileNames = ReadonlyMap<string, string>;
@@ -9,7 +9,7 @@ export const escapedHtml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
 
 export function sideHtml(stretches: readonly Stretch[], isShown: boolean, fileNames: ImageFileNames): string {
-  const runHtml = ({ text, isGap }: Run): string => {
+  const runHtml = ({ text, isGap }: WordRun): string => {
     if (!isGap) return escapedHtml(text);
     return isShown ? `<b>${escapedHtml(text)}</b>` : `[${escapedHtml(text.trim()) || '…'}]`;
   };

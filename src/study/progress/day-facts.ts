@@ -4,7 +4,7 @@ import { studyDayOf, type Instant, type StudyDay } from '#scheduling/study-day.t
 import { deadlineOf, type Deadline } from './deadline.ts';
 import { isAddedSince } from './familiarity.ts';
 import { nextStep, type NextStep } from './next-step.ts';
-import type { Outage } from './outages.ts';
+import type { ListedOutage } from './outages.ts';
 import { finishingPass, isPassed } from './passed-checks.ts';
 import type { CardRow, CheckRow, DayRow, SectionRow } from './rows.ts';
 import type { Settings } from './settings.ts';
@@ -23,7 +23,7 @@ export interface PlanRequest {
   readonly review: { readonly cards: readonly string[]; readonly minutes: number };
   readonly settings: Settings;
   /** The outage of the week, once the course is passed and until the learner has finished one. */
-  readonly outage: Outage | undefined;
+  readonly outage: ListedOutage | undefined;
   readonly now: Instant;
 }
 
@@ -51,7 +51,7 @@ export interface DayFacts {
   readonly minutesLeft: number;
   readonly isAfterPause: boolean;
   readonly deadline: Deadline | null;
-  readonly outage: Outage | undefined;
+  readonly outage: ListedOutage | undefined;
   /** The way on through the course. It leads past a check that was failed, because nothing is locked. */
   readonly course: CourseStep | null;
   /** The day on which that step was left, if it is begun. */

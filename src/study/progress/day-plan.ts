@@ -1,7 +1,7 @@
 /** Decides what a learner should do next today, and why. The screen Today only puts the decision into words. */
 import type { StudyDay } from '#scheduling/study-day.ts';
 import type { Deadline } from './deadline.ts';
-import type { Outage } from './outages.ts';
+import type { ListedOutage } from './outages.ts';
 import { FEW_CARDS, reviewStepOf, type ReviewStep } from './review-step.ts';
 import type { DayRow } from './rows.ts';
 import {
@@ -25,7 +25,7 @@ export type BestStep =
   | ReviewStep
   | { readonly kind: 'course'; readonly step: CourseStep; readonly reason: CourseReason }
   | { readonly kind: 'justPassed' | 'justFailed' | 'retry'; readonly check: FinishedCheck }
-  | { readonly kind: 'outage'; readonly outage: Outage }
+  | { readonly kind: 'outage'; readonly outage: ListedOutage }
   | { readonly kind: 'enough'; readonly done: DayRow }
   | { readonly kind: 'practice'; readonly isCourseDone: boolean };
 

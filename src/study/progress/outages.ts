@@ -4,7 +4,7 @@ import type { StudyDay } from '#scheduling/study-day.ts';
 import type { EventBody } from './event.ts';
 import type { PromptRow } from './rows.ts';
 
-export interface Outage extends OutageSummary {
+export interface ListedOutage extends OutageSummary {
   readonly path: string;
   readonly isDone: boolean;
 }
@@ -19,7 +19,10 @@ const weekPrompt = (day: StudyDay): string => `outage-week:${weekOf(day)}`;
 
 export const outagePath = ({ id }: Pick<OutageSummary, 'id'>): string => `/outages/${id}/`;
 
-export const outagesOf = (incidents: readonly OutageSummary[], prompts: readonly PromptRow[]): readonly Outage[] =>
+export const outagesOf = (
+  incidents: readonly OutageSummary[],
+  prompts: readonly PromptRow[],
+): readonly ListedOutage[] =>
   incidents.map((incident) => ({
     ...incident,
     path: outagePath(incident),
@@ -49,7 +52,7 @@ export function outageOfWeek(
   incidents: readonly OutageSummary[],
   prompts: readonly PromptRow[],
   today: StudyDay,
-): Outage | undefined {
+): ListedOutage | undefined {
   if (prompts.some(({ prompt }) => prompt === weekPrompt(today))) return undefined;
   const left = outagesOf(incidents, prompts).filter(({ isDone }) => !isDone);
   return left[weekOf(today) % left.length];

@@ -8,7 +8,7 @@ import { canonical } from './canonical-path.ts';
 import { viewpointNow, type Viewpoint } from './scroll-and-focus.ts';
 
 /** A step from one history entry to another. */
-export interface Move {
+export interface HistoryMove {
   readonly path: string;
   /** False if the learner has gone back or forward to an entry that existed. */
   readonly isNewEntry: boolean;
@@ -18,7 +18,7 @@ export interface Move {
 
 export interface Router extends Omit<NavigationService, 'holdUpdates'> {
   /** `null` until the learner leaves the entry that the app was opened at. */
-  readonly lastMove: ReadonlySignal<Move | null>;
+  readonly lastMove: ReadonlySignal<HistoryMove | null>;
   /** Begins to follow links and the browser's buttons. Returns a function that stops this. */
   readonly listen: () => () => void;
   readonly setShownPath: (path: string) => void;
@@ -36,7 +36,7 @@ interface Entry {
 export const currentPath = (): string => canonical('/' + location.pathname.slice(href('/').length));
 
 export function createRouter(): Router {
-  const lastMove = signal<Move | null>(null);
+  const lastMove = signal<HistoryMove | null>(null);
   const leftEntries = new Map<unknown, Entry & { readonly viewpoint: Viewpoint }>();
   const inMemory = new Map<string, { readonly id: unknown; readonly value: unknown }>();
   const listeners = new Set<() => void>();

@@ -3,12 +3,12 @@ import { alternativesFor } from '#design/alternatives.ts';
 import type { ChangeRule } from '#design/changes.ts';
 import { answersFor } from '#design/answers.ts';
 import { combinationsFor } from '#design/combinations.ts';
-import type { Condition } from '#design/condition.ts';
+import type { SettingCondition } from '#design/condition.ts';
 import type { SettingValues } from '#design/model.ts';
 import { completeSettings } from '#design/settings.ts';
 import { listedModel } from './listed-model.ts';
 
-const rule = (id: string, when: Condition, set: SettingValues, against = ['outage']): ChangeRule => ({
+const rule = (id: string, when: SettingCondition, set: SettingValues, against = ['outage']): ChangeRule => ({
   id,
   against,
   cases: [{ when, set }],

@@ -6,7 +6,7 @@ import type { CardImage, ImageError } from '#services/images/image-service.ts';
 import type { Services } from '#services/services.ts';
 import { imageNamed, imagesNamed, type NamedImage } from '#storage/named-images.ts';
 import type { ImportPlan } from './import-plan.ts';
-import type { Source } from './import-source.ts';
+import type { ImportSource } from './import-source.ts';
 import { askPackageWorker, type ReaderError } from './package-service.ts';
 
 export type { NamedImage };
@@ -25,7 +25,7 @@ export function imagesOfPlan({ texts }: ImportPlan, found: readonly NamedImage[]
 /** Resolves with the ids of the pictures that were new. After an error, none of them is stored. */
 export async function storeImages(
   { images }: Pick<Services, 'images'>,
-  source: Source,
+  source: ImportSource,
   wanted: readonly NamedImage[],
   onProgress: (fraction: number) => void,
 ): Promise<Result<readonly string[], ImageError | ReaderError>> {
@@ -39,7 +39,7 @@ export async function storeImages(
 }
 
 /** A picture that is not stored yet, for the preview. */
-export async function imageInSource(source: Source, name: string): Promise<CardImage | undefined> {
+export async function imageInSource(source: ImportSource, name: string): Promise<CardImage | undefined> {
   if (source.kind !== 'package') return imageNamed(name, source.medium).catch(() => undefined);
   return (await askPackageWorker({ kind: 'show', file: source.file, name })) ?? undefined;
 }

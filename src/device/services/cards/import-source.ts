@@ -10,7 +10,7 @@ import { type FileError, readFileText } from './card-file-text.ts';
 /** Pasted text, or files. Pictures may be among them. */
 export type Chosen = string | readonly File[];
 
-export type Source =
+export type ImportSource =
   | { readonly kind: 'package'; readonly name: string; readonly file: File }
   | {
       readonly kind: 'table' | 'markdown';
@@ -32,7 +32,7 @@ export type SourceError =
 
 const isPicture = ({ name }: File): boolean => /\.(?:png|jpe?g|gif|webp|avif|bmp|svg)$/i.test(name);
 
-export async function openSource(chosen: Chosen, encoding?: string): Promise<Result<Source, SourceError>> {
+export async function openSource(chosen: Chosen, encoding?: string): Promise<Result<ImportSource, SourceError>> {
   if (typeof chosen === 'string')
     return new Blob([chosen]).size > LARGEST_FILE_BYTES
       ? failed('tooLarge')
@@ -59,7 +59,7 @@ export async function openSource(chosen: Chosen, encoding?: string): Promise<Res
 }
 
 /** An archive is either a file of cards that Quorum has packed with their pictures, or taken for an Anki package. */
-async function archiveSource(file: File): Promise<Result<Source, SourceError>> {
+async function archiveSource(file: File): Promise<Result<ImportSource, SourceError>> {
   const opened = await archiveIn(file, /(?:^|\/)quorum-(?:selected-)?cards\.txt$/);
   const refusal = opened.ok ? null : refusalOf(opened.error);
   if (refusal !== null) return failed(refusal);
@@ -92,7 +92,7 @@ function textSource(
   files: readonly TextFile[],
   legacyEncoding: string,
   pictures: readonly File[],
-): Result<Source, 'empty'> {
+): Result<ImportSource, 'empty'> {
   if (files.every(({ text }) => text.trim() === '')) return failed('empty');
   const byName = new Map(pictures.map((file) => [file.name.normalize(), file]));
   // Quorum's own files name a picture by its id, without the extension of its file.

@@ -11,7 +11,7 @@ import type { CardsPreview, PlanChoices, Previewed } from '#workers/import/previ
 import type { TableGuesses, TextChoices, TextError } from '#workers/import/text-cards.ts';
 import type { TextRequest } from '#workers/import/text-preview.ts';
 import { askWorker, type WorkerFor } from '../ask-worker.ts';
-import type { Source } from './import-source.ts';
+import type { ImportSource } from './import-source.ts';
 import { askPackageWorker, type ReaderError } from './package-service.ts';
 import { pauses } from './pauses.ts';
 
@@ -37,7 +37,7 @@ type Preview = Previewed<ReadingError>;
 
 export async function previewSource(
   services: Services,
-  source: Source,
+  source: ImportSource,
   choices: SourceChoices,
   listeners: Reading,
 ): Promise<Preview> {

@@ -2,13 +2,13 @@
 import type { Pause } from '#card-files/limits.ts';
 import { likenessOf, type Wording } from './rewording.ts';
 
-export interface Pairing {
+export interface CardPairing {
   /** Indexes into the two lists. */
   readonly old: number;
   readonly next: number;
 }
 
-interface Candidate extends Pairing {
+interface Candidate extends CardPairing {
   readonly likeness: number;
 }
 
@@ -23,7 +23,7 @@ export async function pairCards(
   olds: readonly Wording[],
   nexts: readonly Wording[],
   pause: Pause,
-): Promise<readonly Pairing[]> {
+): Promise<readonly CardPairing[]> {
   const cardsByClue = new Map<string, number[]>();
   for (const [old, wording] of olds.entries()) {
     if (old % 100 === 0) await pause(0);

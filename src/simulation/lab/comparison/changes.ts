@@ -1,10 +1,10 @@
 /** The changes with which a run can be played again. */
+import { listed } from '#base/listed.ts';
 import { optionsOf, refusalOf, sizeOf } from '../assessment.ts';
 import { labSetUp, type LabSetUp } from '../lab-set-up.ts';
-import { listed } from '#lab/narration/lab-event.ts';
 import { limits, type LabSettings } from '../settings.ts';
 import { timeText } from '../words.ts';
-import { sidesOf, type Original } from './original.ts';
+import { nodeGroupsOf, type Original } from './original.ts';
 
 export interface Change extends Offer {
   readonly setUp: LabSetUp;
@@ -59,7 +59,7 @@ function keepsFaults(original: Original, kept: readonly string[]): boolean {
   const isKept = (node: number): boolean => kept.includes(original.setUp.names[node] ?? '');
   return (
     original.faults.every(({ move }) => !('node' in move) || isKept(move.node)) &&
-    sidesOf(original).every((side) => side.some(isKept))
+    nodeGroupsOf(original).every((side) => side.some(isKept))
   );
 }
 
@@ -97,7 +97,7 @@ function optionOffers({ entry, settings, guide }: LabSetUp): readonly Offer[] {
   // Some faults take several cures together.
   const off = Object.keys(guide.switches ?? {}).filter((option) => values[option] === false);
   if (off.length < 2) return single;
-  const name = `Turn on ${listed(off.map((option) => entry.optionFields?.[option]?.label))}`;
+  const name = `Turn on ${listed(off.map((option) => entry.optionFields?.[option]?.label ?? ''))}`;
   return [...single, { ...setting(Object.fromEntries(off.map((option) => [option, true]))), name, group: 'switch' }];
 }
 

@@ -1,16 +1,16 @@
 /** What a comparison says. */
+import { listed } from '#base/listed.ts';
 import type { NodeId } from '#simulator/protocol.ts';
 import { splitsAmong } from '../cut-links.ts';
 import type { LabSetUp } from '../lab-set-up.ts';
 import { isFault } from '#lab/narration/fault-words.ts';
-import { listed } from '#lab/narration/lab-event.ts';
 import { faultWords, sentenceOf, timeText } from '../words.ts';
 import { amountsOf, differsNotably, type Amount } from './amounts.ts';
 import { isOfNetwork } from './changes.ts';
 import type { Comparison } from './compare.ts';
 import { nounOf } from './lanes.ts';
 import { whyNoEffect } from './no-effect.ts';
-import { sidesOf, type Original, type TimedMove } from './original.ts';
+import { nodeGroupsOf, type Original, type TimedMove } from './original.ts';
 import type { Parting, Side } from './parting.ts';
 import type { Mark, Timeline } from './timeline.ts';
 import { dangerOf } from './warning.ts';
@@ -125,7 +125,7 @@ function commonResult(comparison: Comparison): string {
 
 /** What the reader has to know to trust the comparison. */
 export function caveatsOf({ original, change, joins, otherRoles, missedMoves }: Comparison): readonly string[] {
-  const sides = sidesOf(original);
+  const sides = nodeGroupsOf(original);
   const newcomers = joins.map(
     (host, index) =>
       `${change.added[index]} is on the side of ${nodesText(original.setUp, sides.find((side) => side.includes(host)) ?? [])}.`,
@@ -174,7 +174,7 @@ export interface Total {
 }
 
 /** What is known about the set-ups comes before what their two runs have shown. */
-export function totalsOf(comparison: Comparison): readonly Total[] {
+export function comparedTotals(comparison: Comparison): readonly Total[] {
   const { original, setUp, own, changed } = comparison;
   const unsafe = (each: LabSetUp): string => (dangerOf(each) === null ? 'no' : 'yes');
   const broken = ({ violation }: Timeline): string => violation?.invariant ?? 'none';
@@ -196,7 +196,10 @@ export interface Entry extends Mark {
 }
 
 /** Everything that a timeline shows, as sentences in the order of time. */
-export function entriesOf({ original, setUp, span: [from], ...timelines }: Comparison, side: Side): readonly Entry[] {
+export function timelineEntries(
+  { original, setUp, span: [from], ...timelines }: Comparison,
+  side: Side,
+): readonly Entry[] {
   const { lanes, crowns, faults, violation } = timelines[side];
   const shown = lanes.flatMap(({ stretches }) =>
     stretches.filter((_, index) => (stretches[index + 1]?.at ?? Infinity) > from),

@@ -9,16 +9,19 @@ import type { LabSetUp } from '../lab-set-up.ts';
 type AnyMove = Move<AnyProtocol>;
 
 /** A time, and how many moves the schedule has made at exactly that time. */
-export interface Instant {
+export interface MoveTime {
   readonly at: number;
   readonly turn: number;
 }
 
-export const startOfRun: Instant = { at: 0, turn: 0 };
+export const startOfRun: MoveTime = { at: 0, turn: 0 };
 
-export const instantAfter = (last: Instant, at: number): Instant => ({ at, turn: at === last.at ? last.turn + 1 : 1 });
+export const instantAfter = (last: MoveTime, at: number): MoveTime => ({
+  at,
+  turn: at === last.at ? last.turn + 1 : 1,
+});
 
-export type HandMove = Instant & ({ readonly move: AnyMove } | { readonly repaired: NetworkFault });
+export type HandMove = MoveTime & ({ readonly move: AnyMove } | { readonly repaired: NetworkFault });
 
 export interface RunWithHandMoves extends TimedRun<AnyProtocol> {
   /** The reader's moves that were not possible here when their time came. */
@@ -50,7 +53,7 @@ export function withHandMoves(
       (each) =>
         each.at <= until && 'move' in each && (kind ?? each.move.kind) === each.move.kind && counterpartOf(each.move),
     );
-  const planned = (until: number, before: Instant | undefined): Happening<AnyProtocol> | undefined => {
+  const planned = (until: number, before: MoveTime | undefined): Happening<AnyProtocol> | undefined => {
     if (before && before.at === last.at && before.turn <= last.turn) return undefined;
     const happening = run.next(Math.min(until, before?.at ?? Infinity));
     if (happening) last = instantAfter(last, happening.at);

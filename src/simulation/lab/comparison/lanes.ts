@@ -1,10 +1,10 @@
 /** What a timeline shows of each protocol: whether Raft can commit, who holds a lock, or what each node holds. */
+import { listed } from '#base/listed.ts';
 import type { NodeSummary } from '#simulator/node-summary.ts';
 import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
 import { isCut, type World } from '#simulator/world.ts';
 import { factOf, roleOf, summaryOf } from '#lab/guides/guide.ts';
 import type { LabSetUp } from '../lab-set-up.ts';
-import { listed } from '#lab/narration/lab-event.ts';
 import { holdingsText } from '../words.ts';
 
 type AnyWorld = World<AnyProtocol>;
@@ -83,7 +83,7 @@ function commitState(setUp: LabSetUp, world: AnyWorld): LaneState {
 }
 
 function chargeState(setUp: LabSetUp, world: AnyWorld): LaneState {
-  const holders = inCharge(setUp, world).map((node) => setUp.names[node]);
+  const holders = inCharge(setUp, world).map((node) => setUp.names[node] ?? '');
   if (holders.length === 0) return { label: 'nobody', clause: 'nobody is in charge', tone: 'empty' };
   const label = listed(holders);
   return holders.length === 1

@@ -4,7 +4,7 @@ import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
 import { createLabRun } from '../lab-run.ts';
 import type { LabSetUp } from '../lab-set-up.ts';
 import { isFault } from '#lab/narration/fault-words.ts';
-import type { Past, Place } from '../settings.ts';
+import type { Past, RunPlace } from '../settings.ts';
 import { placeOf, type StartedRun } from '../start-run.ts';
 import { instantAfter, startOfRun, type HandMove } from './hand-moves.ts';
 
@@ -16,7 +16,7 @@ export interface TimedMove {
 export interface Original {
   readonly setUp: LabSetUp;
   /** How far the reader had taken it. */
-  readonly place: Place;
+  readonly place: RunPlace;
   readonly past: Past;
   readonly handMoves: readonly HandMove[];
   /** Planned ones and those made by hand, in the order of time. */
@@ -57,7 +57,7 @@ function handMovesOf(setUp: LabSetUp, { made }: Past): readonly HandMove[] {
 }
 
 /** The groups of nodes whose links are cut and repaired alike throughout the run. Without a cut, there is only one. */
-export function sidesOf({ setUp, faults }: Original): readonly (readonly NodeId[])[] {
+export function nodeGroupsOf({ setUp, faults }: Original): readonly (readonly NodeId[])[] {
   const sides = new Map<string, readonly NodeId[]>();
   for (const node of setUp.order) {
     const changes = faults.flatMap(({ at, move }) =>

@@ -1,4 +1,5 @@
 /** Tells of crashes, pauses, cuts and lost messages, which are the same for all protocols. */
+import { listed } from '#base/listed.ts';
 import type { Move } from '#simulator/move.ts';
 import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
 import { nodeFaultWords } from '#narration/fault-words.ts';
@@ -9,7 +10,7 @@ import { nodesCutOff, splitsAmong } from '../cut-links.ts';
 import { kindOf } from '#lab/guides/guide.ts';
 import type { LabSetUp } from '../lab-set-up.ts';
 import { labFaultKinds, type LabFaultKind } from '../settings.ts';
-import { listed, type LabEvent } from './lab-event.ts';
+import type { LabEvent } from './lab-event.ts';
 
 type AnyWorld = World<AnyProtocol>;
 export type FaultMove = Move<AnyProtocol> & { readonly kind: LabFaultKind };
@@ -26,7 +27,7 @@ export function faultEvent(
 ): LabEvent {
   const { entry, settings, order } = setUp;
   const kind = moves[0]?.kind ?? 'crash';
-  const nodes = moves.flatMap((move) => ('node' in move ? [names[move.node]] : []));
+  const nodes = moves.flatMap((move) => ('node' in move ? [names[move.node] ?? ''] : []));
   const outlook = settings.broken ? null : entry.cause?.(after, sizeOf(entry, settings));
   const words = (): string => {
     if (kind === 'cut' || kind === 'heal') return linkWords({ names, order }, moves, before, after);
@@ -46,7 +47,7 @@ function linkWords(
   before: AnyWorld,
   after: AnyWorld,
 ): string {
-  const list = (nodes: readonly NodeId[]): string => listed(nodes.map((node) => names[node]));
+  const list = (nodes: readonly NodeId[]): string => listed(nodes.map((node) => names[node] ?? ''));
   const isCutting = moves[0]?.kind === 'cut';
   const links = moves.flatMap((move) => ('between' in move ? [move.between] : []));
   const [fewer, more] = (isCutting ? [before, after] : [after, before]).map((world) => nodesCutOff(world, order));

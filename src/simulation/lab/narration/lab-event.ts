@@ -6,7 +6,3 @@ export interface LabEvent {
   /** Set for what tends to happen again and again, such as a vote or a retry. It is not told again right away. */
   readonly topic?: string;
 }
-
-/** "A", "A and B", "A, B and C". */
-export const listed = (parts: readonly (string | undefined)[]): string =>
-  parts.length < 2 ? (parts[0] ?? '') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;

@@ -2,7 +2,7 @@ import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
 import type { Invariant } from '#simulator/checkers/invariants.ts';
 import { noFaults, type RunConfig, type World } from '#simulator/world.ts';
 import { clocks, type Clocks, type ClocksBrokenRule } from './protocol.ts';
-import { compareTimestamps, type ClockKind, type Comparison } from './timestamps.ts';
+import { compareTimestamps, type ClockKind, type CausalOrder } from './timestamps.ts';
 
 /** Every pair of events, with their true causal relation and the relation that their timestamps claim. */
 export function* eventPairs(kind: ClockKind, { nodes }: World<Clocks>) {
@@ -39,7 +39,7 @@ function pairsIn(world: World<Clocks>) {
 
 /** Counts the pairs of events for which `isCounted` returns true. */
 const countPairs =
-  (isCounted: (truth: Comparison, claim: Comparison) => boolean) =>
+  (isCounted: (truth: CausalOrder, claim: CausalOrder) => boolean) =>
   (world: World<Clocks>): number =>
     pairsIn(world).filter(({ truth, claim }) => isCounted(truth, claim)).length;
 

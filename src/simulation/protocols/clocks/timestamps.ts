@@ -9,7 +9,7 @@ export type ClockKind = 'physical' | 'lamport' | 'vector' | 'hybrid';
 /** One number (physical, Lamport), one number per node (vector), or a clock reading and a counter (hybrid). */
 export type Timestamp = readonly number[];
 
-export type Comparison = 'before' | 'after' | 'equal' | 'concurrent';
+export type CausalOrder = 'before' | 'after' | 'equal' | 'concurrent';
 
 export function firstTimestamp(kind: ClockKind, size: number): Timestamp {
   if (kind === 'vector') return Array.from({ length: size }, () => 0);
@@ -51,7 +51,7 @@ export function mergedTimestamp(kind: ClockKind, stamp: Timestamp, heard: Timest
 }
 
 /** How `one` relates to `other`. Only vectors can show that two events are concurrent. */
-export function compareTimestamps(kind: ClockKind, one: Timestamp, other: Timestamp): Comparison {
+export function compareTimestamps(kind: ClockKind, one: Timestamp, other: Timestamp): CausalOrder {
   if (kind !== 'vector') {
     const difference = one.map((count, index) => count - at(other, index)).find((gap) => gap !== 0) ?? 0;
     if (difference === 0) return 'equal';

@@ -3,7 +3,7 @@ import { type ComponentChildren, h } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { looksLikeCode } from '#content/looks-like-code.ts';
 import { type CardElement, type CardNode, markdownNodes } from '#content/markdown-nodes.ts';
-import type { Run } from '#content/own-card-sides.ts';
+import type { WordRun } from '#content/own-card-sides.ts';
 import type { CardText } from '#content/own-card.ts';
 import { classNames } from '#ui/styles/class-names.ts';
 import { announce } from '#ui/layout/live-region.tsx';
@@ -14,11 +14,11 @@ import css from './formatted-text.module.css';
 import { Formula, loadFormulas } from './formula.tsx';
 
 interface FormattedTextProps {
-  readonly runs: readonly Run[];
+  readonly runs: readonly WordRun[];
   readonly isShown: boolean;
   /** The class that sets the size of the type. */
   readonly size: string | undefined;
-  readonly wordsOf: (run: Run) => ComponentChildren;
+  readonly wordsOf: (run: WordRun) => ComponentChildren;
 }
 
 export function FormattedText({ runs, isShown, wordsOf, size }: FormattedTextProps) {

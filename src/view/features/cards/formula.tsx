@@ -1,13 +1,13 @@
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Run } from '#content/own-card-sides.ts';
+import type { WordRun } from '#content/own-card-sides.ts';
 import { classNames } from '#ui/styles/class-names.ts';
 import css from './formatted-text.module.css';
 import { formulaWords } from './formula-words.ts';
 import type { GAP_COLOUR, mathOf } from './formulas.ts';
 
 interface FormulaProps {
-  readonly runs: readonly Run[];
+  readonly runs: readonly WordRun[];
   readonly isBlock: boolean;
   readonly isShown: boolean;
 }

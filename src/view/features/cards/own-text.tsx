@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { looksLikeCode } from '#content/looks-like-code.ts';
-import type { Run, Stretch } from '#content/own-card-sides.ts';
+import type { WordRun, Stretch } from '#content/own-card-sides.ts';
 import { classNames } from '#ui/styles/class-names.ts';
 import { directionOf } from '#ui/text/direction.ts';
 import { hiddenBlank } from '#ui/text/markup.tsx';
@@ -31,7 +31,7 @@ export const loadFormatting = (): Promise<typeof formatted | 'unavailable'> =>
 
 /** One side of an own card. Its words only ever become text nodes. */
 export function OwnText({ stretches, isShown, isCompared }: OwnTextProps) {
-  const wordsOf = ({ text, isGap }: Run) => {
+  const wordsOf = ({ text, isGap }: WordRun) => {
     if (!isGap) return breakable(text);
     if (isCompared) return <mark data-differs>{breakable(text)}</mark>;
     return isShown || text !== ' ' ? (

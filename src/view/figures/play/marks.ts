@@ -7,7 +7,7 @@ import type { CellRow, Fact } from '#simulator/node-summary.ts';
 
 export type Marks = readonly string[];
 
-export interface Marking {
+export interface BoardMarking {
   readonly pieces: Marks;
   /** Further pieces, which only count on the machines that sent the messages on the board. */
   readonly causes?: { readonly pieces: Marks; readonly senders: readonly number[] };
@@ -15,7 +15,7 @@ export interface Marking {
   readonly meaning: 'broken' | 'safe';
 }
 
-export const marksOn = (self: number, { pieces, causes }: Marking): Marks =>
+export const marksOn = (self: number, { pieces, causes }: BoardMarking): Marks =>
   causes?.senders.includes(self) ? [...pieces, ...causes.pieces] : pieces;
 
 export const isMarked = (phrase: string | null | undefined, marks: Marks): boolean =>

@@ -1,6 +1,6 @@
 import type { Figure } from '#content/figure.ts';
 import { RunWithQuestion } from './run-with-question.tsx';
-import type { Picked } from './use-picked.ts';
+import type { PickedOption } from './use-picked.ts';
 
 interface FigurePlayerProps {
   readonly figure: Figure;
@@ -8,7 +8,7 @@ interface FigurePlayerProps {
   readonly answered: string | null;
   /** Whether the learner chose to see the run without predicting how it ends. */
   readonly isSkipped?: boolean;
-  readonly picked?: Picked;
+  readonly picked?: PickedOption;
   readonly onPredict: (choice: string, isRight: boolean) => void;
   /** Called when the learner has seen the run to its end, and therefore the verdict on the prediction. */
   readonly onVerdictShown?: () => void;

@@ -15,7 +15,7 @@ import { Prose } from '../prose.tsx';
 import { RunOutcome, type RunQuestion } from './run-outcome.tsx';
 import { RunView } from './run-view.tsx';
 import css from './run-with-question.module.css';
-import { usePicked, type Picked } from './use-picked.ts';
+import { usePicked, type PickedOption } from './use-picked.ts';
 import { usePredictedRuns, type PredictedRuns } from './use-predicted-runs.ts';
 
 const loadProofPanel = import.meta.env.WITHOUT_LAB
@@ -26,7 +26,7 @@ const WATCH_SECOND = 'Watch the second run, and then we will check your predicti
 
 export interface RunWithQuestionProps extends PredictedRuns {
   readonly question: RunQuestion;
-  readonly picked?: Picked | undefined;
+  readonly picked?: PickedOption | undefined;
   readonly onPredict: (choice: string, isRight: boolean) => void;
   /** Called when the learner has seen the last run to its end, and with it the verdict. */
   readonly onVerdictShown?: (() => void) | undefined;

@@ -1,7 +1,7 @@
 /** Where the board puts its nodes, and the inboxes through which messages reach them. All numbers are pixels. */
 import type { Point } from '#content/drawing.ts';
 import type { BoardNode } from '#simulator/board.ts';
-import { distanceFromLine, halfOf, TARGET, type Link, type Place, type Room } from './places.ts';
+import { distanceFromLine, halfOf, TARGET, type Link, type Place, type StageRoom } from './places.ts';
 
 export interface Seat {
   readonly place: Place;
@@ -26,7 +26,7 @@ export const GAP_OF_TWO = 0.12;
  * stands above a table, its columns begin at `tableStart`.
  */
 export function seatsIn(
-  room: Room,
+  room: StageRoom,
   nodes: readonly BoardNode[],
   rows: readonly (readonly number[])[],
   wires: readonly Link[],

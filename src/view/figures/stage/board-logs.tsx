@@ -1,6 +1,6 @@
 import type { BoardNode } from '#simulator/board.ts';
 import css from './board.module.css';
-import { LogEntry, UNSURE } from './log-entry.tsx';
+import { LogEntryCell, UNSURE } from './log-entry.tsx';
 import { logWords } from './target-words.ts';
 import { Target } from './target.tsx';
 
@@ -35,7 +35,7 @@ export function BoardLogs({ nodes }: { readonly nodes: readonly BoardNode[] }) {
               const state = cell?.mark === 'committed' ? 'committed' : UNSURE;
               return (
                 <td key={index} data-mark={cell?.mark}>
-                  {cell && <LogEntry key={cell.text} cell={cell} state={state} beginsTerm />}
+                  {cell && <LogEntryCell key={cell.text} cell={cell} state={state} beginsTerm />}
                 </td>
               );
             })}

@@ -1,5 +1,5 @@
 /** Puts a position on the stage, with a target over each node. */
-import { marksOn, type Marking } from '#figures/play/marks.ts';
+import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
 import type { BoardState, Handle } from '#simulator/board.ts';
 import { Wire } from '#ui/drawing/wire.tsx';
 import { classNames } from '#ui/styles/class-names.ts';
@@ -19,7 +19,7 @@ interface BoardStageProps extends MessagesProps {
   readonly before: BoardState | undefined;
   readonly lastMove: Handle | undefined;
   readonly wires: readonly Link[];
-  readonly marks: Marking | undefined;
+  readonly marks: BoardMarking | undefined;
   /** Whether words stand between the nodes, which a wire would run through. */
   readonly hasStory: boolean;
   /** The room in a node's column, which decides how many of its moves have a button of their own. */

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
-import type { Marking } from '#figures/play/marks.ts';
+import type { BoardMarking } from '#figures/play/marks.ts';
 import type { BoardNode, BoardState, Handle } from '#simulator/board.ts';
 import { seatsIn, type Seat } from './board-layout.ts';
 import { BoardLogs } from './board-logs.tsx';
@@ -23,7 +23,7 @@ import { letteringOfPage } from './text-size.ts';
 import { useChipPlaces } from './use-chip-places.ts';
 import { useControls, type Playable } from './use-controls.ts';
 import { useFactTable } from './use-fact-table.ts';
-import { useRoom } from './use-room.ts';
+import { useStageRoom } from './use-stage-room.ts';
 
 interface BoardProps extends Playable {
   readonly scenery: Scenery;
@@ -32,7 +32,7 @@ interface BoardProps extends Playable {
   /** Where the last move was made. */
   readonly lastMove?: Handle | undefined;
   /** What to point at when a run is over. */
-  readonly marks?: Marking | undefined;
+  readonly marks?: BoardMarking | undefined;
   /** Stands between the nodes for as long as nothing else does. */
   readonly note?: ComponentChildren;
   /** Whether it always takes a tap on a node to crash or pause it. */
@@ -50,7 +50,7 @@ export function Board(props: BoardProps) {
   const middle = useRef<HTMLDivElement>(null);
   const controls = useControls(props, board, scenery.neededMessages);
   const { isPlayed, moves, forbidden, open } = controls;
-  const room = useRoom(middle);
+  const room = useStageRoom(middle);
   const lettering = useMemo(letteringOfPage, [room]);
   const table = useFactTable(props, room.width, lettering);
   const rows = machineRows(state, scenery.table.servers);

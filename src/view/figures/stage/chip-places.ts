@@ -2,11 +2,11 @@
 import type { Point } from '#content/drawing.ts';
 import type { Seat } from './board-layout.ts';
 import type { Chip } from './chips.ts';
-import { distanceFromLine, overlap, TARGET, targetOf, type Box, type Room } from './places.ts';
+import { distanceFromLine, overlap, TARGET, targetOf, type StageBox, type StageRoom } from './places.ts';
 import { FOLD } from './use-controls.ts';
 
 export interface ChipPlan {
-  readonly room: Room;
+  readonly room: StageRoom;
   readonly seats: readonly Seat[];
   readonly chips: readonly Chip[];
   readonly selected: string | undefined;
@@ -15,11 +15,11 @@ export interface ChipPlan {
   /** Whether some messages are folded in any case, because they are old or no longer matter. */
   readonly hasFolded: boolean;
   /** What else stands on the stage, such as crowns. */
-  readonly obstacles: readonly Box[];
+  readonly obstacles: readonly StageBox[];
   /** Without a chip, the size of the fold. */
   readonly sizeOf: (chip?: Chip) => Point;
   /** Where things stood before. They stay there if they can, so that nothing moves away from the finger. */
-  readonly earlier: ReadonlyMap<string, Box>;
+  readonly earlier: ReadonlyMap<string, StageBox>;
 }
 
 /** The distance between the places that are tried. */
@@ -30,7 +30,7 @@ const DETOUR = 70;
 const SHARE_OF_WAY = 0.42;
 const ASIDE = 70;
 
-type Places = ReadonlyMap<string, Box>;
+type Places = ReadonlyMap<string, StageBox>;
 
 /** The corners from which chips can be packed, as the directions in which they spread. */
 const CORNERS: readonly Point[] = [
@@ -69,14 +69,14 @@ function byRank({ chips, stuck, earlier }: ChipPlan): readonly Chip[] {
 
 function placeAll(plan: ChipPlan, ranked: readonly Chip[], hasFold: boolean, corner: Point | undefined): Places {
   const { room, seats, chips, selected, obstacles, sizeOf, earlier } = plan;
-  const inboxesOf = (chip: Chip): readonly Box[] =>
+  const inboxesOf = (chip: Chip): readonly StageBox[] =>
     chip.messages.map(({ to }) => [(seats[to] as Seat).inbox, [TARGET, TARGET]]);
   const first = chips.find(({ key }) => key === selected);
   const taken = [...seats.flatMap(boxesOf), ...obstacles, ...(first ? inboxesOf(first) : [])];
   const otherInboxes = chips.flatMap(inboxesOf);
-  const placed = new Map<string, Box>();
-  const isFree = (box: Box): boolean => isInside(box, room) && !taken.some((other) => overlap(box, other));
-  const coversRoute = ([at, size]: Box): boolean => {
+  const placed = new Map<string, StageBox>();
+  const isFree = (box: StageBox): boolean => isInside(box, room) && !taken.some((other) => overlap(box, other));
+  const coversRoute = ([at, size]: StageBox): boolean => {
     const start = first && placed.get(first.key)?.[0];
     return (
       start !== undefined &&
@@ -85,11 +85,11 @@ function placeAll(plan: ChipPlan, ranked: readonly Chip[], hasFold: boolean, cor
   };
   const put = (key: string, size: Point, wanted: Point): void => {
     const kept = corner && key !== selected ? undefined : earlier.get(key)?.[0];
-    const costOf = (box: Box): number =>
+    const costOf = (box: StageBox): number =>
       Math.hypot(box[0][0] - wanted[0], box[0][1] - wanted[1]) +
       DETOUR * (Number(otherInboxes.some((inbox) => overlap(box, inbox))) + Number(coversRoute(box)));
     const find = () => (corner ? firstFrom(corner, room, size, isFree) : cheapest(room, size, isFree, costOf));
-    const box: Box | undefined = kept && isFree([kept, size]) ? [kept, size] : find();
+    const box: StageBox | undefined = kept && isFree([kept, size]) ? [kept, size] : find();
     if (!box) return;
     placed.set(key, box);
     taken.push(box);
@@ -102,7 +102,7 @@ function placeAll(plan: ChipPlan, ranked: readonly Chip[], hasFold: boolean, cor
 }
 
 /** A node, and the tags that follow it onto the stage. */
-function boxesOf({ place, inset, isAbove }: Seat): readonly Box[] {
+function boxesOf({ place, inset, isAbove }: Seat): readonly StageBox[] {
   if (inset === 0) return [targetOf(place)];
   const [x, y] = place.at;
   const outwards = isAbove ? -1 : 1;
@@ -127,27 +127,32 @@ function wantedPlace({ from, messages }: Chip, seats: readonly Seat[]): Point {
   return [x + aside + SHARE_OF_WAY * (mean(0) - x), y + SHARE_OF_WAY * (mean(1) - y)];
 }
 
-const isInside = ([[x, y], [width, height]]: Box, room: Room): boolean =>
+const isInside = ([[x, y], [width, height]]: StageBox, room: StageRoom): boolean =>
   x >= width / 2 && x <= room.width - width / 2 && y >= height / 2 && y <= room.height - height / 2;
 
 function cheapest(
-  room: Room,
+  room: StageRoom,
   size: Point,
-  isFree: (box: Box) => boolean,
-  costOf: (box: Box) => number,
-): Box | undefined {
-  let best: Box | undefined;
+  isFree: (box: StageBox) => boolean,
+  costOf: (box: StageBox) => number,
+): StageBox | undefined {
+  let best: StageBox | undefined;
   let least = Infinity;
   for (const y of placesAlong(room.height, size[1]))
     for (const x of placesAlong(room.width, size[0])) {
-      const box: Box = [[x, y], size];
+      const box: StageBox = [[x, y], size];
       const cost = isFree(box) ? costOf(box) : Infinity;
       if (cost < least) [best, least] = [box, cost];
     }
   return best;
 }
 
-function firstFrom([across, down]: Point, room: Room, size: Point, isFree: (box: Box) => boolean): Box | undefined {
+function firstFrom(
+  [across, down]: Point,
+  room: StageRoom,
+  size: Point,
+  isFree: (box: StageBox) => boolean,
+): StageBox | undefined {
   const columns = placesAlong(room.width, size[0]).toSorted((one, other) => across * (one - other));
   for (const y of placesAlong(room.height, size[1]).toSorted((one, other) => down * (one - other))) {
     const x = columns.find((each) => isFree([[each, y], size]));

@@ -1,5 +1,5 @@
 /** Shares the width of the board between the headings of the table of facts and its servers. All numbers are pixels. */
-import { textsOf, type FactRow } from './fact-rows.ts';
+import { tagTexts, type FactRow } from './fact-rows.ts';
 import { widthOfText, type Lettering } from './text-size.ts';
 
 /** These match `fact-table.module.css`. */
@@ -27,7 +27,7 @@ export function headingWidth(
   });
   const words = rows
     .flatMap(({ contents }) => contents.flat())
-    .flatMap((tag) => textsOf(tag).map((text) => widestWord(text, 600) + (tag.row ? ENTRY_PADDING : 0)));
+    .flatMap((tag) => tagTexts(tag).map((text) => widestWord(text, 600) + (tag.row ? ENTRY_PADDING : 0)));
   const left = width - columns * (CELL_PADDING + Math.max(0, ...words));
   const least = Math.max(0, ...headings.map((heading) => heading.least));
   const whole = Math.max(0, ...headings.map((heading) => heading.whole));

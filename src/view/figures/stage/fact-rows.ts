@@ -60,7 +60,7 @@ export function factRows(held: readonly (readonly Tag[])[], known: readonly Fact
       ...(known.find((row) => row.heading === heading)?.contents ?? []),
       ...held.map((tags) => tags.filter((tag) => headingOf(tag) === heading)).filter((tags) => tags.length > 0),
     ];
-    const distinct = new Map(contents.map((tags) => [tags.flatMap(textsOf).join(), tags]));
+    const distinct = new Map(contents.map((tags) => [tags.flatMap(tagTexts).join(), tags]));
     return { heading, contents: [...distinct.values()].toSorted((one, other) => bulkOf(other) - bulkOf(one)) };
   });
 }
@@ -71,7 +71,7 @@ function placeOf(heading: string, afterPrevious: number, headings: readonly stri
 }
 
 /** What a tag says in its cell, where the heading stands for its name. A list has a text for each of its entries. */
-export function textsOf({ name = '', value = name, brief = value, row }: Tag): readonly string[] {
+export function tagTexts({ name = '', value = name, brief = value, row }: Tag): readonly string[] {
   if (!row) return [brief];
   return row.cells.length === 0 ? ['empty'] : row.cells.map(({ tag, text }) => (tag ? `${tag}·${text}` : text));
 }

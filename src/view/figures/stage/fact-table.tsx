@@ -1,5 +1,5 @@
 /** The facts of the servers of one kind, with a column below each server and a row for each fact. */
-import type { Marking } from '#figures/play/marks.ts';
+import type { BoardMarking } from '#figures/play/marks.ts';
 import { isOnDisk } from './fact-columns.ts';
 import { headingOf, STATE, type FactRow } from './fact-rows.ts';
 import css from './fact-table.module.css';
@@ -23,7 +23,7 @@ interface FactTableProps {
   /** Of a longer list, only the end is shown. */
   readonly mostCells: number;
   readonly showsDisk: boolean;
-  readonly meaning: Marking['meaning'] | undefined;
+  readonly meaning: BoardMarking['meaning'] | undefined;
 }
 
 /** Letters differ in width, so a row keeps room for several of its bulkiest contents. */

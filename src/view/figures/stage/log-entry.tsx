@@ -7,7 +7,7 @@ export const UNSURE = 'not known as committed';
 
 export type EntryState = 'stored' | 'committed' | typeof UNSURE | 'overwritten';
 
-interface LogEntryProps {
+interface LogEntryCellProps {
   readonly cell: Cell;
   readonly state: EntryState;
   /** The term is written only where it changes, because the colour carries it from there. */
@@ -15,7 +15,7 @@ interface LogEntryProps {
 }
 
 /** One entry in a table of logs, which sets its height as `--row`. */
-export function LogEntry({ cell: { text, tag, term }, state, beginsTerm }: LogEntryProps) {
+export function LogEntryCell({ cell: { text, tag, term }, state, beginsTerm }: LogEntryCellProps) {
   const colour = term ?? tag;
   return (
     <span class={css.entry} data-hue={colour === undefined ? 'indigo' : hueOfTerm(Number(colour))} data-entry={state}>

@@ -4,7 +4,7 @@ import css from './move-menu.module.css';
 import { choicesOn, deliveryOf, forbiddenOn } from './choices.ts';
 import { messageWords } from './message-words.ts';
 import type { MenuPart } from './move-menu.tsx';
-import type { Box } from './places.ts';
+import type { StageBox } from './places.ts';
 import { TagList } from './tag-list.tsx';
 import { tagsOf } from './tags.ts';
 import { FOLD, type BoardControls } from './use-controls.ts';
@@ -15,7 +15,7 @@ const MOST_CELLS = 16;
 export function foldedMessages(
   { messages }: BoardState,
   { chips }: BoardControls,
-  places: ReadonlyMap<string, Box>,
+  places: ReadonlyMap<string, StageBox>,
 ): readonly BoardMessage[] {
   const inView = new Set(chips.filter(({ key }) => places.has(key)).flatMap((chip) => chip.messages));
   const folded = messages.filter((message) => !inView.has(message));
@@ -26,7 +26,7 @@ export function foldedMessages(
 export function menuParts(
   state: BoardState,
   controls: BoardControls,
-  places: ReadonlyMap<string, Box>,
+  places: ReadonlyMap<string, StageBox>,
   showsDisk: boolean,
 ): readonly MenuPart[] {
   const { open, chips } = controls;

@@ -10,7 +10,7 @@ import { foldedMessages } from './menu-parts.tsx';
 import { isCutBetween } from './message-words.ts';
 import css from './messages.module.css';
 import badge from './more-badge.module.css';
-import { along, styleOf, TARGET, type Box } from './places.ts';
+import { along, styleOf, TARGET, type StageBox } from './places.ts';
 import { chipWords } from './target-words.ts';
 import { Target } from './target.tsx';
 import { FOLD, type BoardControls } from './use-controls.ts';
@@ -18,7 +18,7 @@ import { FOLD, type BoardControls } from './use-controls.ts';
 export interface MessagesProps {
   readonly state: BoardState;
   readonly seats: readonly Seat[];
-  readonly places: ReadonlyMap<string, Box>;
+  readonly places: ReadonlyMap<string, StageBox>;
   readonly controls: BoardControls;
 }
 
@@ -151,7 +151,7 @@ function foldWords(folded: readonly BoardMessage[]): string {
 }
 
 /** The first tap selects the chip, and a tap on the selected chip opens its menu. */
-function ChipButton({ chip, box, seats, controls }: MessagesProps & { readonly chip: Chip; readonly box: Box }) {
+function ChipButton({ chip, box, seats, controls }: MessagesProps & { readonly chip: Chip; readonly box: StageBox }) {
   const { key, from, messages, label, route } = chip;
   const { moves, forbidden, selected, isPlayed, select, toggle } = controls;
   const isSelected = key === selected;

@@ -1,5 +1,5 @@
 /** What stands outside the stage, beside each node of one row: its tags, its buttons, and the same in sentences. */
-import { marksOn, type Marking } from '#figures/play/marks.ts';
+import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
 import type { BoardNode, BoardState } from '#simulator/board.ts';
 import { GAP_OF_TWO, type Seat } from './board-layout.ts';
 import { buttonWidth, choicesOn, nodeButtons, roomForButtons, type ButtonRoom, type Choice } from './choices.ts';
@@ -20,7 +20,7 @@ export interface NodeRowProps {
   readonly before: BoardState | undefined;
   readonly seats: readonly Seat[];
   readonly scenery: Scenery;
-  readonly marks: Marking | undefined;
+  readonly marks: BoardMarking | undefined;
   readonly controls: BoardControls;
   /** The room of one node's tags and buttons. */
   readonly column: ButtonRoom;

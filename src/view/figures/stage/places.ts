@@ -3,7 +3,7 @@ import type { Point } from '#content/drawing.ts';
 import { nodeBox } from '#ui/drawing/geometry.ts';
 
 export type Link = readonly [one: number, other: number];
-export type Box = readonly [middle: Point, size: Point];
+export type StageBox = readonly [middle: Point, size: Point];
 
 /** The radius of a node with the ring of its timer. */
 export const RIM = 23;
@@ -11,7 +11,7 @@ export const RIM = 23;
 /** The least width and height of anything that is tapped. */
 export const TARGET = 44;
 
-export interface Room {
+export interface StageRoom {
   readonly width: number;
   readonly height: number;
 }
@@ -52,15 +52,15 @@ export const wirePath = (from: Place, to: Place): string =>
 export const outline = ({ at: [x, y], half }: Place, radius: number): string =>
   `M${x} ${y - radius}h${half}a${radius} ${radius} 0 0 1 0 ${2 * radius}h${-2 * half}a${radius} ${radius} 0 0 1 0 ${-2 * radius}z`;
 
-export const overlap = ([one, oneSize]: Box, [other, otherSize]: Box): boolean =>
+export const overlap = ([one, oneSize]: StageBox, [other, otherSize]: StageBox): boolean =>
   Math.abs(one[0] - other[0]) < (oneSize[0] + otherSize[0]) / 2 &&
   Math.abs(one[1] - other[1]) < (oneSize[1] + otherSize[1]) / 2;
 
 /** What a finger can hit of a node. */
-export const targetOf = ({ at, half }: Place): Box => [at, [TARGET + 2 * half, TARGET]];
+export const targetOf = ({ at, half }: Place): StageBox => [at, [TARGET + 2 * half, TARGET]];
 
 /** The style that puts an element on a box. */
-export const styleOf = ([[x, y], [width, height]]: Box): Readonly<Record<string, string>> => ({
+export const styleOf = ([[x, y], [width, height]]: StageBox): Readonly<Record<string, string>> => ({
   left: `${x - width / 2}px`,
   top: `${y - height / 2}px`,
   width: `${width}px`,

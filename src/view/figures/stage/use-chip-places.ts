@@ -5,7 +5,7 @@ import { crownOf, type Seat } from './board-layout.ts';
 import { placeChips } from './chip-places.ts';
 import type { Chip } from './chips.ts';
 import { deliveryOf } from './choices.ts';
-import { TARGET, type Box, type Room } from './places.ts';
+import { TARGET, type StageBox, type StageRoom } from './places.ts';
 import { widthOfText, type Lettering } from './text-size.ts';
 import type { BoardControls } from './use-controls.ts';
 
@@ -16,13 +16,13 @@ const CROWN_SIZE: Point = [18, 12];
 
 /** Places the chips, and remembers where they were, so that none moves away from the finger. */
 export function useChipPlaces(
-  room: Room,
+  room: StageRoom,
   seats: readonly Seat[],
   { chips, selected, moves }: BoardControls,
   state: BoardState,
   lettering: Lettering,
-): ReadonlyMap<string, Box> {
-  const last = useRef<{ readonly room: Room; readonly places: ReadonlyMap<string, Box> } | null>(null);
+): ReadonlyMap<string, StageBox> {
+  const last = useRef<{ readonly room: StageRoom; readonly places: ReadonlyMap<string, StageBox> } | null>(null);
   return useMemo(() => {
     const height = Math.max(TARGET, Math.ceil(HEIGHT * lettering.scale));
     const sizeOf = (chip?: Chip): Point => {
@@ -33,9 +33,9 @@ export function useChipPlaces(
         height,
       ];
     };
-    const earlier = last.current?.room === room ? last.current.places : new Map<string, Box>();
+    const earlier = last.current?.room === room ? last.current.places : new Map<string, StageBox>();
     const hasFolded = chips.flatMap(({ messages }) => messages).length < state.messages.length;
-    const obstacles = seats.flatMap((seat, self): Box[] =>
+    const obstacles = seats.flatMap((seat, self): StageBox[] =>
       state.nodes[self]?.summary.isInCharge ? [[crownOf(seat), CROWN_SIZE]] : [],
     );
     const stuck = chips

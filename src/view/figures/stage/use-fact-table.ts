@@ -1,5 +1,5 @@
 import { useMemo } from 'preact/hooks';
-import { marksOn, type Marking } from '#figures/play/marks.ts';
+import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
 import type { BoardNode, BoardState } from '#simulator/board.ts';
 import { headingWidth } from './fact-columns.ts';
 import { factRows, type FactRow } from './fact-rows.ts';
@@ -11,7 +11,7 @@ interface Shown {
   readonly state: BoardState;
   readonly before?: BoardState | undefined;
   readonly scenery: Scenery;
-  readonly marks?: Marking | undefined;
+  readonly marks?: BoardMarking | undefined;
 }
 
 interface TablePlan {

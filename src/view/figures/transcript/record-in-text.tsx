@@ -21,7 +21,7 @@ import { ScratchWarning } from './scratch-warning.tsx';
 import { seenOnAndWhen } from './seen-on.ts';
 import { Transcript } from './transcript.tsx';
 import { TryIt } from './try-it.tsx';
-import { usePicked, type Picked } from '#figures/player/use-picked.ts';
+import { usePicked, type PickedOption } from '#figures/player/use-picked.ts';
 import { useRunPlayer } from '#figures/player/use-run-player.ts';
 
 type RecordBlock = Extract<Block, { kind: 'record' }>;
@@ -30,7 +30,7 @@ interface Answering {
   /** The option predicted on an earlier visit, or `null`. */
   readonly answered: string | null;
   readonly isSkipped: boolean;
-  readonly picked?: Picked;
+  readonly picked?: PickedOption;
   readonly onPredict: (choice: string) => void;
   /** Called when the learner has seen how the run ends, and with it the verdict. */
   readonly onVerdictShown: () => void;

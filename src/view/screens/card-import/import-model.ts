@@ -6,7 +6,7 @@ import { applyImport, undoImport } from '#services/cards/card-import.ts';
 import { imagesOfPlan, type NamedImage, storeImages } from '#services/cards/import-images.ts';
 import { removeUnusedImages } from '#services/images/unused-images.ts';
 import type { ImportPlan } from '#services/cards/import-plan.ts';
-import { type Chosen, openSource, type Source } from '#services/cards/import-source.ts';
+import { type Chosen, openSource, type ImportSource } from '#services/cards/import-source.ts';
 import type { Services } from '#services/services.ts';
 import { type ImportError, refusalWords } from './import-words.ts';
 import { type ImportChoices, type Preview, previewOf } from './preview.ts';
@@ -14,7 +14,7 @@ import { type ImportChoices, type Preview, previewOf } from './preview.ts';
 export interface PreviewStep {
   readonly kind: 'preview';
   readonly chosen: Chosen;
-  readonly source: Source;
+  readonly source: ImportSource;
   readonly preview: Preview;
 }
 
@@ -90,7 +90,7 @@ export function createImportModel(services: Services) {
   };
 
   /** Resolves with the ids of the pictures that were new. */
-  const write = async (source: Source, plan: ImportPlan, wanted: readonly NamedImage[]) => {
+  const write = async (source: ImportSource, plan: ImportPlan, wanted: readonly NamedImage[]) => {
     // A picture takes about as long as twenty cards.
     const share = (20 * wanted.length) / Math.max(1, 20 * wanted.length + plan.texts.length);
     const images = await storeImages(services, source, wanted, begin('Importing', 0, share));

@@ -12,7 +12,7 @@ import { type ChangeKind, type LeftOutKind, type Remark, SPOKEN_TEXT } from '#ca
 import { LARGEST_IMAGE_BYTES } from '#content/card-images.ts';
 import { LONGEST_CARD_CHARACTERS } from '#content/card-limit.ts';
 import { countCards, type ImportPlan, schedulesOf } from '#services/cards/import-plan.ts';
-import type { Source, SourceError } from '#services/cards/import-source.ts';
+import type { ImportSource, SourceError } from '#services/cards/import-source.ts';
 import type { ReadingError } from '#services/cards/source-preview.ts';
 import type { ImageError } from '#services/images/image-service.ts';
 import { backupErrorWords } from '#features/backup/backup-words.ts';
@@ -151,7 +151,7 @@ export function rankOf({ kind, media = [] }: Remark): number {
 
 export function remarkWords(
   { row, kind, detail, media = [], others = 0 }: Remark,
-  source: Source,
+  source: ImportSource,
   large: ReadonlySet<string>,
 ): string {
   const file = source.kind !== 'package' && source.files.length > 1 ? ` of ${row.file}` : '';
@@ -168,7 +168,7 @@ export function remarkWords(
 export function lossWords(
   remarks: readonly Remark[],
   pictures: number,
-  source: Source,
+  source: ImportSource,
   large: ReadonlySet<string>,
 ): string {
   const count = (...kinds: readonly Remark['kind'][]): number =>
@@ -203,7 +203,7 @@ export const shortened = (text: string, length: number): string =>
   text.length > length ? `${text.slice(0, length).replace(/[\ud800-\udbff]$/, '')}…` : text;
 
 /** While the preview awaits the learner's answer, the plan holds the cards that the file may change among the new ones. */
-export function previewWords({ texts, doubt }: ImportPlan, leftOutRows: number, { kind }: Source): string {
+export function previewWords({ texts, doubt }: ImportPlan, leftOutRows: number, { kind }: ImportSource): string {
   const total = texts.reduce((sum, { cards }) => sum + cards, 0);
   const { added, restored, updated, unchanged, kept, deleted } = countCards(texts.filter(({ conflict }) => !conflict));
   const rows =

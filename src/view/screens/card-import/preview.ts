@@ -2,7 +2,7 @@
 import { ok, type Result } from '#base/result.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import { schedulesOf } from '#services/cards/import-plan.ts';
-import type { Source } from '#services/cards/import-source.ts';
+import type { ImportSource } from '#services/cards/import-source.ts';
 import {
   type CardsPreview,
   previewSource,
@@ -28,7 +28,7 @@ export interface Preview extends CardsPreview {
 
 export async function previewOf(
   services: Services,
-  source: Source,
+  source: ImportSource,
   choices: ImportChoices,
   reading: Reading,
 ): Promise<Result<Preview, StorageError | ReadingError>> {

@@ -44,7 +44,7 @@ export function removalOf(removed: Import, list: CardList): Removal {
 }
 
 /** The texts of an import by the file that first brought them. */
-export function partsOf({ keys }: Import, { own }: CardList): readonly Import[] {
+export function importsByFile({ keys }: Import, { own }: CardList): readonly Import[] {
   const parts = new Map<string, Import & { readonly keys: Set<string> }>();
   for (const writing of writingsOf(own).filter(({ key }: WritingRow) => keys.has(key))) {
     const { version = '', text: label = '' } = labelOn(writing) ?? {};

@@ -8,7 +8,7 @@ import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import type { CardChange } from './card-changes.ts';
-import { cardsOf, partsOf, removalOf, splitOf } from './import-changes.ts';
+import { cardsOf, importsByFile, removalOf, splitOf } from './import-changes.ts';
 
 export interface ImportDialogProps {
   readonly chosen: Import;
@@ -49,7 +49,7 @@ const reviewWords = (count: number): string => `you have reviewed ${count === 0 
 const editWords = ({ length }: readonly unknown[]): string => ` and edited ${length === 0 ? 'none' : length}`;
 
 export function SplitDialog({ chosen, list, onApply, onClose }: ImportDialogProps) {
-  const parts = useMemo(() => partsOf(chosen, list), [chosen]);
+  const parts = useMemo(() => importsByFile(chosen, list), [chosen]);
   return (
     <Dialog
       title={`Split “${nameInLabel(chosen.label)}”?`}

@@ -2,7 +2,7 @@
 import { listed } from '#base/listed.ts';
 import type { DesignPage } from '#content/compiled.ts';
 import type { Change } from '#content/design.ts';
-import type { Alternative, Effect, Gain, Setback } from '#design/alternatives.ts';
+import type { Alternative, VerdictEffect, Gain, Setback } from '#design/alternatives.ts';
 import { pairsOnlyIn, singleFaults } from '#design/answers.ts';
 import type { DesignModel, SettingValues, SetUp } from '#design/model.ts';
 import { countOf, easiestFinding } from '#design/risks.ts';
@@ -45,7 +45,7 @@ export function newUnseenLosses({ model, settings }: SetUp, after: SettingValues
 }
 
 /** The first gain in a few words, for the row of an alternative. It also says what is still enough outside the model, and the cost. */
-export function effectLabel(page: DesignPage, effect: Effect): string {
+export function effectLabel(page: DesignPage, effect: VerdictEffect): string {
   const [gain] = effect.gains;
   if (!gain) return '';
   const outside = fittingAssumption(page, effect.settings, gain.question)?.fewestFaults ?? Infinity;
@@ -59,7 +59,7 @@ export function effectLabel(page: DesignPage, effect: Effect): string {
 }
 
 /** "it gets easier to stop writing", or an empty text if the search finds nothing that gets worse. */
-export const costClause = ({ setbacks }: Effect): string =>
+export const costClause = ({ setbacks }: VerdictEffect): string =>
   setbacks.length === 0 ? '' : `it gets easier to ${listed(setbacks.map(({ after }) => after.question.effect))}`;
 
 function gainLabel({ scope, before, after }: Gain): string {
@@ -71,7 +71,7 @@ function gainLabel({ scope, before, after }: Gain): string {
 }
 
 /** What the alternative achieves against the risk of its first gain, in one sentence with the limit of that promise. */
-export function gainWords(page: DesignPage, { gains, settings }: Effect): string {
+export function gainWords(page: DesignPage, { gains, settings }: VerdictEffect): string {
   const [first] = gains;
   if (!first) return '';
   const others = [...new Set(gains.map(({ before }) => before.question))].filter(({ id }) => id !== first.question);
@@ -101,7 +101,7 @@ function gainClause({ scope, before, after }: Gain): string {
 }
 
 /** What comes more easily after the change, according to the search. Empty if nothing does. */
-export const setbackWords = ({ setbacks }: Effect): string =>
+export const setbackWords = ({ setbacks }: VerdictEffect): string =>
   setbacks.length === 0 ? '' : `With this change, ${setbacks.map(setbackClause).join(', and ')}.`;
 
 function setbackClause({ before, after, criticalServers }: Setback): string {

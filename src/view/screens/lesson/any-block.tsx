@@ -6,7 +6,7 @@ import type { ScreenBlock } from '#content/section.ts';
 import { MissingPart } from '#features/page/missing-part.tsx';
 import { ProseBlock } from '#features/reading/prose-block.tsx';
 import { FigurePlayer } from '#figures/player/figure-player.tsx';
-import type { Picked } from '#figures/player/use-picked.ts';
+import type { PickedOption } from '#figures/player/use-picked.ts';
 import { Deferred } from '#ui/layout/deferred.tsx';
 import type { LessonModel } from './lesson-model.ts';
 import styles from './lesson-screen.module.css';
@@ -54,7 +54,7 @@ export function AnyBlock({ block, records, model }: AnyBlockProps) {
 function predictionIn(block: ScreenBlock, model: LessonModel) {
   const { answers, drafts } = model.state.value;
   const answer = answers[block.id];
-  const picked: Picked = [drafts[block.id] ?? null, (option) => model.keepDraft(block, option)];
+  const picked: PickedOption = [drafts[block.id] ?? null, (option) => model.keepDraft(block, option)];
   return {
     answered: answer?.choice || null,
     isSkipped: answer?.isRight === null,

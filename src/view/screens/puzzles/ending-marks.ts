@@ -1,6 +1,6 @@
 import type { ProvenRound } from '#content/compiled.ts';
 import type { FinalBoard } from '#figures/play/final-board.ts';
-import type { Marking } from '#figures/play/marks.ts';
+import type { BoardMarking } from '#figures/play/marks.ts';
 import { tagsOf, tagWords } from '#figures/stage/tags.ts';
 import { isClaimRight, reasonFor } from '#puzzles/judge.ts';
 
@@ -12,7 +12,7 @@ export function endingMarks(
   round: ProvenRound,
   { state, senders }: FinalBoard,
   hides: readonly string[] | undefined,
-): Marking {
+): BoardMarking {
   const { claim, marks = [], causes = [] } = round;
   const meaning = isClaimRight(round) ? 'safe' : 'broken';
   if (meaning === 'broken' || !claim) return { pieces: marks, causes: { pieces: causes, senders }, meaning };

@@ -4,7 +4,7 @@ import type { MovePath } from '#puzzles/play.ts';
 import type { Game } from '#puzzles/game.ts';
 import { liveText, testOf } from '#puzzles/condition.ts';
 import { replayAll } from '#simulator/replay.ts';
-import { pathOf } from '#puzzles/attempt.ts';
+import { solutionPathOf } from '#puzzles/attempt.ts';
 
 export interface ExplainedStep {
   /** The move as a sentence without its full stop. */
@@ -22,7 +22,7 @@ interface ExplainedPaths {
 }
 
 export function explainedPaths(game: Game, round: ProvenRound, ownPath: MovePath): ExplainedPaths {
-  const stored = movesOf(game, round, pathOf(round));
+  const stored = movesOf(game, round, solutionPathOf(round));
   const explained = storedPath(game, round);
   const whys = explained.map(({ why }) => why);
   if (ownPath.length === 0 || ownPath.length > stored.length) return { own: [], stored: explained };
@@ -36,7 +36,7 @@ export function explainedPaths(game: Game, round: ProvenRound, ownPath: MovePath
 }
 
 const storedPath = (game: Game, round: ProvenRound): readonly ExplainedStep[] =>
-  movesOf(game, round, pathOf(round)).map(({ step }) => ({
+  movesOf(game, round, solutionPathOf(round)).map(({ step }) => ({
     ...step,
     why: round.why?.find(({ of }) => of === step.move)?.text,
   }));

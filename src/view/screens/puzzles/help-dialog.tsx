@@ -4,7 +4,7 @@ import { Prose } from '#figures/prose.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
-import { outlookWords, WayBack, type Question } from './outlook.tsx';
+import { outlookWords, WayBack, type OutlookQuestion } from './outlook.tsx';
 import type { StageProps } from './stage-props.ts';
 import styles from './puzzle-screen.module.css';
 import { StartAgain } from './start-again.tsx';
@@ -22,13 +22,13 @@ export function HelpDialog({ isOpen, onClose, onShowMove, ...stage }: HelpDialog
   const { model, roundInPlay, attempt } = stage;
   const { round } = roundInPlay;
   const { answer, isSearching, findPath } = usePathToGoal(stage);
-  const [asked, setAsked] = useState<Question>('reach');
+  const [asked, setAsked] = useState<OutlookQuestion>('reach');
   const hint = () => {
     const next = round.hints[attempt.hints];
     model.apply({ kind: 'readHint' });
     if (next !== undefined) announce(plainText(next));
   };
-  const ask = async (question: Question) => {
+  const ask = async (question: OutlookQuestion) => {
     setAsked(question);
     const outlook = await findPath((found) => outlookWords(stage, found, question));
     if (outlook && ['open', 'lost', 'never'].includes(outlook.kind)) model.apply({ kind: 'useHelp' });

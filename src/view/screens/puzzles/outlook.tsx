@@ -3,10 +3,10 @@ import { counted } from '#base/counted.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { givenMoves } from '#puzzles/attempt.ts';
 import type { StageProps } from './stage-props.ts';
-import type { Outlook } from './use-path-to-goal.ts';
+import type { GoalOutlook } from './use-path-to-goal.ts';
 
 /** What the player has asked: whether the goal is in reach, or for a move. */
-export type Question = 'reach' | 'move';
+export type OutlookQuestion = 'reach' | 'move';
 
 /** Names the move at a position as the board counts: the player’s own moves begin at 1 after those of the opening. */
 function moveName({ roundInPlay, attempt }: StageProps, position: number): string {
@@ -14,7 +14,7 @@ function moveName({ roundInPlay, attempt }: StageProps, position: number): strin
   return position < given ? `move ${position + 1} of the opening` : `move ${position - given + 1}`;
 }
 
-export function outlookWords(stage: StageProps, outlook: Outlook, question: Question): string {
+export function outlookWords(stage: StageProps, outlook: GoalOutlook, question: OutlookQuestion): string {
   switch (outlook.kind) {
     case 'open':
       return `Yes. The shortest way from here takes ${counted(outlook.left, 'more move')}.`;
@@ -38,7 +38,7 @@ export function outlookWords(stage: StageProps, outlook: Outlook, question: Ques
 }
 
 interface WayBackProps extends StageProps {
-  readonly outlook: Outlook | null;
+  readonly outlook: GoalOutlook | null;
   readonly onClose: () => void;
 }
 

@@ -15,7 +15,7 @@ import { hiddenBlank } from '#ui/text/markup.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';
 import { ReferenceLinks } from '#features/reading/reference-links.tsx';
 import page from '#features/page/board-page.module.css';
-import { pathOf, type CurrentAttempt, type RoundInPlay } from '#puzzles/attempt.ts';
+import { solutionPathOf, type CurrentAttempt, type RoundInPlay } from '#puzzles/attempt.ts';
 import { explainedPaths, type ExplainedStep } from './explained-paths.ts';
 import { Fold } from './fold.tsx';
 import { Proof } from './proof.tsx';
@@ -76,7 +76,7 @@ function Replays({
   readonly attempt: CurrentAttempt;
 }) {
   const own = attempt.play.replay;
-  const shortest = useMemo(() => replayAll(game.system, pathOf(round)).replay, [game, round]);
+  const shortest = useMemo(() => replayAll(game.system, solutionPathOf(round)).replay, [game, round]);
   const [isOwn, setOwn] = useState(!attempt.isClaimed);
   if (own.moves.length === 0 && shortest.moves.length === 0) return null;
   const isOther = !attempt.isClaimed && shortest.moves.length < own.moves.length;

@@ -4,7 +4,7 @@ import { isClaimRight } from '#puzzles/judge.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import { outlookWords } from './outlook.tsx';
 import type { StageProps } from './stage-props.ts';
-import { usePathToGoal, type Outlook } from './use-path-to-goal.ts';
+import { usePathToGoal, type GoalOutlook } from './use-path-to-goal.ts';
 
 interface ClaimControls {
   /** The claim that is shown in place of the player’s board. */
@@ -13,7 +13,7 @@ interface ClaimControls {
   readonly isWatching: boolean;
   readonly watch: (isWatching: boolean) => void;
   /** Why no step can be shown from the player’s position after a claim in a possible round. */
-  readonly detour: Outlook | null;
+  readonly detour: GoalOutlook | null;
   /** The button that opens a claim, to which the focus returns. */
   readonly button: { current: HTMLElement | null };
   readonly open: () => void;

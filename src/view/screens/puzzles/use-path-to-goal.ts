@@ -6,11 +6,11 @@ import { MOST_STATES } from '#puzzles/prove.ts';
 import type { PathOutcome } from '#services/simulation/search-service.ts';
 import { useServices } from '#services/services.ts';
 import { announce } from '#ui/layout/live-region.tsx';
-import { pathOf } from '#puzzles/attempt.ts';
+import { solutionPathOf } from '#puzzles/attempt.ts';
 import type { StageProps } from './stage-props.ts';
 
 /** `never`: no position of the round leads to the goal. */
-export type Outlook = PathOutcome | { readonly kind: 'never' };
+export type GoalOutlook = PathOutcome | { readonly kind: 'never' };
 
 /** After this time, the search says that it does not know. */
 const PATIENCE_MS = 2_000;
@@ -19,11 +19,11 @@ const PATIENCE_MS = 2_000;
 export function usePathToGoal({ roundInPlay: { round }, attempt }: StageProps) {
   const { searches } = useServices();
   const { indexes } = attempt.play.replay;
-  const [found, setFound] = useState<{ readonly after: MovePath; readonly outlook: Outlook } | null>(null);
+  const [found, setFound] = useState<{ readonly after: MovePath; readonly outlook: GoalOutlook } | null>(null);
   const [isSearching, setSearching] = useState(false);
   const latest = useRef(indexes);
   latest.current = indexes;
-  const findPath = async (told: (outcome: Outlook) => string): Promise<Outlook | null> => {
+  const findPath = async (told: (outcome: GoalOutlook) => string): Promise<GoalOutlook | null> => {
     const outcome = known() ?? (await search());
     if (latest.current !== indexes) return null;
     setFound({ after: indexes, outlook: outcome });
@@ -31,8 +31,8 @@ export function usePathToGoal({ roundInPlay: { round }, attempt }: StageProps) {
     return outcome;
   };
   /** What has been proven already needs no search. */
-  const known = (): Outlook | null => {
-    const path = pathOf(round);
+  const known = (): GoalOutlook | null => {
+    const path = solutionPathOf(round);
     if (isClaimRight(round)) return { kind: 'never' };
     const isOnPath = indexes.every((index, position) => path[position] === index);
     return isOnPath ? { kind: 'open', next: path[indexes.length] ?? 0, left: path.length - indexes.length } : null;

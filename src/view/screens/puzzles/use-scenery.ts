@@ -2,7 +2,7 @@ import { useMemo } from 'preact/hooks';
 import { sceneryOfGame, type Scenery } from '#figures/stage/scenery.ts';
 import { isClaimRight } from '#puzzles/judge.ts';
 import { nearMissOf } from '#puzzles/start.ts';
-import { pathOf } from '#puzzles/attempt.ts';
+import { solutionPathOf } from '#puzzles/attempt.ts';
 import type { StageProps } from './stage-props.ts';
 
 export const useScenery = ({ model, roundInPlay: { game, round } }: StageProps): Scenery =>
@@ -10,7 +10,7 @@ export const useScenery = ({ model, roundInPlay: { game, round } }: StageProps):
     () =>
       sceneryOfGame(
         game,
-        round.nearMiss && isClaimRight(round) ? nearMissOf(game, round) : pathOf(round),
+        round.nearMiss && isClaimRight(round) ? nearMissOf(game, round) : solutionPathOf(round),
         model.puzzle.hides,
         round.start?.length,
       ),

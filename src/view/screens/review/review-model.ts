@@ -28,7 +28,7 @@ import {
   undoLastStep,
   unloadedReview,
   withoutGradedElsewhere,
-  type ReviewStep,
+  type PendingStep,
 } from './review-state.ts';
 
 /**
@@ -88,7 +88,7 @@ export function createReviewModel(services: Services) {
   };
 
   /** Shows a step at once and writes its events. Resolves with true if they are saved. */
-  const take = async (step: ReviewStep | null) => {
+  const take = async (step: PendingStep | null) => {
     if (!step) return false;
     set(step.state);
     return writeQueue.write(step.events, (written) => {

@@ -63,7 +63,7 @@ export interface ReviewState {
 }
 
 /** A step of the learner. Its state is shown at once, and `stepSaved` follows when its events are in the log. */
-export interface ReviewStep {
+export interface PendingStep {
   readonly state: ReviewState;
   readonly events: readonly EventBody[];
   readonly undosAfter: (written: readonly LogEvent[]) => readonly Undo[];
@@ -127,7 +127,7 @@ export const showAnswer = (state: ReviewState, nowMs: number): ReviewState =>
   openCardOf(state) ? { ...state, isShown: true, answerShownAtMs: nowMs } : state;
 
 /** Returns `null` if the card cannot be graded yet, or if this is the second half of a double tap. */
-export function gradeCard(state: ReviewState, grade: Grade, nowMs: number, now: Instant): ReviewStep | null {
+export function gradeCard(state: ReviewState, grade: Grade, nowMs: number, now: Instant): PendingStep | null {
   const { session, preview, isShown, undos, drill } = state;
   const isAnswered = drill ? drill.card === preview?.card : isShown && !isDoubleTap(state.answerShownAtMs, nowMs);
   if (!preview || !isAnswered || state.isWriting || !openCardOf(state)) return null;
@@ -141,7 +141,7 @@ export function gradeCard(state: ReviewState, grade: Grade, nowMs: number, now: 
 }
 
 /** Takes the open card out of the review until the given study day, or else until the learner brings it back. */
-export function setCardAside(state: ReviewState, nowMs: number, until?: number): ReviewStep | null {
+export function setCardAside(state: ReviewState, nowMs: number, until?: number): PendingStep | null {
   const card = openCardOf(state)?.id;
   if (card === undefined || state.isWriting) return null;
   const buriedUntil = rowInReview(state, card)?.buriedUntil ?? null;
@@ -156,7 +156,7 @@ export function setCardAside(state: ReviewState, nowMs: number, until?: number):
 }
 
 /** Undoes the last step of this review, but never an answer from before it, for example in a lesson. */
-export function undoLastStep(state: ReviewState, nowMs: number): ReviewStep | null {
+export function undoLastStep(state: ReviewState, nowMs: number): PendingStep | null {
   const events = state.undos.at(-1);
   if (!events || state.isWriting) return null;
   const next = askCard(moveOn(state, undoStep(state.session)), nowMs);
@@ -164,7 +164,7 @@ export function undoLastStep(state: ReviewState, nowMs: number): ReviewStep | nu
 }
 
 /** The last screen says when the next card is due, so after the last card the review goes on waiting for the log. */
-export function stepSaved(state: ReviewState, step: ReviewStep, written: readonly LogEvent[]): ReviewState {
+export function stepSaved(state: ReviewState, step: PendingStep, written: readonly LogEvent[]): ReviewState {
   const { session } = step.state;
   return {
     ...state,

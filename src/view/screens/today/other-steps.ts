@@ -1,6 +1,6 @@
 /** Chooses the steps that stand beside the best one. */
 import { extraWords, offerWords, outageWords, practiceWords } from './practice-words.ts';
-import { cardsRing } from './step-picture.tsx';
+import { cardsRing } from './sight-picture.tsx';
 import { courseWords, retryWords, reviewSize } from './step-words.ts';
 import type { StepWords } from './step.ts';
 import type { Day } from './today-model.ts';

@@ -1,10 +1,10 @@
 /** Puts into words what Today offers besides the course and the cards: outages, extra steps, puzzles, drills and questions. */
 import { counted } from '#base/counted.ts';
 import type { ExtraSteps } from '#content/compiled.ts';
-import type { Outage } from '#progress/outages.ts';
+import type { ListedOutage } from '#progress/outages.ts';
 import { EXTRA_ID } from '#progress/played-steps.ts';
 import type { PracticeOffer } from './practice-offer.ts';
-import { questionsRing } from './step-picture.tsx';
+import { questionsRing } from './sight-picture.tsx';
 import type { StepWords } from './step.ts';
 import type { Day } from './today-model.ts';
 
@@ -13,7 +13,7 @@ const offerKinds = { puzzle: 'A puzzle', drill: 'A drill', design: 'Try your des
 
 const hueOf = (module: string, { modules }: Day) => modules.find(({ id }) => id === module)?.hue;
 
-export const outageWords = ({ id, module, title, path }: Outage, day: Day): StepWords => ({
+export const outageWords = ({ id, module, title, path }: ListedOutage, day: Day): StepWords => ({
   hue: hueOf(module, day),
   sight: `incident:${id}`,
   kicker: 'This week’s real outage',

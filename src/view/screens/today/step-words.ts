@@ -13,11 +13,11 @@ import { dateWords, weekdayName } from '#features/words/date-words.ts';
 import { moreDueWords } from '#features/words/more-due.ts';
 import { studyWords } from '#features/memory/study-words.ts';
 import { extraWords, outageWords, practiceWords } from './practice-words.ts';
-import { cardsRing, emblem, questionsRing } from './step-picture.tsx';
-import type { Action, StepWords } from './step.ts';
+import { cardsRing, emblem, questionsRing } from './sight-picture.tsx';
+import type { LabelledPath, StepWords } from './step.ts';
 import type { Day } from './today-model.ts';
 
-export const KEEP_REVIEWING: Action = ['Keep reviewing', '/review/#more'];
+export const KEEP_REVIEWING: LabelledPath = ['Keep reviewing', '/review/#more'];
 
 export function bestWords(day: Day): StepWords {
   const { best } = day.plan;

@@ -1,7 +1,7 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { StepSight } from './step-picture.tsx';
+import type { StepSight } from './sight-picture.tsx';
 
-export type Action = readonly [label: string, path: string];
+export type LabelledPath = readonly [label: string, path: string];
 
 /** A step as Today shows it. A tile leaves out the reason and the label of the action. */
 export interface StepWords {
@@ -12,6 +12,6 @@ export interface StepWords {
   readonly reason?: string;
   /** The step of a begun section at which the learner is, from 0. */
   readonly read?: { readonly at: number; readonly of: number } | undefined;
-  readonly action?: Action | undefined;
-  readonly otherAction?: Action | undefined;
+  readonly action?: LabelledPath | undefined;
+  readonly otherAction?: LabelledPath | undefined;
 }

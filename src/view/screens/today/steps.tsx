@@ -12,7 +12,7 @@ import { dayWords } from '#features/words/date-words.ts';
 import { moreDueWords } from '#features/words/more-due.ts';
 import { otherWords } from './other-steps.ts';
 import styles from './returning.module.css';
-import { StepPicture } from './step-picture.tsx';
+import { SightPicture } from './sight-picture.tsx';
 import { bestWords, KEEP_REVIEWING } from './step-words.ts';
 import type { Day } from './today-model.ts';
 
@@ -27,7 +27,7 @@ export function BestStep({ day, drawings }: StepsProps) {
   return (
     <section class={styles.best} data-hue={hue}>
       <div class={styles.sight} data-drawn={typeof sight === 'string'}>
-        <StepPicture sight={sight} drawings={drawings} />
+        <SightPicture sight={sight} drawings={drawings} />
       </div>
       <div class={styles.words}>
         {kicker && <p class="kicker">{kicker}</p>}
@@ -98,7 +98,7 @@ export function OtherSteps({ day, drawings }: StepsProps) {
         <li key={title}>
           <Tile
             href={href(action?.[1] ?? '/')}
-            picture={<StepPicture sight={sight} drawings={drawings} isSmall />}
+            picture={<SightPicture sight={sight} drawings={drawings} isSmall />}
             {...{ hue, kicker, title }}
           />
         </li>

@@ -1,6 +1,6 @@
 import { changesOf } from '#lab/comparison/changes.ts';
 import { compare, type Comparison } from '#lab/comparison/compare.ts';
-import { totalsOf } from '#lab/comparison/comparison-words.ts';
+import { comparedTotals } from '#lab/comparison/comparison-words.ts';
 import { originalOf } from '#lab/comparison/original.ts';
 import type { LabModel } from '#screens/lab/lab-model.ts';
 import { progressOf } from '#tests/view/screens/lab/open-lab.ts';
@@ -19,6 +19,6 @@ export function again(model: LabModel, name: string, ...joins: readonly string[]
 
 /** The total of this name in the reader's run, and in the changed one. */
 export function total(comparison: Comparison, name: string): readonly (string | undefined)[] {
-  const found = totalsOf(comparison).find((each) => each.name === name);
+  const found = comparedTotals(comparison).find((each) => each.name === name);
   return [found?.own, found?.changed];
 }

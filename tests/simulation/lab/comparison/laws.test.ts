@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { randomFrom } from '#base/random.ts';
 import { changesOf } from '#lab/comparison/changes.ts';
 import { compare } from '#lab/comparison/compare.ts';
-import { entriesOf, findingOf } from '#lab/comparison/comparison-words.ts';
+import { timelineEntries, findingOf } from '#lab/comparison/comparison-words.ts';
 import { originalOf } from '#lab/comparison/original.ts';
 import { createLabRun, nothingYet } from '#lab/lab-run.ts';
 import type { LabSetUp } from '#lab/lab-set-up.ts';
@@ -76,7 +76,7 @@ test.each(protocols)('the changes that %s offers keep the fault, and can be told
     ).toEqual([run.now()]);
     expect(comparison.changed.end.nodes[0]?.status, change.name).toBe('down');
     expect(comparison.span[0], change.name).toBeLessThan(comparison.span[1]);
-    const words = [findingOf(comparison).sentence, ...entriesOf(comparison, 'changed').map(({ text }) => text)];
+    const words = [findingOf(comparison).sentence, ...timelineEntries(comparison, 'changed').map(({ text }) => text)];
     expect(words.join(' '), change.name).toMatch(/ crashes/);
     expect(words.join(' '), change.name).not.toMatch(/undefined|NaN|“”|, [.;]/);
   }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { assessmentOf, refusalOf } from '#lab/assessment.ts';
 import { changesOf } from '#lab/comparison/changes.ts';
 import { compare, type Comparison } from '#lab/comparison/compare.ts';
-import { findingOf, totalsOf } from '#lab/comparison/comparison-words.ts';
+import { findingOf, comparedTotals } from '#lab/comparison/comparison-words.ts';
 import { originalOf } from '#lab/comparison/original.ts';
 import { warningOf } from '#lab/comparison/warning.ts';
 import { createLabRun } from '#lab/lab-run.ts';
@@ -75,7 +75,7 @@ test.each(protocols)(
         }
         expect(warning?.label, where).toBe(isUnsafe(entry, settings) ? 'Still unsafe' : 'Unsafe');
         expect(warning?.unsafe, where).toBe(comparison.setUp);
-        expect(totalsOf(comparison)[0], where).toMatchObject({ name: 'Known to be unsafe', changed: 'yes' });
+        expect(comparedTotals(comparison)[0], where).toMatchObject({ name: 'Known to be unsafe', changed: 'yes' });
         // The screen searches for the run of a broken rule, which the tests of the verdicts try for every rule.
         if (changed.broken !== undefined || shown.has(JSON.stringify(changed))) continue;
         shown.add(JSON.stringify(changed));

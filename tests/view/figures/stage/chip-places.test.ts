@@ -4,7 +4,7 @@ import { seatsIn } from '#figures/stage/board-layout.ts';
 import { placeChips, type ChipPlan } from '#figures/stage/chip-places.ts';
 import { chipsOf } from '#figures/stage/chips.ts';
 import { machineRows, machinesIn } from '#figures/stage/machine-rows.ts';
-import { overlap, TARGET, targetOf, type Box } from '#figures/stage/places.ts';
+import { overlap, TARGET, targetOf, type StageBox } from '#figures/stage/places.ts';
 import { FOLD } from '#figures/stage/use-controls.ts';
 import type { BoardMessage, BoardNode, BoardState } from '#simulator/board.ts';
 
@@ -82,7 +82,7 @@ test('no chip covers a node, another chip or an inbox of the selected chip, and 
     fc.property(plans, (plan) => {
       const places = placeChips(plan);
       const selected = plan.chips.find(({ key }) => key === plan.selected)!;
-      const inboxes = selected.messages.map(({ to }): Box => [plan.seats[to]!.inbox, [TARGET, TARGET]]);
+      const inboxes = selected.messages.map(({ to }): StageBox => [plan.seats[to]!.inbox, [TARGET, TARGET]]);
       const boxes = [...plan.seats.map(({ place }) => targetOf(place)), ...inboxes, ...places.values()];
       expect(boxes.filter((box, index) => boxes.slice(0, index).some((other) => overlap(box, other)))).toEqual([]);
       expect(places.has(selected.key)).toBe(true);

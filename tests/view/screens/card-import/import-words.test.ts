@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Remark } from '#card-files/remark.ts';
 import { lossWords, rankOf } from '#screens/card-import/import-words.ts';
-import type { Source } from '#services/cards/import-source.ts';
+import type { ImportSource } from '#services/cards/import-source.ts';
 
 const remarkOf = (kind: Remark['kind'], media: string[] = []): Remark => ({
   row: { number: 1, line: 0, cells: [] },
@@ -19,7 +19,7 @@ test('missing pictures and lost words come before colours and scripts, in the su
   ];
   const found = worstFirst.toReversed();
   expect(found.toSorted((one, other) => rankOf(one) - rankOf(other))).toEqual(worstFirst);
-  expect(lossWords(found, 0, { kind: 'package' } as Source, new Set())).toMatch(
+  expect(lossWords(found, 0, { kind: 'package' } as ImportSource, new Set())).toMatch(
     /^1 note has a picture that is missing.* words that do not.* sound.* colours.* scripts/,
   );
 });

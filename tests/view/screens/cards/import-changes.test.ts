@@ -1,7 +1,7 @@
 /** The rows of imports, also of those that older releases have only left a label of. */
 import { expect, test } from 'vitest';
 import { textsWritten } from '#progress/writing-edits.ts';
-import { cardsOf, partsOf, removalOf, splitOf } from '#screens/cards/import-changes.ts';
+import { cardsOf, importsByFile, removalOf, splitOf } from '#screens/cards/import-changes.ts';
 import { readCardList } from '#services/cards/card-list.ts';
 import { readEditedKeys } from '#services/cards/edited-texts.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -38,7 +38,7 @@ test('old labels with one file name are one row that can be split, and each past
   expect(rows).toEqual(['README.md, 2026-03-04 09:30: 3', ...pastes]);
   expect(list.imports.map(({ isJoined }) => isJoined)).toEqual([true, false, false]);
 
-  const split = splitOf(list.imports[0]!, partsOf(list.imports[0]!, list));
+  const split = splitOf(list.imports[0]!, importsByFile(list.imports[0]!, list));
   await write(services, split.events('split'));
   expect((await rowsOf(services)).rows).toEqual([
     'README.md, 2026-03-04 09:30: 1',

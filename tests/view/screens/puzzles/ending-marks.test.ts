@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import { claimBoard } from '#figures/play/claim-board.ts';
 import { finalBoard } from '#figures/play/final-board.ts';
-import { marksOn, type Marking } from '#figures/play/marks.ts';
+import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
 import { tagsOf, tagWords } from '#figures/stage/tags.ts';
 import { targetsOn } from '#figures/stage/target-words.ts';
-import { pathOf } from '#puzzles/attempt.ts';
+import { solutionPathOf } from '#puzzles/attempt.ts';
 import { isClaimRight, reasonFor } from '#puzzles/judge.ts';
 import { nearMissOf } from '#puzzles/start.ts';
 import { endingMarks } from '#screens/puzzles/ending-marks.ts';
@@ -19,7 +19,7 @@ const rounds = (puzzles as readonly ProvenPuzzle[]).flatMap(({ id, hides, rounds
 );
 const named = (name: string) => rounds.find((each) => each.name === name)!;
 
-const markedOn = ({ nodes }: BoardState, marking: Marking): readonly string[] =>
+const markedOn = ({ nodes }: BoardState, marking: BoardMarking): readonly string[] =>
   nodes.flatMap((node, self) =>
     tagsOf(node, undefined, [], marksOn(self, marking)).flatMap((tag) =>
       tag.isMarked ? (tagWords(node.name, tag) ?? []) : [],
@@ -28,7 +28,7 @@ const markedOn = ({ nodes }: BoardState, marking: Marking): readonly string[] =>
 
 function markedAtEnd(round: ProvenRound, hides: ProvenPuzzle['hides']): readonly string[] {
   const game = gameOf(round);
-  const { replay } = replayAll(game.system, isClaimRight(round) ? nearMissOf(game, round) : pathOf(round));
+  const { replay } = replayAll(game.system, isClaimRight(round) ? nearMissOf(game, round) : solutionPathOf(round));
   const board = finalBoard(game, replay, round.evidence);
   return markedOn(board.state, endingMarks(round, board, hides));
 }
@@ -100,7 +100,7 @@ describe('a round that can be solved', () => {
 test('a candidate of a split vote shows that it has voted for itself', () => {
   const { round } = named('three-terms-for-nothing/dice-and-network');
   const game = gameOf(round);
-  const { state } = finalBoard(game, replayAll(game.system, pathOf(round)).replay);
+  const { state } = finalBoard(game, replayAll(game.system, solutionPathOf(round)).replay);
   expect(targetsOn(state, []).filter((words) => words.includes('voted for'))).toEqual([
     'A: voted for A',
     'B: voted for B',

@@ -5,7 +5,7 @@ import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import type { Reason } from '#content/puzzle.ts';
 import { claimBoard } from '#figures/play/claim-board.ts';
 import { targetsOn } from '#figures/stage/target-words.ts';
-import { applyAction, beginAttempt, helpIn, pathOf, type Action, type RoundInPlay } from '#puzzles/attempt.ts';
+import { applyAction, beginAttempt, helpIn, solutionPathOf, type Action, type RoundInPlay } from '#puzzles/attempt.ts';
 import { isClaimRight, isClean, reasonFor } from '#puzzles/judge.ts';
 import { sharedText, shareRun } from '#puzzles/share-link.ts';
 import { startOf } from '#puzzles/start.ts';
@@ -45,7 +45,7 @@ describe.each(chosen)('%s', (_, puzzle, round) => {
   const opening: readonly Action[] = round.claim ? [{ kind: 'openClaim' }] : [];
   const solution: readonly Action[] = isClaimRight(round)
     ? [...opening, { kind: 'claim', reason: answers.find(({ why }) => why === undefined) }]
-    : [{ kind: 'follow', path: pathOf(round) }];
+    : [{ kind: 'follow', path: solutionPathOf(round) }];
   const mistakes: readonly (readonly Action[])[] = [
     ...(round.claim && !isClaimRight(round) ? [opening] : []),
     ...answers.flatMap((reason): Action[][] =>

@@ -11,7 +11,7 @@ import {
   stepSaved,
   undoLastStep,
   unloadedReview,
-  type ReviewStep,
+  type PendingStep,
 } from '#screens/review/review-state.ts';
 import { previewGrades } from '#services/study/grading.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';
@@ -31,7 +31,7 @@ const begun = (change = {}) => ({
   ...beginReview(unloadedReview, { queue, own: new Map(), drills: [], ...change }, 0),
   preview,
 });
-const saved = (step: ReviewStep | null) => stepSaved(step!.state, step!, []);
+const saved = (step: PendingStep | null) => stepSaved(step!.state, step!, []);
 
 test('a card is graded only after its answer has been shown long enough to be read', () => {
   const shown = showAnswer(begun(), 1000);

@@ -2,7 +2,7 @@ import { useMemo, useState } from 'preact/hooks';
 import { changesOf, type Change } from '#lab/comparison/changes.ts';
 import { compare, type Comparison } from '#lab/comparison/compare.ts';
 import { findingOf, runNames } from '#lab/comparison/comparison-words.ts';
-import { originalOf, sidesOf } from '#lab/comparison/original.ts';
+import { originalOf, nodeGroupsOf } from '#lab/comparison/original.ts';
 import type { Side } from '#lab/comparison/parting.ts';
 import { firstFaultOf, type Mark } from '#lab/comparison/timeline.ts';
 import type { LabSetUp } from '#lab/lab-set-up.ts';
@@ -39,7 +39,7 @@ export function AgainDialog({ model, started, onClose }: AgainDialogProps) {
 
   const choose = (change: Change, joins: readonly number[]): void => {
     const isComplete = joins.length === change.added.length;
-    if (!isComplete && sidesOf(original).length > 1) return setPending({ change, joins });
+    if (!isComplete && nodeGroupsOf(original).length > 1) return setPending({ change, joins });
     setPending(null);
     setShown(compare(original, change, isComplete ? joins : change.added.map(() => 0)));
   };

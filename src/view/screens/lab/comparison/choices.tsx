@@ -2,7 +2,7 @@
 import { useId } from 'preact/hooks';
 import type { Change } from '#lab/comparison/changes.ts';
 import { nodesText } from '#lab/comparison/comparison-words.ts';
-import { sidesOf, type Original } from '#lab/comparison/original.ts';
+import { nodeGroupsOf, type Original } from '#lab/comparison/original.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
@@ -64,7 +64,7 @@ export function SideQuestion({ original, newcomer, onChoose }: SideQuestionProps
         <b>Which side does {newcomer} join?</b> It loses and regains the same links as the nodes on that side.
       </p>
       <div class={styles.choices}>
-        {sidesOf(original).map((side) => (
+        {nodeGroupsOf(original).map((side) => (
           <Button key={`${newcomer} ${side[0]}`} onClick={() => onChoose(side[0] ?? 0)}>
             {newcomer} joins {nodesText(original.setUp, side)}
           </Button>

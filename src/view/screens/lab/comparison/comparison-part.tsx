@@ -2,7 +2,7 @@ import { useMemo } from 'preact/hooks';
 import { CopyLink } from '#features/page/copy-link.tsx';
 import type { Comparison } from '#lab/comparison/compare.ts';
 import { comparisonSettings } from '#lab/comparison/comparison-link.ts';
-import { caveatsOf, entriesOf, findingOf, runNames, totalsOf } from '#lab/comparison/comparison-words.ts';
+import { caveatsOf, timelineEntries, findingOf, runNames, comparedTotals } from '#lab/comparison/comparison-words.ts';
 import type { Side } from '#lab/comparison/parting.ts';
 import type { Mark } from '#lab/comparison/timeline.ts';
 import { warningOf } from '#lab/comparison/warning.ts';
@@ -27,7 +27,7 @@ interface ComparisonPartProps {
 export function ComparisonPart({ comparison, onOpen, onBreakingRun }: ComparisonPartProps) {
   const { sentence, cause, mark, side } = findingOf(comparison);
   const entries = useMemo(
-    () => ({ own: entriesOf(comparison, 'own'), changed: entriesOf(comparison, 'changed') }),
+    () => ({ own: timelineEntries(comparison, 'own'), changed: timelineEntries(comparison, 'changed') }),
     [comparison],
   );
   const makeLink = (): string => new URL(labHref(linkText(comparisonSettings(comparison))), siteOrigin()).href;
@@ -97,7 +97,7 @@ function Headline({ comparison, sentence, onBreakingRun }: HeadlineProps) {
 }
 
 function Totals({ comparison }: { readonly comparison: Comparison }) {
-  const totals = totalsOf(comparison);
+  const totals = comparedTotals(comparison);
   if (totals.length === 0) return null;
   return (
     <table class={css.totals}>

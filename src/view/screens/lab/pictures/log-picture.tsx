@@ -3,7 +3,7 @@ import type { Moment } from '#lab/moment.ts';
 import { logGridAt, type LogRow } from '#lab/pictures/log-grid.ts';
 import type { Cell } from '#simulator/node-summary.ts';
 import { useIsWide } from '#ui/layout/use-media.ts';
-import { LogEntry, UNSURE, type EntryState } from '#figures/stage/log-entry.tsx';
+import { LogEntryCell, UNSURE, type EntryState } from '#figures/stage/log-entry.tsx';
 import css from './pictures.module.css';
 
 /** A row for each server and a column for each index. Below the logs stand the entries that they have lost, struck out. */
@@ -34,7 +34,7 @@ export function LogPicture({ moment }: { readonly moment: Moment }) {
         data-match={!isStruck && columns[place] === match}
       >
         {cell && (
-          <LogEntry
+          <LogEntryCell
             key={`${cell.text} ${cell.tag}`}
             cell={cell}
             state={isStruck ? 'overwritten' : stateOf(cell, hasTerms)}

@@ -3,7 +3,7 @@ import type { Point } from '#content/drawing.ts';
 import { kindOf, type ShownKind } from '#lab/guides/guide.ts';
 import { flightsAt, type Flight, type Moment } from '#lab/moment.ts';
 import { boxesOf, type NodeLook } from './node-look.ts';
-import { along, overlap, type Box, type Place, type Room } from '#figures/stage/places.ts';
+import { along, overlap, type StageBox, type Place, type StageRoom } from '#figures/stage/places.ts';
 
 export interface DrawnMessage {
   readonly key: string;
@@ -27,7 +27,7 @@ export const pillSize = (label: string): Point => [31 + 6 * label.length, 20];
 export function messagesAt(
   moment: Moment,
   looks: readonly NodeLook[],
-  room: Room,
+  room: StageRoom,
   showsAnyArrival: boolean,
 ): readonly DrawnMessage[] {
   const { setUp, run, cursor } = moment;
@@ -36,7 +36,7 @@ export function messagesAt(
   const taken = looks.flatMap(boxesOf);
   const said = new Set<string>();
   const drawn: DrawnMessage[] = [];
-  const isFree = (box: Box): boolean =>
+  const isFree = (box: StageBox): boolean =>
     Math.abs(box[0][0] - room.width / 2) < (room.width - box[1][0]) / 2 + 10 &&
     !taken.some((other) => overlap(other, box));
   const add = ({ packet, kind, way }: Flight, state: DrawnMessage['state']): void => {

@@ -1,7 +1,7 @@
 /** The cluster as nodes on a ring, each of which is a button. */
 import { useRef } from 'preact/hooks';
 import { Stage } from '#figures/stage/stage.tsx';
-import { useRoom } from '#figures/stage/use-room.ts';
+import { useStageRoom } from '#figures/stage/use-stage-room.ts';
 import type { Moment } from '#lab/moment.ts';
 import { momentText } from '#lab/words.ts';
 import { canvas } from '#ui/drawing/canvas.ts';
@@ -22,7 +22,7 @@ interface LabStageProps {
 
 export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
   const frame = useRef<HTMLDivElement>(null);
-  const room = useRoom(frame);
+  const room = useStageRoom(frame);
   const { setUp, world } = moment;
   const looks = looksAt(moment, room);
   const { time, move } = momentText(moment);

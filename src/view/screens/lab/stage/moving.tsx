@@ -6,13 +6,13 @@ import { useMovingMoment } from '../use-frames.ts';
 import { messagesAt, pillSize, type DrawnMessage } from './drawn-messages.ts';
 import { MessageShape } from './message-shape.tsx';
 import type { NodeLook } from './node-look.ts';
-import { along, degreesOf, outline, RIM, wirePath, type Room } from '#figures/stage/places.ts';
+import { along, degreesOf, outline, RIM, wirePath, type StageRoom } from '#figures/stage/places.ts';
 import css from './lab-stage.module.css';
 
 interface MovingProps {
   readonly model: LabModel;
   readonly looks: readonly NodeLook[];
-  readonly room: Room;
+  readonly room: StageRoom;
   readonly onMessage: (key: string) => void;
 }
 

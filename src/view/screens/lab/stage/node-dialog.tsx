@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks';
+import { listed } from '#base/listed.ts';
 import { roleOf, standingOf, summaryOf } from '#lab/guides/guide.ts';
 import { linkMove, nodeMoves, splitting, type LabMove } from '#lab/lab-moves.ts';
 import { countdownAt, type Moment } from '#lab/moment.ts';
-import { listed } from '#lab/narration/lab-event.ts';
 import { holdingsText, timeText } from '#lab/words.ts';
 import { isCut } from '#simulator/world.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -67,7 +67,7 @@ function Split({ moment: { setUp, world }, node, onMove }: Omit<NodeDialogProps,
   const { names, order } = setUp;
   const [side, setSide] = useState<readonly number[]>([node]);
   const moves = splitting(setUp, world, side);
-  const verb = `Split ${listed(side.map((each) => names[each]))} from the rest`;
+  const verb = `Split ${listed(side.map((each) => names[each] ?? ''))} from the rest`;
   const flip = (other: number) => setSide(order.filter((each) => side.includes(each) !== (each === other)));
   return (
     <>

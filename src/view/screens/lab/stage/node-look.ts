@@ -4,18 +4,18 @@ import { roleOf, standingOf, summaryOf } from '#lab/guides/guide.ts';
 import type { Moment } from '#lab/moment.ts';
 import { isCut } from '#simulator/world.ts';
 import { hueOfTerm } from '#figures/stage/hues.ts';
-import { halfOf, RIM, type Box, type Place, type Room } from '#figures/stage/places.ts';
+import { halfOf, RIM, type StageBox, type Place, type StageRoom } from '#figures/stage/places.ts';
 import type { StageNode } from '#figures/stage/stage.tsx';
 import { placesIn } from './ring.ts';
 
 export interface NodeLook extends StageNode {
   readonly node: number;
-  readonly caption: { readonly text: string; readonly box: Box } | null;
+  readonly caption: { readonly text: string; readonly box: StageBox } | null;
   readonly says: string;
 }
 
 /** In the order of the nodes' numbers. */
-export function looksAt(moment: Moment, room: Room): readonly NodeLook[] {
+export function looksAt(moment: Moment, room: StageRoom): readonly NodeLook[] {
   const { setUp, world } = moment;
   const { config, names, clients, order } = setUp;
   const labels = names.map((name, node) =>
@@ -64,7 +64,7 @@ function subjectOf({ run, cursor }: Moment): number | undefined {
 /** The words stand on the outer side of the ring, and never beyond the edge. Above a node, they share a line with its crown. */
 function around(
   { at: [x, y] }: Place,
-  room: Room,
+  room: StageRoom,
   text: string | null,
   hasCrown: boolean,
 ): Pick<NodeLook, 'caption' | 'crown'> {
@@ -90,7 +90,7 @@ function around(
 }
 
 /** What a message's label must not cover. */
-export const boxesOf = ({ place: { at, half }, caption, crown }: NodeLook): readonly Box[] => [
+export const boxesOf = ({ place: { at, half }, caption, crown }: NodeLook): readonly StageBox[] => [
   [at, [2 * (RIM + half) - 3, 2 * RIM - 3]],
   ...(caption ? [caption.box] : []),
   ...(crown ? [[crown, [18, 12]] as const] : []),

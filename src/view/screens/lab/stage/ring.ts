@@ -1,12 +1,12 @@
 /** Where the lab puts the nodes of a cluster. All numbers are pixels. */
-import { RIM, type Place, type Room } from '#figures/stage/places.ts';
+import { RIM, type Place, type StageRoom } from '#figures/stage/places.ts';
 
 /**
  * By node. All stand on one ring, so that no wire passes through a node, and the upper corners stay free. The clients are
  * on the left.
  */
 export function placesIn(
-  { width, height }: Room,
+  { width, height }: StageRoom,
   order: readonly number[],
   clients: readonly number[],
   halves: readonly number[],

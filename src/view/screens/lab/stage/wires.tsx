@@ -1,5 +1,5 @@
 /** Which wires the lab draws, and the islands of nodes that are split from the rest. */
-import { distinctLinks, type Link, type Place, type Room } from '#figures/stage/places.ts';
+import { distinctLinks, type Link, type Place, type StageRoom } from '#figures/stage/places.ts';
 import { islandsOf } from '#lab/cut-links.ts';
 import { summaryOf } from '#lab/guides/guide.ts';
 import type { Moment } from '#lab/moment.ts';
@@ -10,7 +10,7 @@ import type { NodeLook } from './node-look.ts';
 interface IslandsProps {
   readonly moment: Moment;
   readonly looks: readonly NodeLook[];
-  readonly room: Room;
+  readonly room: StageRoom;
 }
 
 /** So many moves after its last message, the wire of a small cluster is still drawn. */
@@ -63,7 +63,7 @@ function wiresInUse({ setUp, world, run, cursor }: Moment): readonly Link[] {
 }
 
 /** Neighbours on the ring are joined directly, and others through the middle, so that the island covers nobody else. */
-function islandPath(places: readonly Place[], looks: readonly NodeLook[], { width, height }: Room): string {
+function islandPath(places: readonly Place[], looks: readonly NodeLook[], { width, height }: StageRoom): string {
   const angle = ({ at: [x, y] }: Place): number => Math.atan2(y - height / 2, x - width / 2);
   const ring = looks.map(({ place }) => place).toSorted((one, other) => angle(one) - angle(other));
   const next = (place: Place): Place => ring[(ring.indexOf(place) + 1) % ring.length] as Place;

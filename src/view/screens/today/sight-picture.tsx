@@ -7,14 +7,14 @@ import type { Day } from './today-model.ts';
 /** A ring that is computed from the day, or the name of one of the course's drawings. */
 export type StepSight = RingProps | string;
 
-interface StepPictureProps {
+interface SightPictureProps {
   readonly sight: StepSight;
   /** `null` until they have been loaded, because the day does not wait for them. */
   readonly drawings: Drawings | null;
   readonly isSmall?: boolean;
 }
 
-export function StepPicture({ sight, drawings, isSmall }: StepPictureProps) {
+export function SightPicture({ sight, drawings, isSmall }: SightPictureProps) {
   if (typeof sight === 'string') return drawings && <Picture drawing={drawings[sight]} isDecorative />;
   const { nodes, centre } = sight;
   return <Ring nodes={nodes} centre={isSmall && centre && 'count' in centre ? { count: centre.count } : centre} />;
