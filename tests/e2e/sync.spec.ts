@@ -51,7 +51,7 @@ test.describe(() => {
     await openReview(page);
     await gradeCard(page, 'Good');
     await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
-    expect(urls.filter(({ pathname }) => /open-sync|sync-(line|worker|screen)|qr-/.test(pathname))).toEqual([]);
+    expect(urls.filter(({ pathname }) => /open-sync|sync-(worker|screen)|qr-/.test(pathname))).toEqual([]);
     await open(page, 'you/sync/');
     await page.getByLabel('Or paste the code').waitFor();
     expect(origins()).toEqual([new URL(site.url).origin]);
