@@ -1,15 +1,16 @@
 /**
  * Rebuilds all rows from the log after an update has changed how they are made. The log is read in slices and, where
- * possible, replayed off the main thread. Then the new rows replace the old ones in one transaction.
+ * possible, replayed off the main thread. Then one transaction writes the rows that have changed, which are usually few.
  */
 import { assert } from '#base/assert.ts';
 import type { LogEvent } from '#progress/event.ts';
 import { correctionsIn, tickAfter } from '#progress/order.ts';
 import { projectionVersion } from '#progress/projection-version.ts';
 import { type Replayed, replayInSlices } from '#progress/replay.ts';
+import type { Subject } from '#progress/rows.ts';
 import { loadMemoryModel } from './memory-model.ts';
 import type { DatabaseDependencies } from './database.ts';
-import type { Connection } from './schema.ts';
+import type { Connection, StoredRow } from './schema.ts';
 import type { LogBatch } from './log-batches.ts';
 import { packBatch } from './packing.ts';
 import { storedRow } from './projecting.ts';
@@ -39,10 +40,12 @@ export async function rebuild(connection: Connection, options: RebuildOptions): 
     const { events, reindexed } = await readLog(connection, (fraction) => onProgress(fraction * READING_ENDS_AT));
     const onReplayProgress = (fraction: number): void =>
       onProgress(READING_ENDS_AT + fraction * (REPLAY_ENDS_AT - READING_ENDS_AT));
+    // The old rows are read while the worker replays.
+    const old = readRows(connection);
     const rows =
       (await options.replayInWorker?.(events, onReplayProgress)) ??
       (await replayOnThisThread(events, options, onReplayProgress));
-    if (await replaceRows(connection, rows, reindexed, events)) break;
+    if (await replaceRows(connection, await old, rows, reindexed, events)) break;
   }
   onProgress(1);
 }
@@ -71,6 +74,14 @@ async function readLog(
   }
 }
 
+/** Resolves with `null` if a row is unreadable. Nothing but a rebuild writes to the rows of an older version. */
+function readRows(connection: Connection): Promise<ReadonlyMap<Subject, StoredRow> | null> {
+  return connection
+    .getAll('rows')
+    .then((rows) => new Map(rows.map((stored) => [stored.subject, stored])))
+    .catch(() => null);
+}
+
 async function replayOnThisThread(
   events: readonly LogEvent[],
   { setTimer }: Pick<DatabaseDependencies, 'setTimer'>,
@@ -88,11 +99,16 @@ async function replayOnThisThread(
 /** Resolves with false if the log has changed since it was read, so that it has to be read again. */
 function replaceRows(
   connection: Connection,
+  old: ReadonlyMap<Subject, StoredRow> | null,
   rebuilt: Replayed,
   reindexed: readonly LogBatch[],
   eventsRead: readonly LogEvent[],
 ): Promise<boolean> {
   const nextTick = tickAfter(eventsRead, correctionsIn(eventsRead));
+  const gone = [...(old?.keys() ?? [])].filter((subject) => !rebuilt.has(subject));
+  const changed = Array.from(rebuilt, ([subject, row]) => storedRow(subject, row)).filter(
+    (stored) => !isSameValue(stored, old?.get(stored.subject)),
+  );
   return inWriteTransaction(connection, async (transaction) => {
     const meta = transaction.objectStore('meta');
     const head = await meta.get('head');
@@ -102,10 +118,24 @@ function replaceRows(
     if (head.events !== eventsRead.length) return false;
     const rows = transaction.objectStore('rows');
     const log = transaction.objectStore('log');
-    await rows.clear();
-    await requestEach(rebuilt, ([subject, row]) => rows.put(storedRow(subject, row)));
+    if (old === null) await rows.clear();
+    await requestEach(gone, (subject) => rows.delete(subject));
+    await requestEach(changed, (stored) => rows.put(stored));
     await requestEach(reindexed, (batch) => log.put(batch));
     await meta.put({ ...head, nextTick, projection: projectionVersion }, 'head');
     return true;
   });
+}
+
+/** Unlike in JSON, the order of keys counts. Objects of a kind that no row holds, such as dates, always differ. */
+function isSameValue(one: unknown, other: unknown): boolean {
+  if (typeof one !== 'object' || typeof other !== 'object' || !one || !other) return Object.is(one, other);
+  const prototype: unknown = Object.getPrototypeOf(one);
+  if (prototype !== Object.getPrototypeOf(other)) return false;
+  if (one instanceof Map || one instanceof Set) return isSameValue([...one], [...(other as Iterable<unknown>)]);
+  if (Array.isArray(one) ? one.length !== (other as unknown[]).length : prototype !== Object.prototype) return false;
+  const [keys, otherKeys] = [Object.keys(one), Object.keys(other)];
+  const isSameAt = (key: string, index: number): boolean =>
+    key === otherKeys[index] && isSameValue(Reflect.get(one, key), Reflect.get(other, key));
+  return keys.length === otherKeys.length && keys.every(isSameAt);
 }

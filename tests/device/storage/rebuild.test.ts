@@ -1,14 +1,17 @@
-import { beforeEach, expect, test } from 'vitest';
+import { openDB } from 'idb';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { EventBody, LogEvent } from '#progress/event.ts';
 import { replay } from '#progress/replay.ts';
+import type { Rows, Subject } from '#progress/rows.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
+import { storedRow } from '#storage/projecting.ts';
 import { eventAfter, gradeOf } from '#tests/support/histories.ts';
+import { watchRowWrites } from '#tests/support/row-writes.ts';
 import { freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';
-import { createShipped, shippedSchemas } from './shipped-schemas.ts';
+import { createShipped, type ShippedSchema, shippedSchemas } from './shipped-schemas.ts';
 
 const at = Date.UTC(2026, 2, 1, 12);
-const schema = shippedSchemas.at(-1);
-if (schema === undefined) throw new Error('no schema ever shipped');
+const schema = shippedSchemas.at(-1) as ShippedSchema;
 
 /** A log with one grade for each card, five seconds apart. */
 function gradedLog(cards: number): LogEvent[] {
@@ -37,6 +40,7 @@ function write(change: (log: IDBObjectStore, meta: IDBObjectStore) => void): Pro
 }
 
 beforeEach(freshBrowser);
+afterEach(() => void vi.restoreAllMocks());
 
 test('rows of an older version are rebuilt before anything is read, with progress reported up to the end', async () => {
   const log = gradedLog(12_000);
@@ -103,4 +107,73 @@ test('two tabs that rebuild at the same time end with the same rows', async () =
   const [rows, otherRows] = await Promise.all([valueOf(one.rows('card')), valueOf(other.rows('card'))]);
   expect(rows).toHaveLength(50);
   expect(otherRows).toEqual(rows);
+});
+
+/** Opens a database that has these records in `rows`, with a replay that gives `rebuilt`. */
+async function updated(stored: readonly object[], rebuilt: ReadonlyMap<Subject, unknown>) {
+  await createShipped(schema, 'progress', []);
+  const before = await openDB('progress');
+  for (const record of stored) await before.put('rows', record);
+  before.close();
+  const writes = watchRowWrites();
+  const rows = rebuilt as ReadonlyMap<Subject, Rows['card']>;
+  await valueOf(openStore({ replayInWorker: async () => rows }).summary());
+  const records = await (await openDB('progress')).getAll('rows');
+  expect(new Set(records)).toEqual(new Set(Array.from(rows, ([subject, row]) => storedRow(subject, row))));
+  return writes.toSorted();
+}
+
+test('an update writes only the rows that have changed, and deletes those that are gone', async () => {
+  const rebuilt = replay(gradedLog(50), fsrs);
+  const changes: Record<string, object> = { 'card:card-1': { row: null }, 'card:card-2': { due: [1, 0] } };
+  const stored = Array.from(rebuilt, ([subject, row]) => ({ ...storedRow(subject, row), ...changes[subject] }));
+  const writes = await updated(
+    [...stored.filter(({ subject }) => subject !== 'card:card-3'), { subject: 'card:gone' }],
+    rebuilt,
+  );
+  expect(writes).toEqual(['card:card-1', 'card:card-2', 'card:card-3', 'card:gone']);
+});
+
+test('an update tells rows apart by all that the browser stores of them', async () => {
+  const unequal = [
+    [new Map([['a', 1]]), new Map([['a', 2]])],
+    [new Set('ab'), new Set('ba')],
+    [new Set(), new Map()],
+    [new Date(1), new Date(2)],
+    [Uint8Array.of(1).buffer, Uint8Array.of(2).buffer],
+    [Uint8Array.of(1), [1]],
+    [{ a: undefined }, {}],
+    [{ a: undefined }, { b: undefined }],
+    [
+      { a: 1, b: 1 },
+      { b: 1, a: 1 },
+    ],
+    [new Array(2), []],
+    [Number.NaN, null],
+  ];
+  const same = { days: new Map([['a', [Number.NaN]]]), away: new Set('a'), none: undefined };
+  const rows = [...unequal, [same, same]].map(([old, row], index) => ({
+    subject: `day:${index + 10}` as const,
+    old,
+    row,
+  }));
+  const writes = await updated(
+    rows.map(({ subject, old }) => ({ subject, row: old })),
+    new Map(rows.map(({ subject, row }) => [subject, row])),
+  );
+  expect(writes).toEqual(rows.slice(0, -1).map(({ subject }) => subject));
+});
+
+test('if the old rows cannot be read, an update replaces them all', async () => {
+  // oxlint-disable-next-line typescript/unbound-method -- it is applied to its object below
+  const { getAll } = IDBObjectStore.prototype;
+  let isDamaged = true;
+  vi.spyOn(IDBObjectStore.prototype, 'getAll').mockImplementation(function (this: IDBObjectStore, ...asked) {
+    if (this.name !== 'rows' || !isDamaged) return getAll.apply(this, asked);
+    isDamaged = false;
+    throw new DOMException('Failed to read large IndexedDB value', 'NotReadableError');
+  });
+  const rebuilt = replay(gradedLog(2), fsrs);
+  const stored = Array.from(rebuilt, ([subject, row]) => storedRow(subject, row));
+  expect(await updated([...stored, { subject: 'card:gone' }], rebuilt)).toHaveLength(rebuilt.size);
 });
