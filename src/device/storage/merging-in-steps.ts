@@ -1,5 +1,5 @@
 /**
- * Merges many events in short transactions, so that a grade during a first sync waits for only one of them. After each
+ * Merges many events in short transactions, so that a grade during a long sync waits for only one of them. After each
  * step the rows are what a replay of the log gives, so the merge may be cut off anywhere and repeated. A restore does
  * not use this, because it must be taken whole or not at all.
  */

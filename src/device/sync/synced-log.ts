@@ -17,12 +17,19 @@ export function openSyncedLog(options: IndexedDbOptions): SyncedLog & { readonly
   const store = createIndexedDbStore(options);
   const { run, close } = shareConnection(options.name, options, async () => {});
   const changes = createChangeNotifier(options.channel);
+  const hasCards = async (): Promise<boolean> => {
+    const first = await run(async (connection) =>
+      ok(await connection.getKey('rows', IDBKeyRange.bound('card:', 'card;'))),
+    );
+    return first.ok && first.value !== undefined;
+  };
   return {
     summary: store.summary,
     row: store.row,
     rows: store.rows,
     merge: async (events, onProgress) => {
-      if (events.length <= MOST_MERGED_AT_ONCE) return store.merge(events, onProgress);
+      // Steps keep a review going, but write most rows several times, so a device without cards does without them.
+      if (events.length <= MOST_MERGED_AT_ONCE || !(await hasCards())) return store.merge(events, onProgress);
       const { mergeInSteps } = await import('#storage/merging-in-steps.ts');
       const merged = await run((connection) => mergeInSteps(connection, events, { ...options, onProgress }));
       // The pages hear of it only now, because they would otherwise read their rows again after every step.

@@ -10,7 +10,9 @@ import { merge } from '#storage/merging.ts';
 import type { ProgressStore } from '#storage/progress-store.ts';
 import type { Connection } from '#storage/schema.ts';
 import { allSubjectKinds } from '#storage/subject-kinds.ts';
+import { openSyncedLog } from '#sync/synced-log.ts';
 import { gradeOf, histories } from '#tests/support/histories.ts';
+import { watchRowWrites } from '#tests/support/row-writes.ts';
 import { errorOf, freshBrowser, openStore, testDependencies, valueOf } from '#tests/support/stores.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
 
@@ -217,4 +219,18 @@ test('a merge in steps that is cut off leaves a sound log, and the next one adds
   expect(await valueOf(inSteps(grades, () => {}))).toEqual({ added: 3000 - events });
   expect(await valueOf(store.events())).toEqual(grades);
   await expectReplayed(store);
+});
+
+test('a first sync writes each row once, and a device that has cards gets the events in steps', async () => {
+  freshBrowser();
+  const store = openStore();
+  await valueOf(store.append([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }));
+  const log = openSyncedLog({ ...testDependencies(), name: 'progress' });
+  const writes = watchRowWrites();
+  await valueOf(log.merge(gradesOf('phone', 1, 2000), () => {}));
+  expect(writes).toHaveLength(replay(gradesOf('phone', 1, 2000), fsrs).size);
+  await expectReplayed(store);
+  const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');
+  await valueOf(log.merge(gradesOf('laptop', 1, 1000), () => {}));
+  expect(transactions.mock.calls.filter(([, mode]) => mode === 'readwrite').length).toBeGreaterThan(1);
 });
