@@ -16,6 +16,7 @@ export function lostWords(source: string, shown: string): readonly string[] {
   const card = withoutOverlines(shown);
   // Such a card is left out as a whole.
   if (card.length > 2 * LONGEST_CARD_CHARACTERS) return [];
+  if (card.includes(source)) return [];
   const kept = new Set(card.match(WORD));
   const unsure = [...new Set(source.match(WORD))].filter((word) => !kept.has(word)).slice(0, MOST_SEARCHES);
   return unsure.filter((word) => !card.includes(word)).slice(0, MOST_LOST);
