@@ -5,17 +5,18 @@
 import { ok, type Result } from '#base/result.ts';
 import { isOwnCardId, keyOfOwnCard } from '#content/own-card-id.ts';
 import { majorOf } from '#content/revision.ts';
+import type { CardRow } from '#progress/rows.ts';
 import { dueOwnCards } from '#scheduling/own-cards-today.ts';
 import { reviewQueue, slotsOf } from '#scheduling/queue.ts';
 import { SECONDS_PER_CARD } from '#scheduling/review-time.ts';
+import type { StudyDay } from '#scheduling/study-day.ts';
 import type { Services } from '#services/services.ts';
 import { returningQuestions, withReturning } from '#services/study/missed-questions.ts';
-import { narrowedQueue } from '#services/study/narrowed-queue.ts';
 import { importedDueDays, newOwnCards } from '#services/study/own-deck.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
 import { type CardFilter, filterCards, filterOfQuery, queryOfFilter } from './card-filter.ts';
-import { type CardList, readCardList } from './card-list.ts';
+import { type CardList, type ListedCard, readCardList } from './card-list.ts';
 import { deckOf } from './study-card.ts';
 
 /** `query` is that of the list of cards. If it names no filter, this is the day's usual queue. */
@@ -30,27 +31,48 @@ export async function readFilteredQueue(
   return ok(filteredQueue(list.value, filter));
 }
 
+/** What every filter of a list chooses from. Finding it takes several passes over all cards, which no key should repeat. */
+interface Candidates {
+  readonly studied: readonly CardRow[];
+  readonly importedDue: readonly (readonly [string, StudyDay])[];
+  readonly unseen: ReadonlySet<string>;
+  readonly introduced: readonly ListedCard[];
+}
+
+const candidatesByList = new WeakMap<CardList, Candidates>();
+
+function candidatesOf(list: CardList): Candidates {
+  const { cards, queue } = list;
+  const candidates = candidatesByList.get(list) ?? {
+    studied: [...queue.rows.values()].filter(({ isOnlyImported }) => !isOnlyImported),
+    importedDue: [...importedDueDays(queue)].filter(([, day]) => day <= queue.today),
+    unseen: new Set(queue.ownToStart()),
+    introduced: cards.filter(({ card }) => queue.rows.get(card.id)?.introducedDay === queue.today),
+  };
+  candidatesByList.set(list, candidates);
+  return candidates;
+}
+
 export function filteredQueue(list: CardList, filter: CardFilter, found = filterCards(list, filter)): TodaysQueue {
   const whole = list.queue;
-  const ids = new Set(found.filter(({ isDeleted }) => !isDeleted).map(({ card }) => card.id));
-  const part = narrowedQueue(whole, ids);
-  const { rows, cards, deck, settings, today, ownDeck, missed } = part;
+  const { rows, cards, deck, settings, today, ownDeck } = whole;
+  const candidates = candidatesOf(list);
+  const ids = new Set<string>();
+  for (const { card, isDeleted } of found) if (!isDeleted) ids.add(card.id);
+  const missed = whole.missed.filter(({ card }) => ids.has(card));
   const time = { settings, spentMsToday: 0, secondsPerCard: SECONDS_PER_CARD };
-  const studied = [...rows.values()].filter(({ isOnlyImported }) => !isOnlyImported);
+  const studied = candidates.studied.filter(({ card }) => ids.has(card));
   const ownRows = studied.filter(({ card }) => isOwnCardId(card));
-  const own = dueOwnCards(
-    { rows: ownRows, imported: importedDueDays(part), textOf: keyOfOwnCard },
-    today,
-    slotsOf(time),
-  );
+  const imported = candidates.importedDue.filter(([card]) => ids.has(card));
+  const own = dueOwnCards({ rows: ownRows, imported, textOf: keyOfOwnCard }, today, slotsOf(time));
   const returning = new Set(returningQuestions(missed, rows, today).map(({ card }) => card));
   const ofCourse = withReturning(studied, returning, rows).filter(
     ({ card, major }) => cards.has(card) && major >= majorOf(cards.get(card) ?? {}),
   );
-  const unseen = new Set(whole.ownToStart());
+  const isNewOwn = (card: string): boolean => ids.has(card) && candidates.unseen.has(card);
   // The course decides which of its cards are ready to be introduced.
   const newOfCourse = whole.entries.filter(({ card, isNew }) => isNew && ids.has(card) && cards.has(card));
-  const newOwn = newOwnCards(ownDeck, today, settings.newCardsPerDay, (card) => unseen.has(card), own.busyTexts);
+  const newOwn = newOwnCards(ownDeck, today, settings.newCardsPerDay, isNewOwn, own.busyTexts);
   const ownInQueue = [...own.due.map(({ card }) => card), ...newOwn].map((id) => ({ id, concept: id }));
   const introducedToday = countIntroduced(list, filter, ids);
   const entries = reviewQueue({
@@ -78,14 +100,13 @@ export function filteredQueue(list: CardList, filter: CardFilter, found = filter
  * so a search or a state that narrows it starts no count of its own, and the whole deck of every card that is found counts.
  */
 function countIntroduced(list: CardList, filter: CardFilter, found: ReadonlySet<string>): number {
-  const { cards, queue } = list;
-  const introduced = cards.filter(({ card }) => queue.rows.get(card.id)?.introducedDay === queue.today);
+  const { introduced } = candidatesOf(list);
   const inScope = new Set(filterCards({ ...list, cards: introduced }, { ...filter, q: '', show: '' }));
   const outside = introduced.filter((listed) => !inScope.has(listed));
   // This runs for each key that is typed into the search, and naming the decks of thousands of cards is slow.
   if (outside.length === 0) return inScope.size;
   const deckKeyOf = ({ card }: CardList['cards'][number]): string =>
     isOwnCardId(card.id) ? `own ${deckOf(card)}` : '';
-  const decks = new Set(cards.filter(({ card }) => found.has(card.id)).map(deckKeyOf));
+  const decks = new Set(list.cards.filter(({ card }) => found.has(card.id)).map(deckKeyOf));
   return inScope.size + outside.filter((listed) => decks.has(deckKeyOf(listed))).length;
 }
