@@ -5,11 +5,11 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { root } from './built-site.ts';
 
-/** The release that learners' devices run until they update. */
+/** The release that learners' devices run until they update. The bench compares with it. */
 export const LAST_RELEASE = '25a6339a';
 /** The first release that teaches in steps. Its design reviews still hold advice on operating. */
 export const STEPS_RELEASE = 'ac334263';
-/** The first release that syncs pictures. It writes each bundle once, and never adds to one. The bench compares with it. */
+/** The first release that syncs pictures. It writes each bundle once, and never adds to one. */
 export const PICTURE_RELEASE = '37c2a1b7';
 /** The release before that one. Its cards are plain text, and its service worker prepares no handover. */
 export const PLAIN_TEXT_RELEASE = '3c1a735d';

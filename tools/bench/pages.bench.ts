@@ -1,7 +1,7 @@
 /** Measures a first visit on a slow network with a slowed-down processor. Both are really slowed, and not simulated. */
 import { type Browser, chromium } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
-import { PICTURE_RELEASE } from '#tests/support/other-commits.ts';
+import { LAST_RELEASE } from '#tests/support/other-commits.ts';
 import { type Bench, benchBrowser } from './bench-run.ts';
 import { builtPage } from './built-page.ts';
 import type { Measured } from './measure.ts';
@@ -33,7 +33,7 @@ export async function* benchPages(bench: Bench): AsyncIterable<Measured> {
     const apps = all.filter(({ name }) => name !== BARE);
     yield* comparedRows(`${what}: largest paint`, all, ({ paintMs }) => paintMs, { [BARE]: 1 });
     yield* comparedRows(`${what}: the first question can be answered`, apps, ({ worksMs }) => worksMs, {
-      [PICTURE_RELEASE]: 1,
+      [LAST_RELEASE]: 1,
     });
     yield shiftRow(what, all[0]?.results ?? []);
     for (const [name, path] of scale < 1 ? [] : Object.entries(otherPages)) {

@@ -1,12 +1,10 @@
 import type { Part } from './bench-run.ts';
 import { benchBytes } from './bytes.bench.ts';
 import { benchDesign } from './design.bench.ts';
+import { benchImport, benchPackages, benchRestore } from './files.bench.ts';
 import { benchGrading } from './grading.bench.ts';
-import { benchImport } from './import.bench.ts';
-import { benchInBrowser } from './in-browser.bench.ts';
 import { benchLearners } from './learners.bench.ts';
 import { benchOwnCards } from './own-cards.bench.ts';
-import { benchPackages } from './packages.bench.ts';
 import { benchPages } from './pages.bench.ts';
 import { benchProofs } from './proofs.bench.ts';
 import { benchQueue } from './queue.bench.ts';
@@ -38,7 +36,7 @@ export const parts: Readonly<Record<string, Part>> = {
   learners: benchLearners,
   simulator: benchSimulator,
   replay: benchReplay,
-  browser: benchInBrowser,
+  browser: benchRestore,
   sync: benchSync,
   design: benchDesign,
   search: benchSearch,

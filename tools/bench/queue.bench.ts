@@ -24,7 +24,7 @@ export function* benchQueue({ patience: { runs, scale } }: Bench): Iterable<Meas
 }
 
 /** A request for a day on which this many cards are due. */
-export function requestOf(count: number): QueueRequest {
+function requestOf(count: number): QueueRequest {
   const random = randomFrom(1);
   const below = (limit: number): number => Math.floor(random() * limit);
   const concepts = Array.from({ length: CONCEPTS }, (_, index) => `concept-${index}`);

@@ -2,18 +2,17 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
-import { contentFromDisk } from '#build/content-from-disk.ts';
 import { daysRemembered, logCopied, openApp, restoreBackup } from '#tests/support/browser.ts';
-import { PICTURE_RELEASE } from '#tests/support/other-commits.ts';
+import { LAST_RELEASE } from '#tests/support/other-commits.ts';
 import { type Bench, benchBrowser, hosted } from './bench-run.ts';
 import { type DailyStart, timeDailyStart } from './daily-start.ts';
-import { withReviews } from './large-logs.ts';
-import { counted, type Measured } from './measure.ts';
+import type { Measured } from './measure.ts';
 import { returningLearner } from './returning-learner.ts';
 import { phoneWindow, slowDown } from './slow-down.ts';
 import { addStopwatch } from './stopwatch.ts';
-import { comparedRows, inTurns, type Series } from './turns.ts';
-import { sitesOf } from './versions.ts';
+import { comparedRows, inTurns } from './turns.ts';
+import { type Site, sitesOf } from './versions.ts';
+import { yearLearner } from './year-learner.ts';
 
 interface Device {
   readonly name: string;
@@ -23,42 +22,47 @@ interface Device {
 }
 
 const BARE = 'a bare page';
-const MANY_REVIEWS = 60_000;
+const goals = { [LAST_RELEASE]: 1 };
 
 export async function* benchRelaunch(bench: Bench): AsyncIterable<Measured> {
-  const usual = await timeStarts(bench, 'usual', await returningLearner(bench.root));
-  const rows = (what: string, key: keyof DailyStart, goals = {}) =>
-    comparedRows(`offline relaunch, 4× CPU: ${what}`, usual, (start) => start[key], goals);
+  const { loads } = bench.patience;
+  const sites = [...sitesOf(bench), { name: BARE, root: join(bench.root, 'tools/bench/bare') }];
+  const devices = await installAll(join(bench.folder, 'usual'), sites, await returningLearner(bench.root));
+  // The first start does not count, because the browser compiles the scripts then and keeps the result.
+  if (loads > 1) await inTurns(devices, 1, relaunch);
+  const starts = await inTurns(devices, loads, relaunch);
+  const rows = (what: string, key: keyof DailyStart, ownGoals = {}) =>
+    comparedRows(`offline relaunch, 4× CPU: ${what}`, starts, (start) => start[key], ownGoals);
   yield* rows('first paint', 'firstPaint');
-  yield* rows('Today offers the review (or within 400 ms)', 'today', { [PICTURE_RELEASE]: 0.45 });
-  yield* rows('tapping at once, the first card works', 'card', { [PICTURE_RELEASE]: 0.8 });
+  yield* rows('Today offers the review (goal: 400 ms)', 'today', goals);
+  yield* rows('tapping at once, the first card works', 'card', goals);
   yield* rows('showing its answer at once, it can be graded', 'grades');
 }
 
 export async function* benchLongLog(bench: Bench): AsyncIterable<Measured> {
-  const { cards } = await contentFromDisk(bench.root).visit().content.deck();
-  const reviews = MANY_REVIEWS * bench.patience.scale;
-  const starts = await timeStarts(bench, 'long', withReviews(await returningLearner(bench.root), reviews, cards));
-  const what = `offline relaunch with ${counted(reviews)} reviews, 4× CPU`;
-  yield* comparedRows(`${what}: Today offers the review`, starts, ({ today }) => today);
-  yield* comparedRows(`${what}: the first card works`, starts, ({ card }) => card, { [PICTURE_RELEASE]: 0.9 });
+  const turns = Math.min(bench.patience.loads, 5);
+  const devices = await installAll(join(bench.folder, 'year'), sitesOf(bench), await yearLearner(bench));
+  for (const [what, start] of Object.entries({ 'offline relaunch': relaunch, 'start after an update': startUpdated })) {
+    // The first start does not count here either, and it leaves the rows out of date for the first update.
+    if (turns > 1 || start === startUpdated) await inTurns(devices, 1, start);
+    const starts = await inTurns(devices, turns, start);
+    yield* comparedRows(`after a year, ${what}, 4× CPU: Today offers the review`, starts, ({ today }) => today, goals);
+    yield* comparedRows('  tapping at once, the first card works', starts, ({ card }) => card, goals);
+  }
 }
 
-/** Installs every version with this backup, and the bare page, and starts them in turns. */
-async function timeStarts(bench: Bench, log: string, backup: string): Promise<readonly Series<DailyStart>[]> {
-  const { loads } = bench.patience;
+/** Installs every site in a profile of its own, and gives the app this backup. */
+async function installAll(folder: string, sites: readonly Site[], backup: string): Promise<readonly Device[]> {
   const devices: Device[] = [];
-  for (const { name, root } of [...sitesOf(bench), { name: BARE, root: join(bench.root, 'tools/bench/bare') }]) {
-    const profile = join(bench.folder, `relaunch-${log}-${devices.length}`);
+  for (const { name, root } of sites) {
+    const profile = `${folder}-${devices.length}`;
     const url = await hosted(root, async (base) => {
       await inBrowser(profile, (page) => (name === BARE ? installBare(page, base) : install(page, root, base, backup)));
       return base;
     });
     devices.push({ name, profile, url });
   }
-  // The first start does not count, because the browser compiles the scripts then and keeps the result.
-  if (loads > 1) await inTurns(devices, 1, relaunch);
-  return inTurns(devices, loads, relaunch);
+  return devices;
 }
 
 async function inBrowser<Value>(profile: string, use: (page: Page) => Promise<Value>): Promise<Value> {
@@ -102,9 +106,27 @@ async function restoreInFirstRelease(page: Page, base: string, backup: string): 
   await entries.filter({ hasText: /log\s*[1-9]/ }).waitFor();
 }
 
+async function timeOffline(page: Page, url: string): Promise<DailyStart> {
+  await page.context().setOffline(true);
+  await slowDown(page);
+  return timeDailyStart(page, url);
+}
+
 const relaunch = ({ profile, url }: Device): Promise<DailyStart> =>
+  inBrowser(profile, (page) => timeOffline(page, url));
+
+/** Starts without the remembered days, as a new version does, and then marks the rows as those of an older version. */
+const startUpdated = ({ profile, url }: Device): Promise<DailyStart> =>
   inBrowser(profile, async (page) => {
-    await page.context().setOffline(true);
-    await slowDown(page);
-    return timeDailyStart(page, url);
+    await page.addInitScript(() => localStorage.removeItem('quorum.days'));
+    const start = await timeOffline(page, url);
+    await page.evaluate(async () => {
+      const opening = indexedDB.open('quorum');
+      await new Promise((resolve) => opening.addEventListener('success', resolve));
+      const meta = opening.result.transaction('meta', 'readwrite').objectStore('meta');
+      const head = meta.get('head');
+      head.addEventListener('success', () => meta.put({ ...head.result, projection: 0 }, 'head'));
+      await new Promise((resolve) => meta.transaction.addEventListener('complete', resolve));
+    });
+    return start;
   });

@@ -15,7 +15,7 @@ const START_MS = Date.UTC(2026, 0, 1, 12);
 const RETENTION = 0.9;
 
 /** A log of reviews, as the app would have written it. Each due day is computed from the memory at that time. */
-export function reviewHistory(reviews: number, cards: number): readonly LogEvent[] {
+function reviewHistory(reviews: number, cards: number): readonly LogEvent[] {
   const random = randomFrom(hashText('replay'));
   const rows = new Map<string, CardRow>();
   return Array.from({ length: reviews }, (_, index) => {
@@ -46,11 +46,11 @@ export function reviewHistory(reviews: number, cards: number): readonly LogEvent
 }
 
 /** A log with twenty reviews of each card, sorted by id, as the database returns it. */
-export const storedHistory = (reviews: number): readonly LogEvent[] =>
+const storedHistory = (reviews: number): readonly LogEvent[] =>
   reviewHistory(reviews, reviews / 20).toSorted((one, other) => (one.id < other.id ? -1 : 1));
 
 /** Measures how long it takes to compute all rows from this many reviews, as the best of three runs. */
-export function replayMs(reviews: number): number {
+function replayMs(reviews: number): number {
   const events = storedHistory(reviews);
   const times = Array.from({ length: 3 }, () => {
     const from = performance.now();

@@ -1,57 +1,37 @@
-/** Measures the pages of learners who have far more reviews or cards than usual, in turns with a usual one. */
+/** Measures the pages of a learner of one year who syncs, in turns with those of a beginner. */
 import type { Page } from '@playwright/test';
-import { contentFromDisk } from '#build/content-from-disk.ts';
 import { enterAccess, status } from '#tests/e2e/support/syncing.ts';
 import { daysRemembered, logCopied, openApp } from '#tests/support/browser.ts';
 import { dist } from '#tests/support/built-site.ts';
 import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { type Bench, inChromium } from './bench-run.ts';
 import { timeDailyStart } from './daily-start.ts';
-import { withOwnCards, withReviews } from './large-logs.ts';
-import { counted, type Measured, median, milliseconds } from './measure.ts';
+import type { Measured } from './measure.ts';
 import { deviceWith, returningLearner } from './returning-learner.ts';
 import { slowDown } from './slow-down.ts';
-import { inTurns, ratioWords } from './turns.ts';
+import { comparedRows, inTurns } from './turns.ts';
+import { yearLearner } from './year-learner.ts';
 
-const sizes = [
-  { reviews: 0, cards: 0 },
-  // The ratio to this copy of the first device shows how much of the other ratios is chance.
-  { reviews: 0, cards: 0 },
-  { reviews: 6_000, cards: 0 },
-  { reviews: 60_000, cards: 0 },
-  { reviews: 0, cards: 2_000 },
-  { reviews: 0, cards: 20_000 },
-  { reviews: 60_000, cards: 20_000, hasSync: true },
-];
-
+const BEGINNER = 'a small log';
 const pages = { today: 'Today', card: 'the first card', cards: 'Cards', concept: 'a concept’s page' };
 type Times = Record<keyof typeof pages | 'heapBytes', number>;
 
-export async function* benchSize({ root, patience: { loads, scale } }: Bench): AsyncIterable<Measured> {
-  const [learner, deck] = await Promise.all([returningLearner(root), contentFromDisk(root).visit().content.deck()]);
+export async function* benchSize(bench: Bench): AsyncIterable<Measured> {
   const github = await startFakeGitHub();
   try {
     yield* inChromium(dist, async function* (browser, url) {
-      const devices: { readonly name: string; readonly page: Page }[] = [];
-      for (const size of scale < 1 ? sizes.slice(-1) : sizes) {
-        const [reviews, cards] = [size.reviews * scale, size.cards * scale];
-        const backup = withReviews(learner, reviews, deck.cards);
-        const page = await deviceWith(browser, url, cards > 0 ? withOwnCards(backup, cards) : backup);
-        if (size.hasSync) await enterAccess(page, (await github.newStorage()).access);
-        if (size.hasSync) await status(page).filter({ hasText: 'Synced' }).waitFor();
-        await weeklyCopyMade(page, url);
-        const words = [
-          reviews && `${counted(reviews)} reviews`,
-          cards && `${counted(cards)} own cards`,
-          size.hasSync && 'sync',
-        ];
-        devices.push({
-          name: words.filter(Boolean).join(', ') || (devices.length === 0 ? 'a small log' : 'its copy'),
-          page,
-        });
+      const year = { name: 'a year', page: await deviceWith(browser, url, await yearLearner(bench)) };
+      const beginner = { name: BEGINNER, page: await deviceWith(browser, url, await returningLearner(bench.root)) };
+      await enterAccess(year.page, (await github.newStorage()).access);
+      await status(year.page).filter({ hasText: 'Synced' }).waitFor();
+      for (const { page } of [year, beginner]) await weeklyCopyMade(page, url);
+      const all = await inTurns([year, beginner], bench.patience.loads, ({ page }) => timePages(page, url));
+      for (const [key, name] of Object.entries(pages) as [keyof Times, string][]) {
+        const goals = key === 'card' ? { [BEGINNER]: 1.2 } : {};
+        yield* comparedRows(`after a year, with sync, 4× CPU: ${name}`, all, (times) => times[key], goals);
       }
-      const all = await inTurns(devices, loads, ({ page }) => timePages(page, url));
-      for (const { name, results } of all) yield* rowsOf(name, results, all[0]?.results ?? []);
+      const megabytes = Math.max(...all.flatMap(({ results }) => results.map(({ heapBytes }) => heapBytes))) / 2 ** 20;
+      yield { what: 'the heap with Cards open', measured: `${Math.round(megabytes)} MB`, budget: '≤ 150 MB' };
     });
   } finally {
     await github.stop();
@@ -59,7 +39,7 @@ export async function* benchSize({ root, patience: { loads, scale } }: Bench): A
 }
 
 /** Lets the app do what it does only once, so that this does not disturb the turns of the other devices. */
-export async function weeklyCopyMade(page: Page, url: string): Promise<void> {
+async function weeklyCopyMade(page: Page, url: string): Promise<void> {
   await openApp(page, url);
   await daysRemembered(page);
   await timeDailyStart(page, url);
@@ -67,7 +47,7 @@ export async function weeklyCopyMade(page: Page, url: string): Promise<void> {
   await page.goto('about:blank');
 }
 
-export async function timePages(page: Page, url: string): Promise<Times> {
+async function timePages(page: Page, url: string): Promise<Times> {
   const timeUntil = async (path: string, selector: string) => {
     await page.goto(url + path, { waitUntil: 'commit' });
     return page.evaluate(
@@ -87,20 +67,4 @@ export async function timePages(page: Page, url: string): Promise<Times> {
   const { usedSize } = await devTools.send('Runtime.getHeapUsage');
   await page.goto('about:blank');
   return { today, card, concept, cards, heapBytes: usedSize };
-}
-
-function* rowsOf(name: string, own: readonly Times[], small: readonly Times[]): Iterable<Measured> {
-  for (const [key, page] of Object.entries(pages) as [keyof Times, string][]) {
-    const timesOf = (all: readonly Times[]) => all.map((times) => times[key]);
-    const [what, time] = [`${name}, 4× CPU: ${page}`, milliseconds(median(timesOf(own)))];
-    if (own === small) yield { what, measured: time, budget: '' };
-    else
-      yield {
-        what: `${what}, ${time}`,
-        measured: ratioWords(timesOf(own), timesOf(small)),
-        budget: key === 'card' ? '≤ 1.2' : '',
-      };
-  }
-  const megabytes = Math.round(Math.max(...own.map(({ heapBytes }) => heapBytes)) / 2 ** 20);
-  yield { what: `${name}: the heap with Cards open`, measured: `${megabytes} MB`, budget: '≤ 150 MB' };
 }

@@ -1,5 +1,4 @@
-import { join } from 'node:path';
-import type { Browser, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { assert } from '#base/assert.ts';
 import type { EventBody, LogEvent } from '#progress/event.ts';
 import { newToken } from '#storage/new-token.ts';
@@ -9,34 +8,36 @@ import type { Pairing } from '#sync/pairing.ts';
 import { importKey, seal } from '#sync/sealing.ts';
 import { newKey } from '#services/sync/pairing-code.ts';
 import { type FakeGitHub, startFakeGitHub } from '#tests/support/sync/fake-github.ts';
-import { PICTURE_RELEASE } from '#tests/support/other-commits.ts';
-import { type Bench, hosted, inChromium } from './bench-run.ts';
+import { type Bench, inChromium } from './bench-run.ts';
 import { builtPage } from './built-page.ts';
+import { bulkRows } from './bulk-work.ts';
 import { counted, kilobytes, type Measured, median, milliseconds } from './measure.ts';
 import type { PageBenches } from './page/page.ts';
 import { processorMsOf } from './processor-time.ts';
-import { SLOWER } from './slow-down.ts';
-import { reviewHistory } from './replay.bench.ts';
-import { comparedRows, inTurns } from './turns.ts';
-import { versionsOf } from './versions.ts';
+import { eventsOf, yearLearner } from './year-learner.ts';
 
 const DAY_MS = 86_400_000;
 const REVIEWS_PER_DAY = 100;
 
 /** Measures sync in Chromium against the fake GitHub, whose base64 makes it the dearest kind of storage. */
 export async function* benchSync(bench: Bench): AsyncIterable<Measured> {
-  const { root, folder, patience } = bench;
-  const { scale } = patience;
+  const site = await builtPage(bench.root, bench.folder, 'page');
+  const history = eventsOf(await yearLearner(bench));
   const github = await startFakeGitHub();
   try {
-    yield* inChromium(await builtPage(root, folder, 'page'), async function* (browser, url) {
-      for (const size of scale === 1 ? [6000, 60_000] : [60_000 * scale]) {
-        const page = await browser.newPage();
-        await page.goto(url);
-        yield* measureLog(page, github, size, scale === 1 ? 6 : 1);
-        await page.close();
-      }
-      yield* await compareFirstSyncs(bench, browser, github);
+    const pairing = await storageWith(github, history);
+    yield* await bulkRows(bench, site, `a new device joins ${counted(history.length)} events`, async (page, url) => {
+      await page.goto(url);
+      return processorMsOf(page, async () => {
+        const received = await callIn(page)('runSync', 'quorum', pairing);
+        assert(received === history.length, 'a new device receives the whole log');
+      });
+    });
+    yield* inChromium(site, async function* (browser, url) {
+      const page = await browser.newPage();
+      await page.goto(url);
+      const grades = history.filter(({ kind }) => kind === 'cardGraded').map(bodyOf);
+      yield* measureDays(page, github, pairing, grades, bench.patience.scale === 1 ? 6 : 1);
     });
   } finally {
     await github.stop();
@@ -51,70 +52,28 @@ const callIn =
       given as unknown[],
     ] as const) as ReturnType<PageBenches[Name]>;
 
-/** Takes turns with another commit, whose own page of the bench is built for that. */
-async function compareFirstSyncs(bench: Bench, browser: Browser, github: FakeGitHub): Promise<readonly Measured[]> {
-  const versions = versionsOf(bench, PICTURE_RELEASE);
-  if (versions.length === 1) return [];
-  const size = 60_000 * bench.patience.scale;
-  const history = reviewHistory(size, size / 20);
-  const [grade, end] = [bodyOf(history[0] as LogEvent), (history.at(-1)?.at ?? 0) + DAY_MS];
-  const pages = [];
-  for (const [index, { name, root }] of versions.entries()) {
-    pages.push({ name, site: await builtPage(root, join(bench.folder, `sync-${index}`), 'page') });
-  }
-  const series = await inTurns(pages, bench.patience.runs, ({ site }) =>
-    hosted(site, async (url) => {
-      const current = await storageWith(github, history);
-      // Earlier releases have other names for the access.
-      const pairing = { ...current, place: current.access, target: current.access };
-      const page = await browser.newPage();
-      await page.goto(url);
-      let times: readonly number[] = [];
-      const processorMs = await processorMsOf(page, async () => {
-        times = await callIn(page)('gradeDuringSync', 'phone', pairing, grade, end);
-      });
-      await page.close();
-      return { slowestMs: Math.max(...times), processorMs };
-    }),
-  );
-  return [
-    ...comparedRows(`first sync, ${counted(size)} events: the slowest grade`, series, ({ slowestMs }) => slowestMs),
-    ...comparedRows('  processor time, with those grades', series, ({ processorMs }) => processorMs),
-  ];
-}
-
 /** Within six days, a device's open file fills up once, so the dearest day is among them. */
-async function* measureLog(page: Page, github: FakeGitHub, size: number, days: number): AsyncIterable<Measured> {
-  const history = reviewHistory(size, size / 20);
-  const pairing = await storageWith(github, history);
+async function* measureDays(
+  page: Page,
+  github: FakeGitHub,
+  pairing: Pairing,
+  grades: readonly EventBody[],
+  days: number,
+): AsyncIterable<Measured> {
   const call = callIn(page);
   const trafficOf = async (device: string) => {
     github.requests.length = 0;
     await call('runSync', device, pairing);
     return { requests: [...github.requests], bytes: github.requests.reduce((sum, { bytes }) => sum + bytes, 0) };
   };
-  const title = `sync, ${counted(size)} events:`;
 
-  let first = { received: 0, reports: 0 };
-  const processorMs = await processorMsOf(page, async () => void (first = await call('runSync', 'phone', pairing)));
-  assert(first.received === size, 'a new device receives the whole log');
-  yield {
-    what: `${title} a new device, at a quarter of the speed`,
-    measured: milliseconds(SLOWER * processorMs),
-    budget: '≤ 15 s',
-  };
-  yield { what: '  reports of its progress', measured: counted(first.reports), budget: '' };
-
+  await trafficOf('phone');
   const { requests } = await trafficOf('phone');
-  yield {
-    what: `${title} requests when nothing is new, with CORS checks`,
-    measured: counted(requests.length),
-    budget: '≤ 2',
-  };
+  yield { what: 'requests when nothing is new, with CORS checks', measured: counted(requests.length), budget: '≤ 2' };
 
-  const end = (history.at(-1)?.at ?? 0) + DAY_MS;
-  const gradesOf = (day: number) => history.slice(day * REVIEWS_PER_DAY, (day + 1) * REVIEWS_PER_DAY).map(bodyOf);
-  const grade = bodyOf(history[0] as LogEvent);
+  const end = Date.now();
+  const gradesOf = (day: number) => grades.slice(day * REVIEWS_PER_DAY, (day + 1) * REVIEWS_PER_DAY);
+  const grade = grades[0] as EventBody;
   const duringFirst = await call('gradeDuringSync', 'laptop', pairing, grade, end);
   const [sent, received]: [number[], number[]] = [[], []];
   for (let day = 1; day <= days; day++) {
@@ -123,7 +82,7 @@ async function* measureLog(page: Page, github: FakeGitHub, size: number, days: n
     received.push((await trafficOf('laptop')).bytes);
   }
   yield {
-    what: `${title} bodies sent and read for a day of ${REVIEWS_PER_DAY} reviews, at most`,
+    what: `bodies sent and read for a day of ${REVIEWS_PER_DAY} reviews, at most`,
     measured: kilobytes(Math.max(...sent)),
     budget: '≤ 100 KB',
   };
@@ -134,11 +93,15 @@ async function* measureLog(page: Page, github: FakeGitHub, size: number, days: n
   const duringDay = await call('gradeDuringSync', 'laptop', pairing, grade, end + (days + 2) * DAY_MS);
   const spread = (times: readonly number[]) => `${milliseconds(median(times))} · ${milliseconds(Math.max(...times))}`;
   yield {
-    what: `${title} a grade while a day comes in, median · slowest`,
+    what: 'a grade while a day comes in, median · slowest',
     measured: spread(duringDay),
     budget: '≤ 150 ms',
   };
-  yield { what: '  while the whole log comes in', measured: spread(duringFirst), budget: '≤ 150 ms' };
+  yield {
+    what: '  while the whole log comes to a device that has cards',
+    measured: spread(duringFirst),
+    budget: '≤ 150 ms',
+  };
 }
 
 function bodyOf(event: LogEvent): EventBody {
@@ -146,14 +109,14 @@ function bodyOf(event: LogEvent): EventBody {
   return Object.fromEntries(Object.entries(event).filter(([name]) => !head.includes(name))) as EventBody;
 }
 
-/** A repository as daily use leaves it, with many small files. The ids are as random as real ones. */
+/** A repository as daily use leaves it, with many small files. */
 async function storageWith(github: FakeGitHub, history: readonly LogEvent[]): Promise<Pairing> {
   const pairing = { access: (await github.newStorage()).access, key: newKey() };
   const [key, device, files] = [await importKey(pairing.key), newToken(), [...github.repositories.values()].at(-1)];
   const texts = [''];
   for (const event of history) {
     if ((texts.at(-1)?.length ?? 0) >= OPEN_FILE_CHARACTERS) texts.push('');
-    texts[texts.length - 1] += `${JSON.stringify({ ...event, device, id: `${device}-${event.seq}-${newToken()}` })}\n`;
+    texts[texts.length - 1] += `${JSON.stringify(event)}\n`;
   }
   for (const [index, text] of texts.entries()) {
     const name = fileName({ keyId: key.id, device, number: index + 1 });

@@ -1,6 +1,6 @@
 /** The versions that the bench takes turns with. */
 import { join } from 'node:path';
-import { hashOf, PICTURE_RELEASE, siteOfCommit, sourcesOfCommit } from '#tests/support/other-commits.ts';
+import { hashOf, LAST_RELEASE, siteOfCommit, sourcesOfCommit } from '#tests/support/other-commits.ts';
 import type { Bench } from './bench-run.ts';
 
 export interface Version {
@@ -33,7 +33,7 @@ export interface Site {
  * The builds that are compared. This version takes part twice, because the ratio to its copy shows how much of
  * any other ratio is chance. A single turn could not show that.
  */
-export function sitesOf(bench: Bench, usual: string = PICTURE_RELEASE): readonly Site[] {
+export function sitesOf(bench: Bench, usual: string = LAST_RELEASE): readonly Site[] {
   const root = join(bench.root, 'dist');
   const copies = bench.patience.loads > 1 ? [{ name: 'its unchanged copy', root }] : [];
   const [, ...commits] = versionsOf(bench, usual);

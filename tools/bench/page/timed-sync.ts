@@ -8,8 +8,8 @@ import type { SyncReply, SyncRequest } from '#workers/sync-worker.ts';
 
 const storeOf = (name: string) => createIndexedDbStore({ ...browserDependencies, name });
 
-/** Resolves with the events that came in, and with how often the worker said how far it was. */
-export async function runSync(device: string, pairing: Pairing): Promise<{ received: number; reports: number }> {
+/** Resolves with the number of events that came in. */
+export async function runSync(device: string, pairing: Pairing): Promise<number> {
   const worker = new Worker(new URL('../../../src/device/workers/sync-worker.ts', import.meta.url), { type: 'module' });
   const names = {
     database: device,
@@ -18,17 +18,14 @@ export async function runSync(device: string, pairing: Pairing): Promise<{ recei
     syncDatabase: `${device}-sync`,
     channel: device,
   };
-  let reports = 0;
   const done = await new Promise<Extract<SyncReply, { kind: 'done' }>>((resolve, reject) => {
     worker.addEventListener('error', reject);
-    worker.addEventListener('message', ({ data }: MessageEvent<SyncReply>) =>
-      data.kind === 'done' ? resolve(data) : reports++,
-    );
+    worker.addEventListener('message', ({ data }: MessageEvent<SyncReply>) => data.kind === 'done' && resolve(data));
     worker.postMessage({ pairing, task: { isThorough: false, nowMs: Date.now() }, names } satisfies SyncRequest);
   });
   worker.terminate();
   assert(done.result.ok && 'received' in done.result.value, JSON.stringify(done.result));
-  return { received: done.result.value.received, reports };
+  return done.result.value.received;
 }
 
 /** Records each grade by itself, five seconds after the one before. */

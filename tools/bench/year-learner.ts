@@ -1,5 +1,6 @@
-/** Adds years of reviews, or thousands of own cards, to the backup of a learner. */
+/** The learner by whom the bench judges size, with about 8,000 events and 1,000 own cards after a year of study. */
 import { randomFrom } from '#base/random.ts';
+import { contentFromDisk } from '#build/content-from-disk.ts';
 import type { DeckCard } from '#content/compiled.ts';
 import { ownCardId } from '#content/own-card-id.ts';
 import { majorOf } from '#content/revision.ts';
@@ -9,15 +10,23 @@ import { textsWritten } from '#progress/writing-edits.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { DAY_MS } from '#scheduling/study-day.ts';
 import { writeBackup } from '#storage/backup-text.ts';
+import type { Bench } from './bench-run.ts';
+import { returningLearner } from './returning-learner.ts';
 
+export const OWN_CARDS = 1000;
 /** This share of the own cards has been graded once, because Today reads the schedule of every started card. */
 const STARTED_SHARE = 0.05;
-const REVIEWS_PER_DAY = 100;
+const REVIEWS_PER_DAY = 22;
 
-/** Adds about `count` reviews that go round the deck. The cards of the last day were forgotten, so they are due. */
-export function withReviews(backup: string, count: number, cards: readonly DeckCard[]): string {
-  const random = randomFrom(count);
-  const days = Math.ceil(count / REVIEWS_PER_DAY);
+/** Resolves with the learner's backup. */
+export async function yearLearner({ root, patience: { scale } }: Bench): Promise<string> {
+  const { cards } = await contentFromDisk(root).visit().content.deck();
+  return withOwnCards(withReviews(await returningLearner(root), Math.ceil(365 * scale), cards), OWN_CARDS * scale);
+}
+
+/** Adds reviews that go round the deck. The cards of the last day were forgotten, so they are due. */
+function withReviews(backup: string, days: number, cards: readonly DeckCard[]): string {
+  const random = randomFrom(days);
   const gradesOf = (day: number) =>
     Array.from({ length: REVIEWS_PER_DAY }, (_, index) => {
       const card = cards[(day * REVIEWS_PER_DAY + index) % cards.length] as DeckCard;
@@ -31,7 +40,7 @@ export function withReviews(backup: string, count: number, cards: readonly DeckC
 }
 
 /** Adds an import of `count` cards, each of about 200 characters, to a backup. */
-export function withOwnCards(backup: string, count: number): string {
+function withOwnCards(backup: string, count: number): string {
   const random = randomFrom(count);
   const words = (length: number) => Array.from({ length }, () => Math.floor(36 ** 5 * random()).toString(36)).join(' ');
   const edits = Array.from({ length: count }, (_, index) => ({
@@ -73,6 +82,10 @@ function withDays(backup: string, device: string, days: readonly (readonly Event
     end = written.end;
     return written.events;
   });
+  return writeBackup([...eventsOf(backup), ...added], device, Date.now());
+}
+
+export function eventsOf(backup: string): readonly LogEvent[] {
   const [, ...lines] = backup.trimEnd().split('\n');
-  return writeBackup([...lines.map((line) => JSON.parse(line) as LogEvent), ...added], device, Date.now());
+  return lines.map((line) => JSON.parse(line) as LogEvent);
 }

@@ -1,0 +1,66 @@
+/** Measures how a learner's files come into the app: a sheet, an Anki package and a backup. */
+import type { Page } from '@playwright/test';
+import { DAY_MS } from '#scheduling/study-day.ts';
+import { ankiPackage, FIRST_DAY } from '#tests/support/anki-packages.ts';
+import { openApp } from '#tests/support/browser.ts';
+import { dist } from '#tests/support/built-site.ts';
+import { largeSheet } from '#tests/support/card-files.ts';
+import type { Bench } from './bench-run.ts';
+import { bulkRows } from './bulk-work.ts';
+import { counted, type Measured, median, milliseconds } from './measure.ts';
+import { processorMsOf } from './processor-time.ts';
+import { SLOWER } from './slow-down.ts';
+import { OWN_CARDS, yearLearner } from './year-learner.ts';
+
+export function benchImport(bench: Bench): AsyncIterable<Measured> {
+  const cards = OWN_CARDS * bench.patience.scale;
+  return importRows(bench, `a sheet of ${counted(cards)} cards`, 'team.csv', Buffer.from(largeSheet(cards)));
+}
+
+/** The cards are due over a year, and a tenth of them are overdue. */
+export function benchPackages(bench: Bench): AsyncIterable<Measured> {
+  const today = Math.floor(Date.now() / DAY_MS) - FIRST_DAY;
+  const notes = Array.from({ length: OWN_CARDS * bench.patience.scale }, (_, index) => ({
+    fields: [
+      `What is <b>service ${index}</b> for, and who gets paged when it fails?`,
+      'It keeps a part of the state. '.repeat(5),
+    ],
+    cards: [{ deck: `Topic ${index % 50}`, type: 2, due: today - 36 + (index % 365), ivl: 365, factor: 2500 }],
+  }));
+  const what = `a package of ${counted(notes.length)} cards with schedules`;
+  return importRows(bench, what, 'team.colpkg', ankiPackage(notes, 3, {}));
+}
+
+async function* importRows(bench: Bench, what: string, name: string, buffer: Buffer): AsyncIterable<Measured> {
+  const previews: number[] = [];
+  yield* await bulkRows(bench, dist, `${what}: saving`, async (page, url) => {
+    await openApp(page, `${url}cards/import/`);
+    await page.getByRole('button', { name: 'Choose a file', disabled: false }).waitFor();
+    previews.push(await processorMsUntil(page, 'Found', () => choose(page, name, buffer)));
+    return processorMsUntil(page, 'Added', () => page.getByRole('button', { name: /^Import \d+ cards/ }).click());
+  });
+  yield { what: '  its preview, which writes nothing', measured: milliseconds(SLOWER * median(previews)), budget: '' };
+}
+
+export async function benchRestore(bench: Bench): Promise<readonly Measured[]> {
+  const backup = Buffer.from(await yearLearner(bench));
+  return bulkRows(bench, dist, 'restoring the backup of a year', async (page, url) => {
+    await openApp(page, `${url}you/settings/`);
+    await choose(page, 'quorum.jsonl', backup);
+    const button = page.getByRole('dialog').getByRole('button', { name: 'Restore progress' });
+    await button.waitFor();
+    return processorMsUntil(page, 'Progress restored', () => button.click());
+  });
+}
+
+const choose = (page: Page, name: string, buffer: Buffer): Promise<void> =>
+  page.locator('[type=file]').setInputFiles({ name, mimeType: '', buffer });
+
+/** The page is watched from inside, because Playwright's own waiting would add much processor time. */
+const processorMsUntil = (page: Page, words: string, act: () => Promise<void>): Promise<number> =>
+  processorMsOf(page, async () => {
+    await act();
+    await page.waitForFunction((wanted) => document.querySelector('main')?.textContent.includes(wanted), words, {
+      polling: 20,
+    });
+  });
