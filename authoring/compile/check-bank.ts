@@ -5,8 +5,7 @@ import { majorOf } from '#content/revision.ts';
 import { allCards, type Course, type CourseModule } from '../course.ts';
 import type { Located } from '../issue.ts';
 import type { Paragraph } from '../paragraphs.ts';
-import { pick } from './pick.ts';
-import { written } from './taken-over.ts';
+import { pick, written } from './taken-over.ts';
 
 export function bankOf(
   module: CourseModule,

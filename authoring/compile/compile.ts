@@ -19,7 +19,6 @@ import type {
   WhatIfs,
 } from '#content/compiled.ts';
 import { cardFigures, withoutFigure } from './card-figures.ts';
-import { cardSections } from './card-sections.ts';
 import { bankOf, familySummaries, keyConceptsOf } from './check-bank.ts';
 import { allCards, allSections, type Course, type CourseModule } from '../course.ts';
 import { designLinks, designPages, modelSummaries } from './design-pages.ts';
@@ -29,20 +28,18 @@ import { blocksOf } from '#content/minutes.ts';
 import { extraStepsOf, isExtraIn } from '../main-steps.ts';
 import { timesOf } from '../reading-time.ts';
 import { remembered } from '../remembered.ts';
-import { lessonOf } from './lessons.ts';
+import { lessonOf, withSolvedSteps } from './lessons.ts';
 import { withOptionsShuffled } from './option-order.ts';
 import { outagePages, outageSummaries } from './outage-pages.ts';
-import { isOfOutage, paragraphsOf, type Paragraph } from '../paragraphs.ts';
-import { pick } from './pick.ts';
+import { cardSections, isOfOutage, paragraphsOf, type Paragraph } from '../paragraphs.ts';
 import { practiceLinks } from './practice-links.ts';
 import { provenPuzzles, puzzleIndex, puzzlePages } from './puzzle-pages.ts';
 import { referencePages } from './reference-pages.ts';
 import { removedRecords } from './removed-records.ts';
 import { searchFile } from './search-entries.ts';
-import { withSolvedSteps } from './solved-steps.ts';
 import { storedName } from '#content/stored-name.ts';
 import { makeRevisionSheet } from '#content/summary.ts';
-import { citedBy, meaningsIn, written } from './taken-over.ts';
+import { citedBy, meaningsIn, pick, written } from './taken-over.ts';
 import type { Block, Section } from '#content/section.ts';
 
 /**

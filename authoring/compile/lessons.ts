@@ -4,6 +4,7 @@ import { blocksOfCase, CASE_ID } from '#content/opening-case.ts';
 import type { Guess, Section, SectionScreen } from '#content/section.ts';
 import type { Step } from '#content/step.ts';
 import type { Module } from '#content/track.ts';
+import { actionOf } from '../actions.ts';
 import { mainStepsOf } from '../main-steps.ts';
 
 export function lessonOf(section: Section, module: Pick<Module, 'openingCase' | 'sections'>): Lesson {
@@ -71,4 +72,13 @@ function caseScreens(
 ): readonly SectionScreen[] {
   if (!openingCase?.frames || id !== sections[0]) return [];
   return [{ id: CASE_ID, title: openingCase.title, isInserted: true, blocks: blocksOfCase(openingCase) }];
+}
+
+/** Adds to each step what its action works out ahead, such as the moves that pages show without searching. */
+export const withSolvedSteps = (section: Section): Section =>
+  section.steps ? { ...section, steps: section.steps.map(solved) } : section;
+
+function solved(step: Step): Step {
+  const ask = step.ask && actionOf(step.ask).solved?.(step.ask);
+  return ask ? { ...step, ask } : step;
 }

@@ -1,7 +1,6 @@
 import type { ProvenPuzzle, PuzzleIndex, PuzzlePages } from '#content/compiled.ts';
 import { allSections, type Course } from '../course.ts';
-import { pick } from './pick.ts';
-import { citedBy, meaningsIn, written } from './taken-over.ts';
+import { citedBy, meaningsIn, pick, written } from './taken-over.ts';
 
 /**
  * The puzzles in the order of the sections that teach them. Leaves out rounds without a proof, because they cannot be

@@ -1,8 +1,11 @@
 import { citationsIn } from '#content/markup.ts';
 import { designModels } from '#design/catalog.ts';
-import { issueIf } from '../issue.ts';
+import type { SettingValues } from '#design/model.ts';
+import { incidentSetUp } from '../earlier-formats/incident-set-up.ts';
+import { issueIf, partAt, type ContentIssue } from '../issue.ts';
 import type { Rule } from './known.ts';
-import { unresolved } from './references.ts';
+import { loadedModels } from './loaded-models.ts';
+import { unresolved, unresolvedIn } from './references.ts';
 
 /** Every rule of a design model says where it comes from, and the lessons that its answers link to exist. */
 export const designsNameSources: Rule = ({ designs }, known) =>
@@ -33,5 +36,72 @@ export const designsNameSources: Rule = ({ designs }, known) =>
       ...Object.entries(lessons).flatMap(([question, section]) =>
         unresolved(design, `lessons.${question}`, section, known.sections, 'section'),
       ),
+    ];
+  });
+
+/** Every incident has an address of its own, cites its report, and has only set-ups that its model accepts. */
+export const incidentsFitTheirModels: Rule = ({ designs }) => {
+  const incidents = designs.flatMap((design) =>
+    (design.value.incidents ?? []).map((value, index) => ({
+      located: partAt(design, `incidents[${index}]`, value),
+      model: loadedModels.find(({ id }) => id === design.value.id),
+    })),
+  );
+  return incidents.flatMap(({ located, model }, index) => {
+    const { id, story, reported, assumed, changes } = located.value;
+    if (!model) return issueIf(true, located, 'id', 'src/simulation/design/catalog.ts has no model for this incident');
+    const refusals = (key: string, change?: SettingValues) => {
+      const setUp = incidentSetUp(model, located.value, change);
+      return setUp.ok ? [] : issueIf(true, located, key, `the model refuses this: ${setUp.error}`);
+    };
+    const own = refusals('id');
+    const isRepeated = incidents.slice(0, index).some((other) => other.located.value.id === id);
+    return [
+      ...issueIf(isRepeated, located, 'id', `another incident has the id ${id}`),
+      ...issueIf(story.flatMap(citationsIn).length === 0, located, 'story', 'the story cites its report'),
+      ...Object.keys(assumed).flatMap((key) =>
+        issueIf(Object.hasOwn(reported, key), located, `assumed.${key}`, 'a setting is either reported or assumed'),
+      ),
+      ...(own.length > 0 ? own : changes.flatMap(({ settings }, index) => refusals(`changes[${index}]`, settings))),
+    ];
+  });
+};
+
+/** Every change cites a source, and the prose of a model names only its real questions and settings. */
+export const adviceFitsItsModel: Rule = ({ designs }, { sources, records }) =>
+  designs.flatMap((design) => {
+    const { id, advice = [], assumes = {}, lookUp = {}, removedRecords = [] } = design.value;
+    const model = loadedModels.find((each) => each.id === id);
+    if (!model) return [];
+    const named = (kind: 'question' | 'setting', path: string, ids: readonly string[]): readonly ContentIssue[] => {
+      const known = new Set(model[`${kind}s`].map((each) => each.id));
+      return ids.flatMap((each) => unresolved(design, path, each, known, `${kind} of this model named`));
+    };
+    const conditions = Object.values(assumes).flatMap((list) => list.flatMap(({ when = {} }) => Object.keys(when)));
+    return [
+      ...named('question', 'assumes', Object.keys(assumes)),
+      ...named('setting', 'assumes', conditions),
+      ...named('setting', 'lookUp', Object.keys(lookUp)),
+      ...removedRecords.flatMap((record) =>
+        issueIf(records.has(record), design, 'removedRecords', `the record ${record} still exists`),
+      ),
+      ...advice.flatMap((one, index) => {
+        const path = `advice[${index}]`;
+        const settings = one.cases.flatMap(({ when, set }) => Object.keys({ ...when, ...set }));
+        const isRepeated = advice.findIndex((other) => other.id === one.id) < index;
+        const linked = (one.procedure ?? []).map(({ source }) => source);
+        return [
+          ...issueIf(isRepeated, design, `${path}.id`, `another change has the id ${one.id}`),
+          ...issueIf(
+            citationsIn(one.why).length === 0,
+            design,
+            `${path}.why`,
+            'a change cites a source for what it does',
+          ),
+          ...unresolvedIn(design, `${path}.procedure[].source`, linked, sources, 'source'),
+          ...named('question', `${path}.against`, one.against),
+          ...named('setting', `${path}.cases`, settings),
+        ];
+      }),
     ];
   });

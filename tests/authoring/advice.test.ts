@@ -1,7 +1,7 @@
 /** The changes of our design models name a setting or a placement, and link to its procedure. They never print one. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { removedRunNotices } from '#authoring/field/removed-runs.ts';
+import { removedRunNotices } from '#authoring/commands/field.ts';
 import type { Change, DesignText } from '#content/design.ts';
 import { plainText } from '#content/markup.ts';
 import type { Outage } from '#content/outage.ts';

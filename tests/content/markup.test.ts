@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { markupErrors } from '#authoring/lint/wording.ts';
 import { citationsIn, countWords, markupNodes, parseMarkup, plainText, type MarkupNode } from '#content/markup.ts';
-import { markupErrors } from '#authoring/lint/markup-errors.ts';
 
 const text = (words: string): MarkupNode => ({ kind: 'text', text: words });
 

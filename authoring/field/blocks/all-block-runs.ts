@@ -1,6 +1,16 @@
 import type { BlockRun } from './block-run.ts';
 import { fundamentalsBlocks } from './module-5-1.ts';
-import { consensusBlocks } from './module-5-2.ts';
-import { replicationBlocks } from './module-5-3.ts';
+import { clientBlocks } from './module-5-2-clients.ts';
+import { operatorBlocks } from './module-5-2-operators.ts';
+import { conflictBlocks } from './module-5-3-conflicts.ts';
+import { copyBlocks } from './module-5-3-copies.ts';
 
-export const allBlockRuns: readonly BlockRun[] = [...fundamentalsBlocks, ...consensusBlocks, ...replicationBlocks];
+/** Lets each script begin with the shell functions of a file in this folder. */
+const using = (file: string, runs: readonly BlockRun[]): readonly BlockRun[] =>
+  runs.map((run) => ({ ...run, script: `. "$ROOT/authoring/field/blocks/${file}"\n${run.script}` }));
+
+export const allBlockRuns: readonly BlockRun[] = [
+  ...fundamentalsBlocks,
+  ...using('consensus.sh', [...clientBlocks, ...operatorBlocks]),
+  ...using('replication.sh', [...copyBlocks, ...conflictBlocks]),
+];

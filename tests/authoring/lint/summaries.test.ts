@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { issueLine } from '#authoring/issue.ts';
 import { knownOf, type Rule } from '#authoring/lint/known.ts';
-import { splitsKeepProgress } from '#authoring/lint/split-rules.ts';
+import { splitsKeepProgress } from '#authoring/lint/module-rules.ts';
 import { summariesStandAlone } from '#authoring/lint/summary-rules.ts';
 import { nextLedger } from '#authoring/release/releases.ts';
 import { courseOf, issuesAfter, soundFixture, type Fixture } from '../fixture.ts';
