@@ -1,6 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
 import { majorOf } from '#content/revision.ts';
+import { lengthWords } from '#features/memory/memory-words.ts';
+import { dateWords } from '#features/words/date-words.ts';
 import type { CardHistory } from '#scheduling/card-history.ts';
+import type { StudyDay } from '#scheduling/study-day.ts';
 import type { CardList, ListedCard } from '#services/cards/card-list.ts';
 import { statusOf } from '#services/cards/card-status.ts';
 import { shownWords } from '#services/cards/study-card.ts';
@@ -16,8 +19,8 @@ import { TaughtParagraph } from '#features/reading/taught-paragraph.tsx';
 import { TextChoice } from '#features/writing/text-choice.tsx';
 import { type CardChange, changesFor } from './card-changes.ts';
 import { aboutCard } from './card-words.ts';
+import styles from './cards-screen.module.css';
 import { ChangeButtons } from './change-buttons.tsx';
-import { HistoryTable } from './history-table.tsx';
 
 interface CardDetailsProps {
   readonly listed: ListedCard;
@@ -90,5 +93,29 @@ export function CardDetails({ listed, queue, onApply, onClose }: CardDetailsProp
       </Dialog>
       {dialog}
     </>
+  );
+}
+
+/** The grades of a card, and how long its memory lasted after each. */
+function HistoryTable({ history, today }: { readonly history: CardHistory; readonly today: StudyDay }) {
+  return (
+    <table class={styles.history}>
+      <thead>
+        <tr>
+          <th scope="col">Day</th>
+          <th scope="col">Grade</th>
+          <th scope="col">Memory lasts</th>
+        </tr>
+      </thead>
+      <tbody>
+        {history.map(({ day, grade, stability }, index) => (
+          <tr key={index}>
+            <td>{dateWords(day, today)}</td>
+            <td>{grade}</td>
+            <td>{lengthWords(stability)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }

@@ -1,12 +1,16 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { counted } from '#base/counted.ts';
+import { ExportDialog } from '#features/cards/export-dialog.tsx';
 import { Button } from '#ui/controls/button.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
 import { Notice } from '#ui/layout/notice.tsx';
 import { moveFocus } from '#ui/layout/focus.ts';
+import { changesFor } from './card-changes.ts';
 import type { CardsModel } from './cards-model.ts';
 import styles from './cards-screen.module.css';
+import { ChangeButtons } from './change-buttons.tsx';
 import { CramButton } from './cram-button.tsx';
-import { SelectionDialog } from './selection-dialog.tsx';
 
 /** Says what a change has done, and has the actions for the ticked cards while the learner is selecting. */
 export function CardsFoot({ model }: { readonly model: CardsModel }) {
@@ -52,5 +56,37 @@ function Outcome({ model }: { readonly model: CardsModel }) {
         {outcome.words}
       </p>
     </Notice>
+  );
+}
+
+/** What can be done with the ticked cards. */
+function SelectionDialog({ model, onClose }: { readonly model: CardsModel; readonly onClose: () => void }) {
+  const chosen = model.chosen.value;
+  const rows = model.list.value?.queue.rows ?? new Map<string, never>();
+  const [isExporting, setExporting] = useState(false);
+  if (isExporting) {
+    const cards = chosen.map(({ card }) => card);
+    return (
+      <ExportDialog
+        {...{ cards, rows }}
+        startsWithCourse={!cards.some((card) => 'text' in card)}
+        onClose={(outcome) => {
+          onClose();
+          if (outcome) model.outcome.value = outcome;
+        }}
+      />
+    );
+  }
+  return (
+    <Dialog title={`${counted(chosen.length, 'card')} selected`} isOpen onClose={onClose}>
+      <ChangeButtons
+        changes={changesFor(chosen, rows)}
+        onApply={(change) => {
+          onClose();
+          void model.apply(change);
+        }}
+      />
+      <Button onClick={() => setExporting(true)}>Export for Anki</Button>
+    </Dialog>
   );
 }

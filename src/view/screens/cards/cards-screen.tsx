@@ -1,6 +1,7 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import type { TrackIndex } from '#content/compiled.ts';
+import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
+import { useCardDialog } from '#features/cards/use-card-dialog.tsx';
 import { type CardFilter, filterOfQuery, noFilter, queryOfFilter } from '#services/cards/card-filter.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
@@ -20,10 +21,8 @@ import { CardsFoot } from './cards-foot.tsx';
 import { type CardsModel, createCardsModel } from './cards-model.ts';
 import styles from './cards-screen.module.css';
 import { CramButton } from './cram-button.tsx';
-import { FirstRows } from './first-rows.tsx';
 import { ImportRows } from './import-rows.tsx';
 import { ReviewButton } from './review-button.tsx';
-import { useNewCard } from './use-new-card.tsx';
 
 export const cardsScreen: Screen<TrackIndex> = {
   load: async (_params, content) => {
@@ -155,5 +154,39 @@ function SelectionBar({ model }: { readonly model: CardsModel }) {
         {ticked.value ? 'Cancel' : 'Select'}
       </Button>
     </div>
+  );
+}
+
+/** Returns the button and its dialog apart, because the button stands in the header. */
+function useNewCard(model: CardsModel) {
+  const { from, concept, tag } = model.filter.value;
+  const { open, dialog } = useCardDialog((words) => {
+    // The new card takes the filter's concept and tag, and the other filters would hide it.
+    model.filter.value = { ...noFilter, from: from === 'mine' ? 'mine' : '', concept, tag };
+    model.outcome.value = { words };
+    scrollTo(0, 0);
+  });
+  const start = { concept, tags: tag === '' ? [] : [tag] };
+  return { button: <Button onClick={() => open({ kind: 'new', start })}>New card</Button>, dialog };
+}
+
+interface FirstRowsProps {
+  readonly model: CardsModel;
+  readonly modules: readonly ModuleSummary[];
+  readonly onPress: (id: string) => void;
+}
+
+/** The top of a very long list, until all of it is read. */
+function FirstRows({ model, modules, onPress }: FirstRowsProps) {
+  const [first, query] = [model.first.value, queryOfFilter(model.filter.value)];
+  if (first === null || model.error.value) return null;
+  if (query !== '' && query !== '?from=mine') return <p class="quiet">Looking through your cards…</p>;
+  return (
+    <>
+      <div class={`row ${styles.bar}`}>
+        <h2>{counted(first.count + (query === '' ? first.queue.deck.cards.length : 0), 'card')}</h2>
+      </div>
+      <CardRows found={first.own} ticked={null} queue={first.queue} {...{ query, modules, onPress }} />
+    </>
   );
 }
