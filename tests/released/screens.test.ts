@@ -12,10 +12,8 @@ import type { PromptRow, SectionRow } from '#progress/rows.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { promptOfStep } from '#screens/lesson/lesson-answers.ts';
 import { openSection } from '#screens/lesson/lesson-opening.ts';
-import { isOnOnePage } from '#screens/lesson/lesson-places.ts';
+import { halfToGoOnIn, isOnOnePage, pathOfMovedBlock, withMovedPlace } from '#screens/lesson/lesson-places.ts';
 import { unloadedLesson, type Place } from '#screens/lesson/lesson-state.ts';
-import { pathOfMovedBlock } from '#screens/lesson/moved-block.ts';
-import { halfToGoOnIn, withMovedPlace } from '#screens/lesson/split-place.ts';
 import type { ContentService } from '#services/content/content-service.ts';
 import { allLinks, linesOf, sample } from './samples.ts';
 

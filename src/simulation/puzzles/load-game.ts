@@ -1,11 +1,12 @@
-import { failed } from '#base/result.ts';
+import { failed, ok } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzle-system.ts';
+import { variationError, variationErrorPath, variationErrorText } from '#protocols/kit/variation.ts';
 import type { GameEntry } from './games/game-entry.ts';
 import { games } from './games/games.ts';
 import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
 import { catalog } from '#protocols/catalog.ts';
 import type { GameResult } from './game.ts';
-import { handGame } from './hand-game.ts';
+import { boundOf, limited, movesBound } from './limits.ts';
 import { worldGame } from './world-game.ts';
 
 export function gameOf(entry: CatalogEntry | GameEntry, puzzle: PuzzleSystem): GameResult {
@@ -23,4 +24,32 @@ export async function loadGame(puzzle: PuzzleSystem): Promise<GameResult> {
   if (load) return gameOf(await load(), puzzle);
   const known = [...Object.keys(catalog), ...Object.keys(games)];
   return failed({ path: 'protocol', reason: `there is no protocol ${protocol}; there are ${known.join(', ')}` });
+}
+
+/** The parts of a puzzle's system that only apply to clusters, and not to hand-written systems. */
+const ofClusters = ['requests', 'budget', 'sheltered', 'names', 'symmetric', 'withoutIdle'] as const;
+
+/** Turns a hand-written system into a game. */
+function handGame(entry: GameEntry, puzzle: PuzzleSystem): GameResult {
+  const alien = ofClusters.find((part) => puzzle[part] !== undefined);
+  if (alien !== undefined) return failed({ path: alien, reason: `${entry.id} is no cluster and has no ${alien}` });
+  const error = variationError(entry, puzzle);
+  if (error) return failed({ path: variationErrorPath(error), reason: variationErrorText(error) });
+  const { system, nodes, bounds, draw, ...rest } = entry.game(puzzle.broken, puzzle.size, puzzle.options);
+  const within = boundOf(puzzle, rest, system.init(), () => true);
+  if (!within.ok) return within;
+  const bounded = {
+    ...system,
+    moves: (state: unknown) => (within.value(state) ? system.moves(state) : []),
+  };
+  const played = limited(bounded, puzzle.moves, rest.namesOf);
+  return ok({
+    ...rest,
+    system: played,
+    searched: played,
+    isWithin: within.value,
+    names: nodes,
+    bounds: [...bounds, ...(puzzle.bounds ?? []), ...movesBound(puzzle)],
+    picture: { kind: 'steps', draw },
+  });
 }

@@ -2,7 +2,7 @@
 import { failed, ok } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzle-system.ts';
 import { boundsOf } from '#protocols/kit/bounds.ts';
-import type { CatalogEntry, Example } from '#protocols/kit/catalog-entry.ts';
+import type { CatalogEntry, Example, Observations } from '#protocols/kit/catalog-entry.ts';
 import { exampleOf, variationErrorPath, variationErrorText } from '#protocols/kit/variation.ts';
 import { initialWorld } from '#simulator/apply.ts';
 import type { Move } from '#simulator/move.ts';
@@ -15,7 +15,6 @@ import { handlesOf } from '#simulator/board.ts';
 import type { Budget, RunConfig, World } from '#simulator/world.ts';
 import type { GameResult } from './game.ts';
 import { allowing, boundOf, limited, movesBound } from './limits.ts';
-import { worldObservations } from './observations.ts';
 import { worldBoard } from './world-board.ts';
 
 type AnyWorld = World<AnyProtocol>;
@@ -116,4 +115,26 @@ function namesOfMove(config: RunConfig<AnyProtocol>, move: AnyMove): readonly st
   if ('timer' in move)
     return [kind, `${kind}: ${config.protocol.labels.timer(move.timer)}`, `${kind} at ${name(move.node)}`];
   return [kind, `${kind}: ${'between' in move ? move.between.map(name).join(' and ') : name(move.node)}`];
+}
+
+/** What can be observed about every world, whatever its protocol. */
+export function worldObservations({ budget }: RunConfig<AnyProtocol>): Observations<World<AnyProtocol>> {
+  const requestsMade = (world: World<AnyProtocol>): number => world.requestsMade.reduce((sum, count) => sum + count, 0);
+  const waiting = (world: World<AnyProtocol>): number => world.waiting.filter((operation) => operation !== null).length;
+  return {
+    packets: ({ network }) => network.length,
+    'requests asked': requestsMade,
+    'operations answered': (world) => requestsMade(world) - waiting(world),
+    'operations waiting': waiting,
+    up: ({ nodes }) => nodes.filter(({ status }) => status === 'up').length,
+    cuts: ({ cuts }) => cuts.length,
+    crashes: (world) => budget.crashes - world.budget.crashes,
+    'crashes and firings': (world) =>
+      budget.crashes - world.budget.crashes + (Number.isFinite(budget.fires) ? budget.fires - world.budget.fires : 0),
+    'crashes left': (world) => world.budget.crashes,
+    losses: (world) => budget.drops - world.budget.drops,
+    copies: (world) => budget.duplicates - world.budget.duplicates,
+    pauses: (world) => budget.pauses - world.budget.pauses,
+    ticks: (world) => budget.ticks - world.budget.ticks,
+  };
 }

@@ -1,8 +1,9 @@
 import { assert } from '#base/assert.ts';
+import { hashText, randomFrom } from '#base/random.ts';
 import type { Item, ItemHead } from '#content/item.ts';
 import { families } from './catalog.ts';
-import { parseDrillId } from '#assessment/drill-head.ts';
-import { makeDrill } from './drill.ts';
+import { parseDrillId, type Level } from '#assessment/drill-head.ts';
+import type { Family } from './family.ts';
 
 /** Makes the drill that was chosen by its head. This needs all families, so screens get it through `loadDrills`. */
 export function drillOf(head: ItemHead): Item {
@@ -10,3 +11,11 @@ export function drillOf(head: ItemHead): Item {
   assert(drill !== undefined, `${head.id} is not a drill`);
   return makeDrill(drill.family, drill.level, drill.seed, head);
 }
+
+/** The same family, level and seed always give the same question, and `head` says where it belongs in the course. */
+export function makeDrill(family: Family, level: Level, seed: number, head: ItemHead): Item {
+  return { ...family.ask(situationOf(family, level, seed)), ...head, style: 'scenario' };
+}
+
+export const situationOf = <Situation>(family: Family<Situation>, level: Level, seed: number): Situation =>
+  family.draw(randomFrom(hashText(`${family.id} ${level} ${seed}`)), level);

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { arrangeParts } from '#assessment/arrange-parts.ts';
 import { item as itemSchema, type Item } from '#content/item.ts';
-import { situationOf } from '#drills/drill.ts';
+import { situationOf } from '#drills/drill-of.ts';
 import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
 import { levels } from '#assessment/drill-head.ts';
 import type { Family } from '#drills/family.ts';

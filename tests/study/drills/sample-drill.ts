@@ -1,6 +1,6 @@
 import type { Item } from '#content/item.ts';
-import { makeDrill } from '#drills/drill.ts';
 import type { Level } from '#assessment/drill-head.ts';
+import { makeDrill } from '#drills/drill-of.ts';
 import type { Family } from '#drills/family.ts';
 
 const place = { objective: 'an-objective', concept: 'a-concept', card: 'a-card', teaches: 'a-section#a-paragraph' };

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { hashText } from '#base/random.ts';
 import { families } from '#drills/catalog.ts';
 import { levels } from '#assessment/drill-head.ts';
-import { situationOf } from '#drills/drill.ts';
+import { situationOf } from '#drills/drill-of.ts';
 import { rightTexts } from './guessers.ts';
 import { sampleDrill } from './sample-drill.ts';
 

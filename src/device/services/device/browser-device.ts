@@ -1,5 +1,4 @@
 import { signal, type Signal } from '@preact/signals';
-import { isVersionReplaced } from '#services/updates/replaced-version.ts';
 import type { DeviceService, KnownLog } from './device-service.ts';
 import { readFirstPaint, saveFirstPaint } from './first-paint.ts';
 import { hasSeparateStorage } from './separate-storage.ts';
@@ -76,4 +75,15 @@ function followInstall(install: Signal<Install>): () => Promise<void> {
     // If the learner declines, the browser may offer it again later with a new event.
     if (outcome === 'dismissed') install.value = 'unavailable';
   };
+}
+
+/** The service worker never keeps `version.json`, so the answer comes from the host. */
+async function isVersionReplaced(): Promise<boolean> {
+  try {
+    const response = await fetch(`${import.meta.env.BASE_URL}version.json`, { cache: 'no-store' });
+    const { id } = (await response.json()) as { readonly id?: string };
+    return id !== undefined && id !== import.meta.env.BUILD_ID;
+  } catch {
+    return false;
+  }
 }

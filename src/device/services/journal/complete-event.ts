@@ -2,12 +2,15 @@
  * Turns an answer into the event that also grades its card. The due day depends on the card's memory, so this happens
  * only when the answer is written to the log.
  */
+import { checkOutcome } from '#assessment/check-result.ts';
+import type { Confidence } from '#assessment/response.ts';
 import { ok, type Result } from '#base/result.ts';
 import { majorOf } from '#content/revision.ts';
-import type { EventBody } from '#progress/event.ts';
-import { outcomeOfAnswer } from '#services/study/answer-outcome.ts';
+import type { EventBody, GradeOutcome } from '#progress/event.ts';
+import { memoryDigest } from '#scheduling/card-schedule.ts';
+import { dueOn } from '#scheduling/next-day.ts';
 import type { Instant } from '#scheduling/study-day.ts';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
+import { cardGraded, memoryOf, previewGrades, type GradePreview } from '#services/study/grading.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '../services.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
@@ -68,4 +71,21 @@ async function completeEvent(
       return ok({ ...answer, kind: 'puzzlePredicted', major, outcome: outcomeOfAnswer(answer, preview.value) });
     }
   }
+}
+
+/**
+ * How an answer in a check, or a prediction before a puzzle, grades its card. Returns `null` if the card stays as it is.
+ */
+function outcomeOfAnswer(
+  { isRight, confidence }: { readonly isRight: boolean; readonly confidence: Confidence },
+  preview: GradePreview,
+): GradeOutcome | null {
+  const { row, today, retention, dueDays } = preview;
+  const before = memoryOf(preview.card, preview.major, row);
+  const isIntroduced = before.memory !== null;
+  // A suspended card is never due.
+  const dueDay = row === undefined || row.isSuspended ? null : dueOn(row, today);
+  const isDue = isIntroduced && dueDay !== null && dueDay <= today;
+  const grade = checkOutcome({ isRight, confidence, isIntroduced, isDue });
+  return grade && { grade, dueDay: dueDays[grade], memoryBefore: memoryDigest(before), retention };
 }

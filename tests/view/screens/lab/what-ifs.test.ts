@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { whatIfsFile, type WhatIf } from '#content/what-if.ts';
 import { catalog } from '#protocols/catalog.ts';
 import { conditionErrors, testOf } from '#puzzles/condition.ts';
-import { worldObservations } from '#puzzles/observations.ts';
+import { worldObservations } from '#puzzles/world-game.ts';
 import type { LabModel } from '#screens/lab/lab-model.ts';
 import { canonicalJson } from '#simulator/digest.ts';
 import { again, total } from '#tests/simulation/lab/comparison/compared.ts';
