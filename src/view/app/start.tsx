@@ -13,7 +13,6 @@ import { stylesOfPage } from '#ui/styles/stylesheets.ts';
 import { applySettings } from './apply-settings.ts';
 import { followReturning } from './follow-returning.ts';
 import { followTranslation } from './translated-text.ts';
-import { unfoldForPrint } from './unfold-for-print.ts';
 
 /** Starts the app at the current address: takes over a prerendered page, or fills the empty shell. */
 export async function start(): Promise<void> {
@@ -57,3 +56,13 @@ export async function start(): Promise<void> {
 }
 
 const CHORES_AFTER_MS = 1_000;
+
+/** Opens everything that is folded while the page is printed, because nobody can unfold it on paper. */
+function unfoldForPrint(): void {
+  addEventListener('beforeprint', () => {
+    for (const folded of document.querySelectorAll<HTMLDetailsElement>('details:not([open])')) {
+      folded.open = true;
+      addEventListener('afterprint', () => (folded.open = false), { once: true });
+    }
+  });
+}

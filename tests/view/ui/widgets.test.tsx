@@ -1,9 +1,8 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
-import { BarChart } from '#ui/charts/bar-chart.tsx';
+import { BarChart, niceTop } from '#ui/charts/bar-chart.tsx';
 import { Button } from '#ui/controls/button.tsx';
-import { niceTop } from '#ui/charts/chart-scale.ts';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { Grades } from '#ui/answers/grades.tsx';
 import { announce, LiveRegion } from '#ui/layout/live-region.tsx';

@@ -1,9 +1,12 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
+import { cardLengthOf, LONGEST_CARD_CHARACTERS } from '#content/card-limit.ts';
 import { clozeNumbers } from '#content/clozes.ts';
 import type { Deck } from '#content/compiled.ts';
 import { hasFormatting } from '#content/markdown-escapes.ts';
-import { type CardText, partsOfText } from '#content/own-card.ts';
+import { type CardPart, ownCardId } from '#content/own-card-id.ts';
+import { sidesOf } from '#content/own-card-sides.ts';
+import { partsOfPrompt, partsOfText, type CardText } from '#content/own-card.ts';
 import { cardFields, tagsIn } from '#progress/own-card-fields.ts';
 import { editOf, textsWritten } from '#progress/writing-edits.ts';
 import type { WritingRow } from '#progress/writing.ts';
@@ -15,11 +18,11 @@ import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { onEnter } from '#ui/controls/on-enter.ts';
 import { DiscardButton, DraftNotice } from '#features/writing/draft-controls.tsx';
 import { cardLengthError, draftError, tagsError, withGap, withImages, withPicturesShown } from './card-draft.ts';
+import { CardPrompt } from './card-face.tsx';
 import styles from './card-forms.module.css';
 import { ChoiceField, conceptOptions } from './choice-field.tsx';
 import { DraftOffers } from './draft-offers.tsx';
-import { DraftPreview } from './draft-preview.tsx';
-import { ImageButtons } from './image-buttons.tsx';
+import { OwnText } from './own-text.tsx';
 import { SaveRow } from './save-row.tsx';
 import { TextField } from './text-field.tsx';
 import { useAddingImages } from './use-adding-images.ts';
@@ -163,5 +166,58 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
         </Button>
       </SaveRow>
     </Dialog>
+  );
+}
+
+const cardOf = (text: CardText, part: CardPart) => ({ id: ownCardId('draft', part), text, concept: '', module: '' });
+
+/** Shows how a card with gaps is asked, and how a formatted one looks. A plain card looks as it is typed. */
+function DraftPreview({ text }: { readonly text: CardText }) {
+  const parts = partsOfPrompt(text.prompt);
+  const [hasGap, isFormatted] = [parts[0] !== 'front', hasFormatting(text)];
+  // Whoever pastes a whole book by mistake should not have to wait for its preview.
+  if ((!hasGap && !isFormatted) || cardLengthOf(text) > 3 * LONGEST_CARD_CHARACTERS) return null;
+  return (
+    <ol class={`stack ${styles.preview}`} aria-label={hasGap ? 'How it is asked' : 'Preview'}>
+      {parts.slice(0, isFormatted && text.prompt.length > 300 ? 1 : 3).map((part) => (
+        <li key={part}>
+          <CardPrompt card={cardOf(text, part)} isShown={false} />
+        </li>
+      ))}
+      {isFormatted && text.answer !== '' && (
+        <li class={styles.back}>
+          <OwnText stretches={sidesOf(cardOf(text, 'front'), true).answer} isShown />
+        </li>
+      )}
+    </ol>
+  );
+}
+
+interface ImageButtonsProps {
+  readonly isOff: boolean;
+  readonly onChoose: (files: readonly File[]) => void;
+}
+
+/** The picker of some phones does not offer the camera, so a touch screen gets a button for it. */
+function ImageButtons({ isOff, onChoose }: ImageButtonsProps) {
+  const [files, camera] = [useRef<HTMLInputElement>(null), useRef<HTMLInputElement>(null)];
+  const choose = ({ currentTarget: input }: { readonly currentTarget: HTMLInputElement }) => {
+    if (input.files?.length) onChoose([...input.files]);
+    // Otherwise, there would be no event when the learner chooses the same file again.
+    input.value = '';
+  };
+  return (
+    <div class={`buttons ${styles.pictures}`}>
+      <Button isOff={isOff} onClick={() => files.current?.click()}>
+        Add a picture
+      </Button>
+      {matchMedia('(pointer: coarse)').matches && (
+        <Button isOff={isOff} onClick={() => camera.current?.click()}>
+          Take a photo
+        </Button>
+      )}
+      <input type="file" accept="image/*" multiple hidden ref={files} onChange={choose} />
+      <input type="file" accept="image/*" capture="environment" hidden ref={camera} onChange={choose} />
+    </div>
   );
 }

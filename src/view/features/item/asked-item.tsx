@@ -1,21 +1,22 @@
 import type { Ref } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { optionsAsRows } from '#assessment/arrange-parts.ts';
-import type { Item } from '#content/item.ts';
+import { rightIds } from '#assessment/kinds/options.ts';
+import type { Grid, Item, Twin } from '#content/item.ts';
 import { Prose } from '#figures/prose.tsx';
 import { CellGrid } from '#ui/answers/cell-grid.tsx';
+import { countHint } from '#ui/answers/checkbox-list.tsx';
+import { QuestionGroup } from '#ui/answers/question-group.tsx';
 import { moveFocus } from '#ui/layout/focus.ts';
 import { Icon } from '#ui/styles/icon.tsx';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 import { QuestionActions } from '#features/cards/question-actions.tsx';
 import type { Given, OpenItem } from './open-item.ts';
-import { adviceWords, answerVerdict, correctionWords, evidenceWords, twinWords } from './answer-words.ts';
-import { ChangedFact } from './changed-fact.tsx';
+import { adviceWords, answerVerdict, correctionWords, evidenceWords, twinWords, withoutStop } from './answer-words.ts';
 import { emptyDraft } from './draft.ts';
 import styles from './item.module.css';
 import type { AnswerProps } from './drawn-kind.ts';
 import { drawnKindOf, responseOf } from './kinds.ts';
-import { RowOptions } from './row-options.tsx';
 import { useWholeFoot } from './use-whole-foot.ts';
 
 interface AskedItemProps {
@@ -170,4 +171,49 @@ function correctionOf(item: Item, draft: OpenItem['draft']): string {
 /** The solution may fill in the question's table. */
 function gridOf(item: Item, isAnswered: boolean): Item['grid'] {
   return isAnswered ? (item.solution?.grid ?? item.grid) : item.grid;
+}
+
+/** After a miss: the fact on which the answer depends, and what the answer would be with another one. */
+function ChangedFact({ twin: { fact, instead, answer } }: { readonly twin: Twin }) {
+  return (
+    <div class={styles.twin}>
+      <h2 class="kicker">With one fact changed</h2>
+      <dl>
+        <Row name="Instead of" text={withoutStop(fact)} />
+        <Row name="Suppose" text={withoutStop(instead)} />
+      </dl>
+      <p>
+        The answer would then be: <Prose as="strong" text={answer} />
+      </p>
+    </div>
+  );
+}
+
+const Row = ({ name, text }: { readonly name: string; readonly text: string }) => (
+  <>
+    <dt class="quiet">{name}</dt>
+    <dd>
+      <Prose text={text} />
+    </dd>
+  </>
+);
+
+/** Lets the learner answer by tapping rows of the grid, if the options are nothing but their names. */
+function RowOptions(props: AnswerProps<Item> & { readonly grid: Grid }) {
+  const { item, grid, shown, draft, onChange, labelledBy, hasKeys } = props;
+  const isMultiple = item.kind === 'multiple';
+  return (
+    <QuestionGroup labelledBy={labelledBy} hint={isMultiple && countHint(rightIds(item.options).length, draft.chosen)}>
+      <CellGrid
+        grid={grid}
+        choice={{
+          type: isMultiple ? 'checkbox' : 'radio',
+          options: shown.parts,
+          chosen: draft.chosen,
+          onChoose: (id) => onChange({ ...drawnKindOf(item).press?.(draft, id) }),
+          hasKeys,
+        }}
+      />
+    </QuestionGroup>
+  );
 }

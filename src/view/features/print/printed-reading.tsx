@@ -1,5 +1,5 @@
 /** The text of sections for print. It is complete, shows every figure at the end of its run, and has no buttons. */
-import type { ModuleContent } from '#content/compiled.ts';
+import type { ModuleContent, ModuleSummary } from '#content/compiled.ts';
 import type { Lesson } from '#content/lesson.ts';
 import { textsOfSummary } from '#content/summary.ts';
 import { Prose } from '#figures/prose.tsx';
@@ -9,7 +9,6 @@ import { citedOrder } from '#features/reading/cited-order.ts';
 import { PrintedBlock, PrintedSteps } from './printed-steps.tsx';
 import css from './printed-reading.module.css';
 import { References } from '#features/reading/references.tsx';
-import { placeWords } from '#features/reading/section-place.ts';
 import { WholeIdea } from '#features/reading/whole-idea.tsx';
 
 interface PrintedSectionProps {
@@ -92,4 +91,10 @@ function TakeAlong({
       <Prose as="p" class="read" text={ask.text} />
     </section>
   );
+}
+
+/** Where a section is in its module, in words. */
+function placeWords({ sections }: ModuleSummary, id: string): string {
+  const index = sections.findIndex((section) => section.id === id);
+  return index < 0 ? 'Deeper section' : `Section ${index + 1} of ${sections.length}`;
 }

@@ -1,15 +1,18 @@
 /** All steps of a section as connected text with their answers, for a printout and for the one page. */
 import { Fragment, type ComponentChildren } from 'preact';
+import { useId } from 'preact/hooks';
 import type { ModuleContent, RecordSummary } from '#content/compiled.ts';
+import type { Figure, Run } from '#content/figure.ts';
 import type { Lesson, LessonStep } from '#content/lesson.ts';
 import type { Block, ScreenBlock } from '#content/section.ts';
 import { ProseBlock } from '#features/reading/prose-block.tsx';
 import { ToldStep } from '#features/reading/told-step.tsx';
+import { runSummary } from '#figures/player/run-summary.ts';
 import { Prose } from '#figures/prose.tsx';
 import { seenOnAndWhen } from '#figures/transcript/seen-on.ts';
 import { Banner } from '#ui/drawing/banner.tsx';
 import { Picture } from '#ui/drawing/picture.tsx';
-import { PrintedFigure } from './printed-figure.tsx';
+import { SpaceTimeDiagram } from '#ui/space-time/space-time-diagram.tsx';
 import css from './printed-reading.module.css';
 
 interface PrintedStepsProps {
@@ -119,3 +122,38 @@ const PrintedRecord = ({ record }: { readonly record: RecordSummary | undefined 
       <b>{seenOnAndWhen(record)}:</b> {record.title}
     </p>
   );
+
+/** A figure for print: the complete diagram, and beside it the same steps as text. */
+function PrintedFigure({ figure }: { readonly figure: Figure }) {
+  const { title, prediction, again, outcome } = figure;
+  const titleId = useId();
+  return (
+    <figure class={css.figure} aria-labelledby={titleId}>
+      <figcaption id={titleId}>{title}</figcaption>
+      <Prose as="p" text={prediction.prompt} />
+      <PrintedRun run={figure} title={title} />
+      {again && (
+        <>
+          <p class={css.again}>Then: {again.title}</p>
+          <PrintedRun run={again} title={again.title} />
+        </>
+      )}
+      <Prose as="p" class="read" text={outcome} />
+    </figure>
+  );
+}
+
+function PrintedRun({ run, title }: { readonly run: Run; readonly title: string }) {
+  return (
+    <div class={css.run}>
+      <div class={css.picture}>
+        <SpaceTimeDiagram run={run} label={runSummary(run, run.events.length, title)} />
+      </div>
+      <ol class={css.steps} aria-label={`The steps of: ${title}`}>
+        {run.events.map(({ text }) => (
+          <Prose as="li" text={text} />
+        ))}
+      </ol>
+    </div>
+  );
+}

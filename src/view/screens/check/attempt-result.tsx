@@ -1,13 +1,16 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { calibration } from '#assessment/calibration.ts';
+import { calibration, type Calibration } from '#assessment/calibration.ts';
 import { PASS_RIGHT, type CheckResult } from '#assessment/check-result.ts';
+import { counted } from '#base/counted.ts';
 import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
+import { confidenceWords } from '#features/item/confidence-words.ts';
 import { Prose } from '#figures/prose.tsx';
 import type { CheckRow } from '#progress/rows.ts';
 import { href, type EntryKey } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { Foot } from '#ui/layout/foot.tsx';
 import { Icon } from '#ui/styles/icon.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { Milestone } from '#ui/layout/milestone.tsx';
@@ -16,10 +19,8 @@ import { Sheet } from '#ui/layout/sheet.tsx';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
 import { AnswerList } from './answer-list.tsx';
 import { confidenceCounts, rereadAfter, resultOf, type Reread } from '#assessment/check-attempt.ts';
-import { calibrationWords } from './check-words.ts';
 import type { CheckModel } from './check-model.ts';
 import styles from './check-screen.module.css';
-import { AfterFail, AfterPass } from './result-actions.tsx';
 import { resultWords, retryWords, testedOutWords } from './result-words.ts';
 
 interface AttemptResultProps {
@@ -176,5 +177,59 @@ function Missed({ heading, bank, pages }: MissedProps) {
         ))}
       </Sheet>
     </section>
+  );
+}
+
+/** Says how well the learner's confidence matched the results. */
+function calibrationWords({ confidence, right, of, verdict }: Calibration): string {
+  const result = `${confidenceWords[confidence]}: ${right} of ${of} right.`;
+  switch (verdict) {
+    case 'too-confident':
+      return `${result} ${confidence === 'sure' ? 'You were overconfident.' : 'You were right less often than you thought.'}`;
+    case 'too-modest':
+      return `${result} You know more than you think.`;
+    case 'as-expected':
+      return `${result} Your confidence matched your results.`;
+    case 'too-few-answers':
+      return result;
+  }
+}
+
+interface AfterPassProps {
+  /** The next module whose check is not passed yet. */
+  readonly next: ModuleSummary | undefined;
+  /** Whether the learner passed without reading everything, and may want to skip the next module too. */
+  readonly hasTestedOut: boolean;
+}
+
+function AfterPass({ next, hasTestedOut }: AfterPassProps) {
+  return (
+    <Foot>
+      <Button variant="go" href={href(next ? `/learn/${next.id}/` : '/you/finished/')}>
+        {next ? `Go on to module ${next.id}` : 'See where you stand'}
+      </Button>
+      {next && hasTestedOut && <Button href={href(`/check/${next.id}/`)}>Know that too? Take check {next.id}</Button>}
+    </Foot>
+  );
+}
+
+interface AfterFailProps {
+  readonly attempt: string;
+  /** The few sections that are left to read after a near miss, or `null`. */
+  readonly shortList: { readonly count: number; readonly path: string; readonly onChoose: () => void } | null;
+}
+
+function AfterFail({ attempt, shortList }: AfterFailProps) {
+  return (
+    <Foot>
+      {shortList && (
+        <Button variant="go" href={href(shortList.path)} onClick={shortList.onChoose}>
+          Read {counted(shortList.count, 'section')} and skip the rest
+        </Button>
+      )}
+      <Button variant={shortList ? 'plain' : 'go'} href={`#${attempt}/answers`}>
+        Go through your answers
+      </Button>
+    </Foot>
   );
 }

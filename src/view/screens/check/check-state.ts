@@ -13,7 +13,6 @@ import type { StorageError } from '#services/study/progress-service.ts';
 import type { AnswerDraft } from '#features/item/draft.ts';
 import { responseOf } from '#features/item/kinds.ts';
 import { answeredItem, askedItem, type OpenCheckItem } from './check-item.ts';
-import { fragmentOfPage, pageNamed, type AttemptPage } from './attempt-page.ts';
 
 export interface CheckState {
   readonly bank: CheckBank;
@@ -188,3 +187,20 @@ export function withAttempt(state: CheckState, attempt: CheckRow): CheckState {
   const others = (state.attempts ?? []).filter((each) => each.attempt !== attempt.attempt);
   return { ...state, attempt, attempts: [attempt, ...others], page: 'result', isContinuedElsewhere: false };
 }
+
+/**
+ * The pages of a finished attempt, as the fragment of the address names them: the result, the retry of the missed
+ * questions, or the number of one question, from 1.
+ */
+type AttemptPage = 'result' | 'retry' | number;
+
+/** `name` is what follows the attempt's id and a slash. "answers" begins with the first mistake. */
+function pageNamed(name: string | undefined, { answers }: CheckRow): AttemptPage {
+  const firstMissed = answers.findIndex(({ isRight }) => !isRight);
+  if (name === 'retry') return firstMissed < 0 ? 'result' : 'retry';
+  const number = name === 'answers' ? Math.max(0, firstMissed) + 1 : Number(name);
+  return answers[number - 1] ? number : 'result';
+}
+
+const fragmentOfPage = (attempt: string, page: AttemptPage): string =>
+  page === 'result' ? attempt : `${attempt}/${page}`;

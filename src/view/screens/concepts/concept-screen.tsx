@@ -19,7 +19,6 @@ import { References } from '#features/reading/references.tsx';
 import type { Screen } from '#features/page/screen.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { ConceptCards } from './concept-cards.tsx';
-import { ConceptDrills } from './concept-drills.tsx';
 import { createConceptModel } from './concept-model.ts';
 import styles from './concept-screen.module.css';
 import { KeepConcept } from './keep-concept.tsx';
@@ -215,6 +214,22 @@ function InCheck({ module, items }: { readonly module: ModuleSummary | undefined
         {items === 1 ? 'One question asks' : `${items} questions ask`} about it in{' '}
         <a href={href(`/check/${module.id}/`)}>the check for {module.id}</a>. Each attempt picks ten questions.
       </p>
+    </section>
+  );
+}
+
+function ConceptDrills({ drills }: { readonly drills: readonly FamilySummary[] }) {
+  if (drills.length === 0) return null;
+  return (
+    <section class="stack">
+      <h2>Drills</h2>
+      <Sheet tone="list">
+        {drills.map(({ id, title }) => (
+          <LinkRow key={id} href={href(`/practise/drills/${id}/`)}>
+            {title}
+          </LinkRow>
+        ))}
+      </Sheet>
     </section>
   );
 }

@@ -29,7 +29,7 @@ import {
 import { answerRecall, finishSection, markSection, recallSaved, undoRecall } from './lesson-finish.ts';
 import { goBack, goOn, goToCards, jumpToEnd, moveTo, unfoldAtWork } from './lesson-moves.ts';
 import { openSection, showBlock, withLog, type LessonRows } from './lesson-opening.ts';
-import { firstUnplayed, pathOf, type ReadContent } from './lesson-places.ts';
+import { firstUnplayed, halfToGoOnIn, pathOf, withMovedPlace, type ReadContent } from './lesson-places.ts';
 import {
   hasEnded,
   openStep,
@@ -41,7 +41,6 @@ import {
   type StepAnswer,
 } from './lesson-state.ts';
 import { restoreVisit, visitOf, type LessonVisit } from './lesson-visit.ts';
-import { halfToGoOnIn, withMovedPlace } from './split-place.ts';
 
 export type LessonModel = ReturnType<typeof createLessonModel>;
 

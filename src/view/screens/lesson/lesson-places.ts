@@ -6,6 +6,8 @@ import { SUMMARY_ID } from '#content/summary.ts';
 import type { Screen } from '#features/page/screen.ts';
 import { EXTRA_ID } from '#progress/played-steps.ts';
 import type { SectionRow } from '#progress/rows.ts';
+import type { ContentService } from '#services/content/content-service.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { sourceAnchor } from '#ui/text/source-anchor.ts';
 import type { LessonState, Place } from './lesson-state.ts';
 
@@ -77,4 +79,55 @@ export function savedPlace(section: Lesson, row: SectionRow, tries: LessonState[
   const owed = main.slice(0, index).findIndex(isOwed);
   if (owed >= 0) return owed;
   return saved ? index : 'cards';
+}
+
+/**
+ * Old links and bookmarks may name a block that has since moved to another section of the module. Returns its new
+ * path, if the second half of its section has it now, or exactly one other section.
+ */
+export async function pathOfMovedBlock(content: ContentService, from: Lesson, block: string): Promise<string | null> {
+  const has = (section: Lesson) =>
+    stepWithBlock(section, block) !== undefined || section.atWork?.some(({ id }) => id === block);
+  if (block === '' || has(from) || block === SUMMARY_ID) return null;
+  const files = [content.module(from.module), content.deeper(from.module)];
+  const loaded = await Promise.all(files.map((file) => file.catch(nullIfUnavailable)));
+  const found = loaded.flatMap((file) => file?.sections.filter(has) ?? []);
+  const halves = found.filter(({ splitFrom }) => splitFrom === from.id);
+  const [section, another] = halves.length > 0 ? halves : found;
+  return section && !another ? `/learn/${from.module}/${section.id}/#${block}` : null;
+}
+
+/** The second half of a section that was split, if the reader of `first` belongs there and has not begun it yet. */
+export function halfToGoOnIn(
+  first: Lesson,
+  sections: readonly Lesson[],
+  rows: readonly SectionRow[],
+): Lesson | undefined {
+  const half = halfWithPlace(first, sections, rows);
+  return rows.some(({ section }) => section === half?.id) ? undefined : half;
+}
+
+/** The rows as `opened` sees them. A second half takes over the place that has moved to it, and the first is at its last main step. */
+export function withMovedPlace(
+  opened: Lesson,
+  sections: readonly Lesson[],
+  rows: readonly SectionRow[],
+): readonly SectionRow[] {
+  const last = opened.steps[opened.mainSteps - 1];
+  if (last && halfWithPlace(opened, sections, rows))
+    return rows.map((row) => (row.section === opened.id ? { ...row, step: last.id } : row));
+  const first = sections.find(({ id }) => id === opened.splitFrom);
+  if (!first || halfToGoOnIn(first, sections, rows)?.id !== opened.id) return rows;
+  return rows.flatMap((row) => (row.section === first.id ? [row, { ...row, section: opened.id }] : [row]));
+}
+
+function halfWithPlace(first: Lesson, sections: readonly Lesson[], rows: readonly SectionRow[]): Lesson | undefined {
+  const row = rows.find(({ section }) => section === first.id);
+  // Only the place at the cards has an index without a step, and its number may be that of a step in the second half.
+  if (!row || row.isRead || (row.step === undefined && row.stepIndex !== undefined)) return undefined;
+  const parts = [first, ...sections.filter(({ splitFrom }) => splitFrom === first.id)];
+  const found =
+    parts.find(({ steps }) => stepNamed(steps, row.step ?? '')) ??
+    parts.find(({ steps }) => steps.some(({ screen }) => screen === row.screen));
+  return found === first ? undefined : found;
 }

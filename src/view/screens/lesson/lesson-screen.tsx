@@ -16,11 +16,17 @@ import { useBookmarks, type Bookmarks } from './bookmarks.tsx';
 import { CardFromSelection } from './card-from-selection.tsx';
 import { LessonEnd } from './lesson-end.tsx';
 import { createLessonModel, type LessonModel } from './lesson-model.ts';
-import { loadLesson, ONE_PAGE_ID, placeNamed, summaryPathOf, type LessonData } from './lesson-places.ts';
+import {
+  loadLesson,
+  ONE_PAGE_ID,
+  pathOfMovedBlock,
+  placeNamed,
+  summaryPathOf,
+  type LessonData,
+} from './lesson-places.ts';
 import styles from './lesson-screen.module.css';
 import { hasEnded, isExtra } from './lesson-state.ts';
 import { ModuleContents } from './module-contents.tsx';
-import { pathOfMovedBlock } from './moved-block.ts';
 import { RecallPrompts } from './recall-prompts.tsx';
 import { StepBar } from './step-bar.tsx';
 import { PageStep } from './step/page-step.tsx';

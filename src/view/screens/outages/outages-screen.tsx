@@ -1,13 +1,13 @@
 import type { Drawings, OutageSummary, ModuleSummary } from '#content/compiled.ts';
 import { plainText } from '#content/markup.ts';
 import { outagesOf } from '#progress/outages.ts';
+import type { PromptRow } from '#progress/rows.ts';
 import { href } from '#services/device/navigation-service.ts';
+import type { Services } from '#services/services.ts';
 import { Picture } from '#ui/drawing/picture.tsx';
 import { Tile } from '#ui/drawing/tile.tsx';
-import { partsOfTitle } from '#features/outages/outage-title.ts';
-import { watchPrompts } from '#features/outages/watch-prompts.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
-import { useWatched } from '#features/page/screen-model.ts';
+import { keepLoading, stateOf, useWatched } from '#features/page/screen-model.ts';
 import type { Screen } from '#features/page/screen.ts';
 import styles from './outages-screen.module.css';
 
@@ -63,4 +63,20 @@ function OutagesView({ data: { incidents, modules, drawings } }: { readonly data
       </ul>
     </div>
   );
+}
+
+/** A title such as "Acme, 2020: a full disk" says who and when before its colon. */
+function partsOfTitle(title: string): { readonly who: string | undefined; readonly what: string } {
+  const [, who, what = title] = /^(.+?): (.+)$/.exec(title) ?? [];
+  return { who, what: what.charAt(0).toUpperCase() + what.slice(1) };
+}
+
+/** The learner's guesses, which tell the outages that they have seen. `null` until they have been read. */
+function watchPrompts({ progress }: Services) {
+  const { state, set } = stateOf<{ readonly prompts: readonly PromptRow[] | null }>({ prompts: null });
+  const load = async () => {
+    const rows = await progress.rows('prompt');
+    if (rows.ok) set({ prompts: rows.value });
+  };
+  return { state, watch: () => keepLoading(progress, load, ['prompt']) };
 }

@@ -1,8 +1,10 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
+import type { Run } from '#content/figure.ts';
 import { faultsLeft } from '#figures/play/faults-left.ts';
 import { GrowingDiagram } from '#figures/play/growing-diagram.tsx';
+import { OtherPaths } from '#figures/play/other-paths.tsx';
 import type { MovePath } from '#puzzles/play.ts';
 import { runOfGame, boardMoves } from '#figures/play/run-of-game.ts';
 import { boardOfReplay } from '#figures/play/board-of-replay.ts';
@@ -13,6 +15,7 @@ import type { BoardState } from '#simulator/board.ts';
 import { lastState } from '#simulator/replay.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { HistoryStrip } from '#features/page/history-strip.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { useIsWide } from '#ui/layout/use-media.ts';
@@ -26,9 +29,10 @@ import { GoodTry } from './good-try.tsx';
 import { Guess } from './guess.tsx';
 import { HelpDialog } from './help-dialog.tsx';
 import { lastMoveWords } from '#figures/play/last-move-words.ts';
-import { MovesDialog } from './moves-dialog.tsx';
 import { outlookWords, WayBack } from './outlook.tsx';
+import { ShareLink } from './share-link.tsx';
 import type { StageProps } from './stage-props.ts';
+import { StartAgain } from './start-again.tsx';
 import { useClaim } from './use-claim.ts';
 import { useRefutation } from './use-refutation.ts';
 import { useRest } from './use-rest.ts';
@@ -238,4 +242,29 @@ function useSpokenMoves(
         : [`${last}.`, ...reached.map(({ text }) => `Reached: ${text}.`)];
     announce(isDeadEnd ? [...result, DEAD_END].join(' ') : withSelectedMove(result.join(' ')));
   }, [path]);
+}
+
+interface MovesDialogProps extends StageProps {
+  readonly run: Run;
+  readonly isOpen: boolean;
+  readonly onClose: () => void;
+}
+
+/** The moves made so far as messages over time, and the ways back. */
+function MovesDialog({ run, isOpen, onClose, ...stage }: MovesDialogProps) {
+  const { model, attempt } = stage;
+  return (
+    <Dialog title="What has happened" isOpen={isOpen} onClose={onClose}>
+      <GrowingDiagram run={run} title="The run so far" />
+      <OtherPaths
+        play={attempt.play}
+        onFollow={(path) => {
+          model.apply({ kind: 'follow', path });
+          onClose();
+        }}
+      />
+      <StartAgain {...stage} onClose={onClose} />
+      <ShareLink {...stage} />
+    </Dialog>
+  );
 }

@@ -1,14 +1,15 @@
 import { useMemo, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { RecordPage } from '#content/compiled.ts';
+import { plainText } from '#content/markup.ts';
 import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';
+import { hasWordBeginning, normalized, wordsIn } from '#text-search/find-words.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { EmptyState } from '#ui/layout/empty-state.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { FindField } from '#features/page/find-field.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
-import { bySystem, matchingRecords } from './find-records.ts';
 import styles from './record-list.module.css';
 
 /** All runs that were recorded on real servers, for people who look something up at work. */
@@ -62,4 +63,38 @@ export function RecordList({ records }: { readonly records: readonly RecordPage[
       )}
     </div>
   );
+}
+
+/** The records in which each word of the query begins some word, be it in their text, a command or an output. */
+function matchingRecords(records: readonly RecordPage[], query: string): readonly RecordPage[] {
+  const words = wordsIn(query);
+  if (words.length === 0) return records;
+  return records.filter((record) => {
+    const text = normalized(textOf(record));
+    return words.every((word) => hasWordBeginning(text, word));
+  });
+}
+
+function textOf({ title, system, version, summary, words = [], steps }: RecordPage): string {
+  const typed = steps.flatMap(({ command = '', output = [], event = '', says = '' }) => [
+    command,
+    ...output,
+    event,
+    plainText(says),
+  ]);
+  return [title, system, version, plainText(summary), ...words, ...typed].join('\n');
+}
+
+interface SystemRecords {
+  readonly system: RecordPage['system'];
+  readonly versions: readonly string[];
+  readonly own: readonly RecordPage[];
+}
+
+/** Groups the records by system, in the order in which the systems first appear. */
+function bySystem(records: readonly RecordPage[]): readonly SystemRecords[] {
+  return [...new Set(records.map(({ system }) => system))].map((system) => {
+    const own = records.filter((record) => record.system === system);
+    return { system, versions: [...new Set(own.map(({ version }) => version))], own };
+  });
 }

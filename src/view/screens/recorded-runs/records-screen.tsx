@@ -1,8 +1,10 @@
+import type { JSX } from 'preact';
 import type { RecordPage, RecordPages, RemovedRecord } from '#content/compiled.ts';
+import { PageHeader } from '#features/page/page-header.tsx';
 import type { Screen } from '#features/page/screen.ts';
+import { href } from '#services/device/navigation-service.ts';
 import { RecordDetails } from './record-details.tsx';
 import { RecordList } from './record-list.tsx';
-import { RemovedRun } from './removed-run.tsx';
 
 interface RecordsData {
   readonly pages: RecordPages;
@@ -30,3 +32,20 @@ export const recordsScreen: Screen<RecordsData> = {
     return record ? <RecordDetails record={record} pages={pages} /> : <RecordList records={pages.records} />;
   },
 };
+
+/** Stays on the screen, so that whoever follows an old link learns what has become of the run. */
+function RemovedRun({ model }: { readonly model: string }): JSX.Element {
+  return (
+    <div class="page">
+      <PageHeader title="This run was removed" back={{ path: '/learn/records/', name: 'Seen on real servers' }} />
+      <p class="read">
+        It followed a procedure for changing a running server. The course no longer prints such procedures, because
+        following them can lose data, so do not rely on a copy that you have kept.
+      </p>
+      <p class="read">
+        <a href={href(`/design/${model}/`)}>Try your design</a> compares set-ups of the same system, and links to the
+        maker’s own instructions.
+      </p>
+    </div>
+  );
+}

@@ -1,11 +1,15 @@
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import { isOwnCardId } from '#content/own-card-id.ts';
+import { hourWords, keepReminderHour } from '#features/reminder/reminder-hour.ts';
+import { saveReminder } from '#features/reminder/save-reminder.ts';
+import type { Settings } from '#progress/settings.ts';
 import { firstGrades } from '#scheduling/session.ts';
 import { describeDue } from '#scheduling/study-day.ts';
-import { isDismissed } from '#services/device/dismissals.ts';
+import { dismiss, isDismissed } from '#services/device/dismissals.ts';
 import { href } from '#services/device/navigation-service.ts';
+import { useServices } from '#services/services.ts';
 import { memoriesOf } from '#services/study/concept-memories.ts';
 import { countDueCards } from '#services/study/due-count.ts';
 import { narrowedQueue } from '#services/study/narrowed-queue.ts';
@@ -17,7 +21,6 @@ import { Foot } from '#ui/layout/foot.tsx';
 import { Milestone } from '#ui/layout/milestone.tsx';
 import { InstallOffer } from '#features/saving/install-offer.tsx';
 import { moreDueWords } from '#features/words/more-due.ts';
-import { ReminderOffer } from './reminder-offer.tsx';
 import { reviewBeads } from './review-beads.ts';
 import { biggestGain, gainWords, knownWords } from './review-gains.ts';
 import type { ReviewModel } from './review-model.ts';
@@ -113,4 +116,30 @@ function nextOfFilterWords(reviewed: TodaysQueue): string {
 function otherDueWords(whole: TodaysQueue, ids: ReadonlySet<string>): string {
   const count = countDueCards(whole) - countDueCards(narrowedQueue(whole, ids));
   return count > 0 ? ` Apart from these, ${counted(count, 'card is', 'cards are')} due today.` : '';
+}
+
+/** Offers a reminder at the hour of this review. The offer is made once, even if it is ignored. */
+function ReminderOffer({ settings }: { readonly settings: Settings }) {
+  const services = useServices();
+  const [isSaved, setSaved] = useState(false);
+  const saved = useFocus<HTMLParagraphElement>(isSaved);
+  const { at, offset } = services.clock.now();
+  const hour = new Date(at + offset * 60_000).getUTCHours();
+  useEffect(() => {
+    dismiss('reminderDismissed');
+    keepReminderHour(hour);
+  }, []);
+  const save = async () => {
+    await saveReminder(services, hour, settings);
+    setSaved(true);
+  };
+  return isSaved ? (
+    <p class="quiet" ref={saved}>
+      Open the saved file to add the reminder to your calendar. You can pick another time in Settings.
+    </p>
+  ) : (
+    <button type="button" class={`quiet ${styles.reminder}`} onClick={() => void save()}>
+      Add a {settings.reviewOn === 'everyDay' ? 'daily' : 'weekly'} reminder at {hourWords(hour)} to my calendar
+    </button>
+  );
 }

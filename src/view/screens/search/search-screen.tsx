@@ -1,10 +1,12 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
+import { listed } from '#base/listed.ts';
 import { MissingPart } from '#features/page/missing-part.tsx';
 import { filterCards, noFilter, queryOfFilter } from '#services/cards/card-filter.ts';
 import type { CardList } from '#services/cards/card-list.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
+import { normalized } from '#text-search/find-words.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { EmptyState } from '#ui/layout/empty-state.tsx';
@@ -13,11 +15,10 @@ import { Notice } from '#ui/layout/notice.tsx';
 import { ScreenHeader } from '#ui/layout/screen-header.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
 import { classNames } from '#ui/styles/class-names.ts';
-import { searchCourse } from '#text-search/rank.ts';
+import { searchCourse, type SearchResults } from '#text-search/rank.ts';
 import { useNotes } from '#features/notes/use-notes.ts';
 import { FindField } from '#features/page/find-field.tsx';
 import type { Screen } from '#features/page/screen.ts';
-import { missingWordsNote } from './missing-words.ts';
 import { ownTextsOf, useCardList } from './own-texts.ts';
 import { createSearchModel, type SearchModel } from './search-model.ts';
 import { ResultList } from './search-results.tsx';
@@ -132,4 +133,19 @@ function Unavailable({ model }: { readonly model: SearchModel }) {
       <MissingPart offlineWords="The search index is not on this device yet. Go online to download it." />
     </Notice>
   );
+}
+
+/** Says which words of the query occur nowhere, and what the results are about instead. Empty if all of them occur. */
+function missingWordsNote(query: string, { found, words }: SearchResults): string {
+  const spellings: readonly string[] = query.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+  const asTyped = (word: string): string => spellings.find((spelling) => normalized(spelling) === word) ?? word;
+  const missing = words.filter(({ isMissing }) => isMissing).map(({ word }) => `“${asTyped(word)}”`);
+  if (missing.length === 0) return '';
+  const absence = `${listed(missing)} ${missing.length === 1 ? 'was' : 'were'} not found anywhere.`;
+  const searched = words.flatMap(({ word, isMissing, replacement }) =>
+    isMissing ? (replacement ?? []) : asTyped(word),
+  );
+  if (found.length === 0 || searched.length === 0) return absence;
+  const isNarrower = searched.length < words.length;
+  return `${absence} The results are ${isNarrower ? 'only ' : ''}for “${searched.join(' ')}”.`;
 }

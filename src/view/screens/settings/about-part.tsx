@@ -1,8 +1,11 @@
+import { ReportForm } from '#features/cards/report-form.tsx';
+import { useFormDraft } from '#features/writing/use-form-draft.ts';
 import { href } from '#services/device/navigation-service.ts';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
+import { focusNextText, onEnter } from '#ui/controls/on-enter.ts';
 import { Sheet } from '#ui/layout/sheet.tsx';
 import { HowToInstall } from '#features/saving/install-offer.tsx';
-import { MistakeReport } from './mistake-report.tsx';
 import { Part } from '#features/page/you-page.tsx';
 
 export function AboutPart() {
@@ -14,5 +17,24 @@ export function AboutPart() {
         <MistakeReport />
       </Sheet>
     </Part>
+  );
+}
+
+/** Reports a mistake in a lesson or in the app. Cards and questions have a button of their own for this. */
+function MistakeReport() {
+  const place = useFormDraft('place of a report', '');
+  return (
+    <Disclosure summary="Report a mistake">
+      <label class="field">
+        <span>Where is it?</span>
+        <input
+          type="text"
+          value={place.value}
+          onInput={(event) => place.change(event.currentTarget.value)}
+          {...onEnter('next', focusNextText)}
+        />
+      </label>
+      <ReportForm subject="in the app" place={place.value} onPassedOn={place.remove} />
+    </Disclosure>
   );
 }

@@ -1,17 +1,19 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import type { Drawings, TrackIndex } from '#content/compiled.ts';
+import { dayWords } from '#features/words/date-words.ts';
+import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { Deferred } from '#ui/layout/deferred.tsx';
 import { useMedia } from '#ui/layout/use-media.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import { InstallOffer, ProgressFromSafari, useIsAtRisk } from '#features/saving/install-offer.tsx';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
-import { DeadlineLine } from './deadline-line.tsx';
+import { Icon } from '#ui/styles/icon.tsx';
+import type { DeadlineProps } from './deadline-verdict.tsx';
 import { NeedsYou } from './needs-you.tsx';
 import styles from './returning.module.css';
 import { BestStep, CardsDone, OtherSteps } from './steps.tsx';
-import { takeOverLink } from './take-over-link.ts';
 import { createTodayModel, type Day, type TodayState } from './today-model.ts';
 import { Week } from './week.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
@@ -77,4 +79,39 @@ export function DayView({ day }: { readonly day: Day }) {
 function visitorOf(state: TodayState | null, error: StorageError | null): Visitor {
   if (state === null) return error === null ? 'unknown' : 'unreadable';
   return state.day ? 'returning' : 'first';
+}
+
+const loadVerdict = async () => (await import('./deadline-verdict.tsx')).DeadlineVerdict;
+
+/** Names the date at once. The verdict needs the memory model, so it arrives later, in room that is kept for it. */
+function DeadlineLine({ deadline, today }: DeadlineProps) {
+  const { module, day } = deadline;
+  return (
+    <a class={styles.deadline} href={href('/you/settings/#deadline')} data-hue={module?.hue}>
+      <Icon name="clock" />
+      <b>
+        {module ? `Module ${module.id}` : 'The course'} by {day === today ? 'today' : dayWords(day)}{' '}
+      </b>
+      <span>
+        <Deferred load={loadVerdict} props={{ deadline, today }} />
+      </span>
+    </a>
+  );
+}
+
+/**
+ * The app replaces the remembered steps by links of its own. Call this while both are in the page, so that the focus and
+ * a press of the mouse go on with the new link. A touch needs no help, because it finds its target when it ends.
+ */
+function takeOverLink(): void {
+  const old = document.querySelector<HTMLAnchorElement>('[data-remembered] a:is(:focus, :active)');
+  if (!old) return;
+  const links = [...document.querySelectorAll<HTMLAnchorElement>('main a:not([data-remembered] a)')];
+  const link = links.find(({ href }) => href === old.href);
+  if (!link) return;
+  const release = ({ pointerType, target }: PointerEvent): void => {
+    if (pointerType === 'mouse' && target instanceof Node && link.contains(target)) link.click();
+  };
+  if (old.matches(':active')) document.addEventListener('pointerup', release, { once: true });
+  if (old.matches(':focus')) link.focus({ preventScroll: true });
 }

@@ -16,12 +16,11 @@ import { confidenceWords } from '#features/item/confidence-words.ts';
 import { CheckRing } from '#features/modules/check-ring.tsx';
 import { FoldRow, Rows } from '#features/page/fold-row.tsx';
 import { datedWords } from '#features/words/date-words.ts';
-import { calibrationVerdict, shareWords } from './calibration-words.ts';
 import { ConceptMap } from './concept-map.tsx';
 import styles from './course-record.module.css';
 import { ModuleBars } from './module-bars.tsx';
 import type { YouState } from './you-model.ts';
-import { courseWords, readingWords } from './you-words.ts';
+import { calibrationVerdict, courseWords, readingWords, shareWords } from './you-words.ts';
 
 export const FINISHED = 'You have finished the course';
 

@@ -1,6 +1,8 @@
 import { useRef } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
+import { rivalsOf } from '#progress/writing.ts';
+import { harmlessMarkdown, harmlessPhrase } from '#services/backup/harmless-markdown.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { BookmarkNote } from '#features/notes/bookmark-note.tsx';
@@ -13,7 +15,6 @@ import { Button } from '#ui/controls/button.tsx';
 import { EmptyState } from '#ui/layout/empty-state.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { moveJournalToLog } from '#services/journal/journal-to-log.ts';
-import { notesMarkdown } from './notes-markdown.ts';
 import styles from './you-screen.module.css';
 
 export const notesScreen: Screen<TrackIndex> = {
@@ -77,4 +78,17 @@ function inCourseOrder(notes: readonly Note[], modules: readonly ModuleSummary[]
   const sections = modules.flatMap((module) => [...module.sections, ...module.deeper].map(({ id }) => id));
   const indexOf = ({ key }: Note) => sections.indexOf(key.split('#')[0] ?? '');
   return notes.toSorted((one, other) => indexOf(one) - indexOf(other) || one.row.createdAt - other.row.createdAt);
+}
+
+/** The notes under the titles of their sections, each below the words that it is about. */
+function notesMarkdown(course: string, notes: readonly Note[]): string {
+  const parts = notes.flatMap(({ module, title, quote, row }, index) => [
+    ...(notes[index - 1]?.title === title ? [] : [`## ${harmlessPhrase(`${module} ${title}`)}`]),
+    `> ${harmlessPhrase(quote)}`,
+    rivalsOf(row, 'text')
+      .map(({ text }) => harmlessMarkdown(text))
+      .filter((text) => text !== '')
+      .join('\n\n*Another version, from a different device:*\n\n'),
+  ]);
+  return `${[`# Notes on ${course}`, ...parts.filter((part) => part !== '')].join('\n\n')}\n`;
 }

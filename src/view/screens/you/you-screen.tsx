@@ -1,9 +1,13 @@
 import { useEffect } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
+import { plainText } from '#content/markup.ts';
 import type { Track } from '#content/track.ts';
+import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
+import { anotherLook } from '#progress/another-look.ts';
 import { rememberedByWeek } from '#scheduling/memory-growth.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
+import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import { Rail } from '#ui/charts/rail.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { Deferred } from '#ui/layout/deferred.tsx';
@@ -11,10 +15,9 @@ import { useNotes } from '#features/notes/use-notes.ts';
 import { Rows } from '#features/page/fold-row.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
 import type { Screen } from '#features/page/screen.ts';
-import { YouPage } from '#features/page/you-page.tsx';
+import { Part, YouPage } from '#features/page/you-page.tsx';
 import { OnPaper } from '#features/print/on-paper.tsx';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
-import { AnotherLookPart } from './another-look-part.tsx';
 import { ConceptMap } from './concept-map.tsx';
 import { GrowthLine } from './growth-line.tsx';
 import { ModuleBars } from './module-bars.tsx';
@@ -126,5 +129,25 @@ function Lead({ words: [first, second] }: { readonly words: Headline }) {
       <h2>{first}</h2>
       {second && <p class="quiet">{second}</p>}
     </div>
+  );
+}
+
+/** Each idea is named by its question, and leads to the step that teaches it. */
+function AnotherLookPart({ queue: { deck, rows } }: { readonly queue: TodaysQueue }) {
+  const looks = anotherLook(deck.cards, rows);
+  if (looks.length === 0) return null;
+  return (
+    <Part title="Worth another look">
+      <Rows>
+        {looks.map(({ card, row }) => (
+          <LinkRow key={card.id} href={href(pathOfParagraph(card.paragraph, card.module))}>
+            <span class={styles.question}>{plainText(card.prompt.replaceAll(/\{\{.*?\}\}/g, '[…]'))} </span>
+            <span class="quiet">
+              {row.isSureAndWrong ? 'You were sure, and wrong.' : `You missed it on ${row.missedDays} days.`}
+            </span>
+          </LinkRow>
+        ))}
+      </Rows>
+    </Part>
   );
 }

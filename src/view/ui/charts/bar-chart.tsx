@@ -1,6 +1,4 @@
 import css from './chart.module.css';
-import { ChartTable } from './chart-table.tsx';
-import { niceTop } from './chart-scale.ts';
 
 export interface Bar {
   /** The full name, which the table shows: "Tuesday 3 June". */
@@ -63,4 +61,42 @@ export function BarChart({ caption, unit, bars }: BarChartProps) {
       />
     </div>
   );
+}
+
+interface ChartTableProps {
+  readonly caption: string;
+  readonly head: readonly [string, string];
+  readonly rows: readonly (readonly [string, string])[];
+}
+
+/** The values of a chart as a table, for readers who cannot see the chart. */
+function ChartTable({ caption, head, rows }: ChartTableProps) {
+  return (
+    <div class="hidden-text">
+      <table>
+        <caption>{caption}</caption>
+        <thead>
+          <tr>
+            <th scope="col">{head[0]}</th>
+            <th scope="col">{head[1]}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(([name, value]) => (
+            <tr key={name}>
+              <th scope="row">{name}</th>
+              <td>{value}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+/** A round number of at least `value`, where an axis can end. It is even, so that half of it is a whole number too. */
+export function niceTop(value: number): number {
+  if (value <= 2) return 2;
+  const power = 10 ** Math.floor(Math.log10(value));
+  return [1, 2, 4, 6, 8, 10].map((step) => step * power).find((top) => top >= value) ?? 10 * power;
 }

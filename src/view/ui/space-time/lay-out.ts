@@ -8,12 +8,9 @@ import type { Box, Line } from './box.ts';
 import { columnsOf, type Column } from './columns.ts';
 import { cutMarks, type CutShape } from './cuts.ts';
 import { labelsOf, withStrokes } from './event-labels.ts';
-import { lanesOf } from './lanes.ts';
 import type { EventMark } from './mark.ts';
-import { scaleOf } from './scale.ts';
-import { statesOf, type StateStretch } from './states.ts';
+import { AXIS_PX, scaleOf, ticksOf, type TimeTick } from './scale.ts';
 import type { Label } from './place-labels.ts';
-import { AXIS_PX, ticksOf, type TimeTick } from './time-axis.ts';
 
 const BOTTOM_PX = 12;
 const SPOT_PX = 20;
@@ -187,4 +184,59 @@ function arrowOf(
 
 function withExtras(mark: EventMark, cut: CutShape | undefined, label: Label | undefined): EventMark {
   return { ...mark, ...(cut && { cut }), ...(label && label.lines.join('') !== '' && { label }) };
+}
+
+/** Bars that overlap in time are drawn on the lifeline first, then to its right, and then to its left. */
+const OFFSETS_PX = [0, 6, -6];
+
+/**
+ * Maps the index of each span to the distance of its bar from the lifeline, in pixels to the right. If bars of one node
+ * overlap in time, the one that begins first stays on the lifeline. If they begin together, the longest one does.
+ */
+function lanesOf({ events }: Run): ReadonlyMap<number, number> {
+  const lanes = new Map<number, number>();
+  const endsByNode = new Map<string, number[]>();
+  const spans = events.flatMap((event, index) => (event.kind === 'span' ? [{ ...event, index }] : []));
+  for (const { node, at, until, index } of spans.sort((one, other) => one.at - other.at || other.until - one.until)) {
+    const ends = endsByNode.get(node) ?? [];
+    const free = ends.findIndex((end) => end <= at);
+    const lane = free < 0 ? ends.length : free;
+    ends[lane] = until;
+    endsByNode.set(node, ends);
+    lanes.set(index, OFFSETS_PX[Math.min(lane, OFFSETS_PX.length - 1)] ?? 0);
+  }
+  return lanes;
+}
+
+/** A part of a lifeline where the node is down or paused. */
+interface StateStretch {
+  readonly kind: 'down' | 'paused';
+  readonly x: number;
+  readonly y1: number;
+  /** The lower end, which is the edge of the picture if the node stays in this state until the run ends. */
+  readonly y2: number;
+  /** The index of the crash or pause. */
+  readonly from: number;
+}
+
+const BEGINS = { crash: 'down', pause: 'paused' } as const;
+
+function statesOf(
+  run: Run,
+  xOf: (node: string) => number,
+  yOf: (at: number) => number,
+  bottom: number,
+): readonly StateStretch[] {
+  return run.events.flatMap((event, index) => {
+    if (event.kind !== 'crash' && event.kind !== 'pause') return [];
+    const end = run.events.find(
+      (later, position) =>
+        position > index &&
+        (later.kind === 'restart' || later.kind === 'resume' || later.kind === 'crash') &&
+        later.node === event.node,
+    );
+    return [
+      { kind: BEGINS[event.kind], x: xOf(event.node), y1: yOf(event.at), y2: end ? yOf(end.at) : bottom, from: index },
+    ];
+  });
 }

@@ -1,8 +1,7 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import css from './step-list.module.css';
 import { useOverflow } from './use-overflow.ts';
-import { useSlices } from './use-slices.ts';
 
 interface StepListProps {
   /** The sentences of the events, in order. */
@@ -80,4 +79,20 @@ function Numbered({ number, children }: { readonly number: number; readonly chil
       <span>{children}</span>
     </>
   );
+}
+
+/**
+ * How many items of a list to draw now. A long list grows by one slice per frame, so that the page still responds to
+ * taps while the list is being drawn.
+ */
+function useSlices(length: number, slice: number): number {
+  const [allowed, setAllowed] = useState(slice);
+  const drawn = Math.min(length, allowed);
+  useEffect(() => {
+    // Once everything is drawn we allow one more slice, so that the next step does not have to wait for a frame.
+    if (drawn === length) return setAllowed(drawn + slice);
+    const frame = requestAnimationFrame(() => setAllowed(drawn + slice));
+    return () => cancelAnimationFrame(frame);
+  }, [drawn, length, slice]);
+  return drawn;
 }

@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
 import { digestOfLines } from '#authoring/lint/code-rules.ts';
-import { pathOfMovedBlock } from '#screens/lesson/moved-block.ts';
+import { pathOfMovedBlock } from '#screens/lesson/lesson-places.ts';
 import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
 import { deepen } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';

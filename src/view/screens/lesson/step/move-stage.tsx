@@ -14,7 +14,6 @@ import { loadSetUp, type MoveSetUp } from './move-set-up.ts';
 import { StepFrame, type StepFrameProps } from './step-frame.tsx';
 import css from './step.module.css';
 import type { WidgetProps } from './widget.ts';
-import { whereItWentWrong } from './wrong-move.ts';
 
 const NO_MOVES = [] as const;
 
@@ -103,4 +102,21 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined) {
       </Button>
     ),
   };
+}
+
+const ORDINALS = ['first', 'second', 'third', 'fourth'];
+
+/** Names the move of a failed attempt after which no way led to the goal any more. */
+function whereItWentWrong({ game, start }: MoveSetUp, ask: AskOf<'move'>, made: readonly number[]): string {
+  const isGoal = testOf(ask.goal, game);
+  const canWin = (state: unknown, left: number): boolean => {
+    if (isGoal(state)) return true;
+    if (left <= 0 || !game.isWithin(state)) return false;
+    return game.system.moves(state).some((move) => canWin(game.system.apply(state, move), left - 1));
+  };
+  const { replay } = replayAll(game.system, [...start, ...made]);
+  const [states, moves] = [replay.states.slice(start.length), replay.moves.slice(start.length)];
+  const wrong = moves.findIndex((_, index) => !canWin(states[index + 1], ask.moves - index - 1));
+  if (wrong < 0) return '';
+  return `The goal was out of reach after your ${ORDINALS[wrong]} move, “${game.say(states[wrong], moves[wrong])}”.`;
 }
