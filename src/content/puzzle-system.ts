@@ -1,6 +1,7 @@
 /** The cluster on which a puzzle is played, and the conditions on its states. */
 import * as z from 'zod';
 import { slug } from './ids.ts';
+import { clusterKeys } from './shared-keys.ts';
 
 const observation = z
   .string()
@@ -46,24 +47,7 @@ export const moveNames = z.array(z.string().min(1)).min(1);
 /** The cluster to play with, and how it differs from the example that its protocol shows by default. */
 export const puzzleSystem = z.strictObject({
   protocol: slug.describe('The id of a protocol in the catalog, or of a hand-written game.'),
-  broken: z
-    .string()
-    .min(1)
-    .optional()
-    .describe('The rule to switch off, by its name in the catalog entry of the protocol.'),
-  size: z
-    .int()
-    .min(1)
-    .optional()
-    .describe('The number of nodes without clients, if the protocol supports several sizes.'),
-  options: z
-    .record(z.string(), z.unknown())
-    .optional()
-    .describe('Values for some of the options that the protocol’s catalog entry lists.'),
-  requests: z
-    .array(z.array(z.unknown()))
-    .optional()
-    .describe('For each node, the requests of its client, in the format of the protocol.'),
+  ...clusterKeys,
   budget: z
     .strictObject({
       crashes: count.optional().describe('How often a node may crash.'),

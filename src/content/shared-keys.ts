@@ -24,3 +24,34 @@ export const shared = {
   source: slug.describe('The id of a source in sources/.'),
   protocol: slug.describe('The id of a protocol in the catalog.'),
 };
+
+/** How a cluster differs from the example of its protocol, in a puzzle, a simulated run or a question of the lab. */
+export const clusterKeys = {
+  broken: z.string().optional().describe('The rule to switch off, by its name in the catalog entry of the protocol.'),
+  size: z
+    .int()
+    .min(1)
+    .optional()
+    .describe('The number of nodes without clients, if the protocol supports several sizes.'),
+  options: z
+    .record(z.string(), z.unknown())
+    .optional()
+    .describe('Values for some of the options that the protocol’s catalog entry lists.'),
+  requests: z
+    .array(z.array(z.unknown()))
+    .optional()
+    .describe(
+      'For each node, the requests of its client, in the format of the protocol. If absent, the clients make the requests of the example.',
+    ),
+};
+
+/** What decides a run in virtual time. */
+export const timedKeys = {
+  seed: z.int().min(0).describe('The seed from which the run’s chance comes. The same seed always gives the same run.'),
+  faults: z.array(
+    z.strictObject({
+      at: z.number().min(0).describe('When it happens, in units of virtual time.'),
+      move: z.string().describe('The fault as a sentence of the simulator.'),
+    }),
+  ),
+};

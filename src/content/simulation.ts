@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { shared } from './shared-keys.ts';
+import { clusterKeys, shared, timedKeys } from './shared-keys.ts';
 
 const range = z.tuple([z.number().min(0), z.number().min(0)]);
 const share = z.number().min(0).max(1);
@@ -13,22 +13,7 @@ const link = z.strictObject({
 export const simulation = z
   .strictObject({
     protocol: shared.protocol,
-    broken: z.string().optional().describe('The rule to switch off, by its name in the catalog entry of the protocol.'),
-    size: z
-      .int()
-      .min(1)
-      .optional()
-      .describe('The number of nodes without clients, if the protocol supports several sizes.'),
-    options: z
-      .record(z.string(), z.unknown())
-      .optional()
-      .describe('Values for some of the options that the protocol’s catalog entry lists.'),
-    requests: z
-      .array(z.array(z.unknown()))
-      .optional()
-      .describe(
-        'For each node, the requests of its client, in the format that the protocol uses. If absent, the clients make the requests of the example.',
-      ),
+    ...clusterKeys,
     moves: z
       .array(z.string())
       .min(1)
@@ -38,10 +23,7 @@ export const simulation = z
       ),
     timed: z
       .strictObject({
-        seed: z
-          .int()
-          .min(0)
-          .describe('The seed from which the run’s chance comes. The same seed always gives the same run.'),
+        seed: timedKeys.seed,
         until: z.number().positive().describe('The end of the drawing, in units of virtual time.'),
         link: link.optional().describe('How messages travel.'),
         links: z
@@ -53,15 +35,7 @@ export const simulation = z
           )
           .optional()
           .describe('Links that behave differently from the others.'),
-        faults: z
-          .array(
-            z.strictObject({
-              at: z.number().min(0).describe('When it happens, in units of virtual time.'),
-              move: z.string().describe('The fault as a sentence of the simulator.'),
-            }),
-          )
-          .optional()
-          .describe('What goes wrong, and when.'),
+        faults: timedKeys.faults.optional().describe('What goes wrong, and when.'),
         thinkTime: range
           .optional()
           .describe('The shortest and the longest time that a client waits before its next request.'),

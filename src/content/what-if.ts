@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { markup, schemaKey, slug } from './ids.ts';
 import { condition } from './puzzle-system.ts';
-import { shared } from './shared-keys.ts';
+import { clusterKeys, shared, timedKeys } from './shared-keys.ts';
 
 /**
  * A question about a running cluster, such as "Cut off two of five". The lab asks for a guess, plays a few seconds of a
@@ -30,37 +30,14 @@ export const whatIf = z.strictObject({
   why: markup.describe('One sentence that says what has happened and why.'),
   system: z
     .strictObject({
-      broken: z
-        .string()
-        .optional()
-        .describe('The rule to switch off, by its name in the catalog entry of the protocol.'),
-      size: z
-        .int()
-        .min(1)
-        .optional()
-        .describe('The number of nodes without clients, if the protocol supports several sizes.'),
-      options: z
-        .record(z.string(), z.unknown())
-        .optional()
-        .describe('Values for some of the options that the protocol’s catalog entry lists.'),
-      requests: z
-        .array(z.array(z.unknown()))
-        .optional()
-        .describe('For each node, the requests of its client, in the format of the protocol.'),
+      ...clusterKeys,
       rounds: z.int().min(1).optional().describe('How often the clients repeat their requests.'),
     })
     .describe('How the cluster differs from the example of its protocol.'),
-  seed: z.int().min(0).describe('The seed from which the run’s chance comes. The same seed always gives the same run.'),
+  seed: timedKeys.seed,
   from: z.number().min(0).describe('Where the played part of the run begins, in units of virtual time.'),
   until: z.number().positive().describe('Where the played part of the run ends.'),
-  faults: z
-    .array(
-      z.strictObject({
-        at: z.number().min(0).describe('When it happens, in units of virtual time.'),
-        move: z.string().describe('The fault as a sentence of the simulator.'),
-      }),
-    )
-    .describe('What goes wrong, and when. Moves are written as in the script of a figure.'),
+  faults: timedKeys.faults.describe('What goes wrong, and when. Moves are written as in the script of a figure.'),
   shows: condition.describe('What must hold at the end of the run, so that the answer is true.'),
 });
 
