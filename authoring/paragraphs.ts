@@ -13,7 +13,6 @@ import type { Concept } from '#content/track.ts';
 /** Text that teaches something: a block of the reading, a paragraph on a concept's page, or the lesson of an outage. */
 export interface Paragraph {
   readonly ref: string;
-  readonly module: string;
   /** Absent if the paragraph is not in a section. */
   readonly section?: string;
   /** Whether it stands under "At work", where a reader may never see it. */
@@ -37,7 +36,7 @@ export function paragraphsOf(course: Course): ReadonlyMap<string, Paragraph> {
     const taught = [
       ...sectionsOf(each).flatMap((section) => inSection(section.value)),
       ...pages.flatMap((page) => onPage(page.value)),
-      ...outages.map(({ value }) => inOutage(value, each.module.value.id)),
+      ...outages.map(({ value }) => inOutage(value)),
     ];
     for (const paragraph of taught) paragraphs.set(paragraph.ref, paragraph);
   }
@@ -52,7 +51,6 @@ const inSection = remembered((section: Section): readonly Paragraph[] => {
     const replaced = replacing?.replaces ?? [];
     return [block.id, ...replaced].map((id) => ({
       ref: `${section.id}#${id}`,
-      module: section.module,
       section: section.id,
       isFolded: folded.some((each) => each === block),
       ...(isExtraIn(section, `${section.id}#${id}`) && { extraStep: storedName(section, block.id) }),
@@ -81,7 +79,6 @@ function sourcesOf(block: Block): readonly string[] {
 const onPage = remembered((concept: Concept): readonly Paragraph[] =>
   concept.explanation.map((paragraph) => ({
     ref: `concept/${concept.id}#${paragraph.id}`,
-    module: concept.module,
     title: concept.name,
     texts: [paragraph.text],
     citations: [...citationsIn(paragraph.text), ...concept.sources],
@@ -92,9 +89,8 @@ export const lessonOfOutage = (id: string): string => `outage/${id}#lesson`;
 
 export const isOfOutage = (ref: string): boolean => ref.startsWith('outage/');
 
-const inOutage = ({ id, title, lesson }: OutageFile, module: string): Paragraph => ({
+const inOutage = ({ id, title, lesson }: OutageFile): Paragraph => ({
   ref: lessonOfOutage(id),
-  module,
   title,
   texts: [lesson],
   citations: citationsIn(lesson),

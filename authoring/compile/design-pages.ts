@@ -67,6 +67,5 @@ export const designLinks = (course: Course): readonly DesignLink[] =>
         ...(question && { question }),
         module: value.module,
         section: value.id,
-        concept: value.concepts[0] ?? '',
       })),
   );

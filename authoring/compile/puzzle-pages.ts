@@ -25,10 +25,7 @@ export function puzzleIndex(puzzles: readonly ProvenPuzzle[]): PuzzleIndex {
       ...(puzzle.repair?.isOptional && { isRepairOptional: true }),
       rounds: puzzle.rounds
         .filter(({ isExtra }) => !isExtra)
-        .map((round) => ({
-          ...pick(round, 'id', 'ask', 'isOptional', 'replaces'),
-          ...(round.truth.kind === 'possible' && { par: round.truth.par }),
-        })),
+        .map((round) => pick(round, 'id', 'ask', 'isOptional', 'replaces')),
     })),
   };
 }

@@ -98,8 +98,6 @@ export interface DesignPage extends Omit<DesignText, '$schema' | 'words' | 'less
 export interface DesignLink extends Pick<DesignText, 'id' | 'title' | 'summary' | 'question'> {
   readonly module: string;
   readonly section: string;
-  /** The first concept of the section. */
-  readonly concept: string;
 }
 
 /** What a list or an offer says about an outage. */
@@ -321,8 +319,7 @@ export interface PuzzleSummary extends Pick<
   Puzzle,
   'id' | 'number' | 'title' | 'isEasy' | 'isExtra' | 'module' | 'concept' | 'section'
 > {
-  /** `par` is absent if the round cannot be solved. The list of puzzles must not give this away. */
-  readonly rounds: readonly (Pick<Round, 'id' | 'ask' | 'isOptional' | 'replaces'> & { readonly par?: number })[];
+  readonly rounds: readonly Pick<Round, 'id' | 'ask' | 'isOptional' | 'replaces'>[];
   /** Whether a repair round follows them. */
   readonly hasRepair?: true;
   /** Whether the puzzle counts as solved without its repair. */

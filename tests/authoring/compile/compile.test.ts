@@ -43,7 +43,7 @@ test('puzzles have an index, and one file for each module with the sources and m
   const files = compile(courseOf(fixture));
   expect([...files.keys()].filter((name) => name.startsWith('puzzles'))).toEqual(['puzzles', 'puzzles-9.1']);
   expect(files.get('puzzles')).toMatchObject({
-    puzzles: [{ id: 'both-ways-at-once', number: 1, rounds: [{ id: 'two-ferries', par: 2 }] }],
+    puzzles: [{ id: 'both-ways-at-once', number: 1, rounds: [{ id: 'two-ferries' }] }],
   });
   const pages = files.get('puzzles-9.1') as PuzzlePages;
   expect(pages.puzzles).toEqual(withOptionsShuffled(courseOf(fixture)).puzzles.map(({ value }) => value));

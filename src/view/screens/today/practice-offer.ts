@@ -10,7 +10,6 @@ export interface PracticeOffer {
   readonly path: string;
   readonly title: string;
   readonly module: string;
-  readonly concept: string;
   /** The name of its drawing. */
   readonly drawing: string;
   readonly isBegun: boolean;

@@ -71,7 +71,7 @@ test('puzzles and the drills of read sections take turns, and a puzzle that was 
 });
 
 test('a design model is offered once, after one of the sections that explain it was read', () => {
-  const link = { id: 'retry', title: 'A retry', summary: 'Ask again.', module: '9.1', concept: 'crossing' };
+  const link = { id: 'retry', title: 'A retry', summary: 'Ask again.', module: '9.1' };
   const designs = ['early', 'late'].map((section) => ({ ...link, section }));
   const paths = (sections: readonly SectionRow[]) =>
     practiceOffers({ ...shelf, puzzles: [], designs }, sections, [], { at: 10, offset: 0 }).map(({ path }) => path);
@@ -81,7 +81,7 @@ test('a design model is offered once, after one of the sections that explain it 
 });
 
 test('a design model is offered with its question, and with its own drawing', () => {
-  const link = { id: 'retry', title: 'A retry', summary: '', module: '9.1', concept: 'crossing', section: 'late' };
+  const link = { id: 'retry', title: 'A retry', summary: '', module: '9.1', section: 'late' };
   const designs = [{ ...link, question: 'Can it charge twice?' }];
   expect(
     practiceOffers({ puzzles: [], drills: [], designs }, [read('late', 2)], [], { at: 10, offset: 0 }),
