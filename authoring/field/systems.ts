@@ -25,7 +25,6 @@ const packages: readonly { readonly name: string; readonly isInstalled: () => bo
   { name: 'python3-kazoo', isInstalled: () => existsSync('/usr/lib/python3/dist-packages/kazoo') },
   { name: 'python3-psycopg', isInstalled: () => existsSync('/usr/lib/python3/dist-packages/psycopg') },
   { name: 'node-yjs', isInstalled: () => existsSync('/usr/share/nodejs/yjs') },
-  { name: 'patroni', isInstalled: () => hasProgram('patroni') },
   { name: 'golang-go', isInstalled: () => hasProgram('go') },
   { name: 'golang-etcd-server-dev', isInstalled: () => existsSync('/usr/share/gocode/src/go.etcd.io/etcd/clientv3') },
   { name: 'prometheus', isInstalled: () => hasProgram('prometheus') },

@@ -1,12 +1,10 @@
 /** What a product needs so that the counterexamples of its design model can be played on real servers. */
-import type { RecordedRun } from '#content/record.ts';
 import type { Scope } from '#design/harm-finder.ts';
 import type { FaultKind } from '#design/faults.ts';
 import type { DesignModel, SettingValues } from '#design/model.ts';
 import type { Recorder } from '../recorder.ts';
 
 export interface DesignAdapter<Move> {
-  readonly system: RecordedRun['system'];
   readonly model: DesignModel;
   /** Starts real servers with these settings. They end with the pass, through `recorder.start` or `atTheEnd`. */
   readonly start: (recorder: Recorder, settings: SettingValues) => Promise<LiveCluster<Move>>;

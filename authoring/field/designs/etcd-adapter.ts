@@ -8,7 +8,6 @@ import { designRuns } from './design-runs.ts';
 import { LiveEtcd } from './etcd-cluster.ts';
 
 const adapter: DesignAdapter<Move> = {
-  system: 'etcd',
   model: etcdModel,
   start: async (recorder, settings) => {
     const config = configOf(settings);

@@ -17,7 +17,6 @@ const WAITING = `from pg_stat_activity where wait_event = 'SyncRep'`;
 const STALL_MS = 30_000;
 
 export const postgresqlAdapter: DesignAdapter<Move> = {
-  system: 'PostgreSQL',
   model: postgresqlModel,
   async start(recorder: Recorder, settings: SettingValues) {
     const config = configOf(settings);

@@ -11,7 +11,6 @@ import { LiveRedis } from './redis-cluster.ts';
 import { realTimers, shortTimers, startRedisServers, type Timers } from './redis-servers.ts';
 
 const adapterWith = (timersFor: (config: Config) => Timers): DesignAdapter<Move> => ({
-  system: 'Redis',
   model: redisModel,
   start: async (recorder, settings) => {
     const config = configOf(settings);

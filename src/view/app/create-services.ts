@@ -1,6 +1,6 @@
 import { leftOut } from '#base/left-out.ts';
 import { contentFiles } from 'virtual:content';
-import { createBrowserDevice, type BrowserDevice } from '#services/device/browser-device.ts';
+import { createBrowserDevice } from '#services/device/browser-device.ts';
 import { systemClock } from '#services/device/clock.ts';
 import { fetchedContent } from '#services/content/fetched-content.ts';
 import { createJournal, type Journal } from '#services/journal/journal.ts';
@@ -20,7 +20,6 @@ import { pageAgeMs } from './page-age.ts';
 export interface RunningServices {
   readonly services: Services;
   readonly navigation: AppNavigation;
-  readonly device: BrowserDevice;
   readonly update: UpdateService;
 }
 
@@ -76,7 +75,7 @@ export function createServices(): RunningServices {
     sync: createSyncSwitch({ progress, clock, device, finishWriting }),
     newSeed,
   };
-  return { services, navigation, device, update };
+  return { services, navigation, update };
 }
 
 const newSeed = () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;

@@ -1,12 +1,10 @@
 import type { ComponentChildren } from 'preact';
 import { classNames } from '#ui/styles/class-names.ts';
-import type { Hue } from '#ui/styles/hue.ts';
 import css from './sheet.module.css';
 
 interface SheetProps {
   readonly children: ComponentChildren;
-  readonly as?: 'div' | 'section' | 'article' | 'li';
-  readonly hue?: Hue | undefined;
+  readonly as?: 'div' | 'section';
   /** `wash` is for the most important next step on a screen. `list` has no gaps, for rows with lines between them. */
   readonly tone?: 'plain' | 'wash' | 'list';
   readonly id?: string;
@@ -14,9 +12,9 @@ interface SheetProps {
 }
 
 /** A box with a border that sets something apart from the page. */
-export function Sheet({ children, as: Tag = 'div', hue, tone = 'plain', id, labelledBy }: SheetProps) {
+export function Sheet({ children, as: Tag = 'div', tone = 'plain', id, labelledBy }: SheetProps) {
   return (
-    <Tag class={classNames('stack', css.sheet, css[tone])} data-hue={hue} id={id} aria-labelledby={labelledBy}>
+    <Tag class={classNames('stack', css.sheet, css[tone])} id={id} aria-labelledby={labelledBy}>
       {children}
     </Tag>
   );
