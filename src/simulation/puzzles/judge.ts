@@ -1,6 +1,6 @@
 /**
- * Judges whether a player has solved a round, or has rightly claimed that it cannot be done. The truth was proven
- * beforehand, so nothing here searches.
+ * Judges how far a player has come in a round, or whether they have rightly claimed that it cannot be done. The truth
+ * was proven beforehand, so nothing here searches.
  */
 import type { ProvenRound } from '#content/compiled.ts';
 import type { Claim, Reason, Round } from '#content/puzzle.ts';
@@ -8,28 +8,20 @@ import { lastState, type Replay } from '#simulator/replay.ts';
 import type { Game } from './game.ts';
 import { liveText, testOf } from './condition.ts';
 
-export interface RoundProgress {
-  readonly isSolved: boolean;
-  /** The parts of the goal, with their current values. */
-  readonly parts: readonly { readonly text: string; readonly isReached: boolean }[];
-  readonly moves: number;
+export interface GoalPart {
+  /** With its current value. */
+  readonly text: string;
+  readonly isReached: boolean;
 }
 
-/** How far a player has come after some moves. */
-export function roundProgress(
+/** How far a player has come with each part of the goal after some moves. */
+export function goalParts(
   game: Game,
-  { goal, parts }: Pick<Round, 'goal' | 'parts'>,
+  { parts }: Pick<Round, 'parts'>,
   replay: Replay<unknown, unknown>,
-): RoundProgress {
+): readonly GoalPart[] {
   const state = lastState(replay);
-  return {
-    isSolved: testOf(goal, game)(state),
-    parts: parts.map(({ text, when }) => ({
-      text: liveText(text, game, state),
-      isReached: testOf(when, game)(state),
-    })),
-    moves: replay.moves.length,
-  };
+  return parts.map(({ text, when }) => ({ text: liveText(text, game, state), isReached: testOf(when, game)(state) }));
 }
 
 /** Whether the claim "this cannot be done" is true. A screen that says so must show the proof beside it. */

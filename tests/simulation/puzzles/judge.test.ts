@@ -1,16 +1,10 @@
 import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
 import type { Round } from '#content/puzzle.ts';
-import { isClean, isClaimRight, roundProgress } from '#puzzles/judge.ts';
+import { goalParts, isClean, isClaimRight } from '#puzzles/judge.ts';
 import { gameOfShop, playSaid } from './game-of-shop.ts';
 
-const round: Pick<Round, 'goal' | 'parts'> = {
-  goal: {
-    all: [
-      { atLeast: 1, of: 'charges' },
-      { is: 'cannot know', of: 'customerKnows' },
-    ],
-  },
+const round: Pick<Round, 'parts'> = {
   parts: [
     { text: 'charged {charges} {charges: time|times}', when: { atLeast: 1, of: 'charges' } },
     { text: 'it knows {customerKnows}', when: { is: 'cannot know', of: 'customerKnows' } },
@@ -19,25 +13,21 @@ const round: Pick<Round, 'goal' | 'parts'> = {
 const asked = ['Customer pays 20'];
 const delivered = [...asked, 'Customer’s request to pay 20 (try 1) reaches Shop'];
 
-test('a round is solved as soon as its goal is met, and each part of the goal shows its value and whether it is reached', () => {
+test('each part of the goal shows its value and whether it is reached', () => {
   const game = gameOfShop();
-  expect(roundProgress(game, round, playSaid(game, asked))).toEqual({
-    isSolved: false,
-    parts: [
-      { text: 'charged 0 times', isReached: false },
-      { text: 'it knows nothing', isReached: false },
-    ],
-    moves: 1,
-  });
-  expect(roundProgress(game, round, playSaid(game, delivered))).toMatchObject({
-    isSolved: false,
-    parts: [{ text: 'charged 1 time', isReached: true }, { isReached: false }],
-  });
+  expect(goalParts(game, round, playSaid(game, asked))).toEqual([
+    { text: 'charged 0 times', isReached: false },
+    { text: 'it knows nothing', isReached: false },
+  ]);
+  expect(goalParts(game, round, playSaid(game, delivered))).toMatchObject([
+    { text: 'charged 1 time', isReached: true },
+    { isReached: false },
+  ]);
   const silent = playSaid(game, [...delivered, 'Customer’s request times out', 'Customer’s request times out']);
-  expect(roundProgress(game, round, silent)).toMatchObject({
-    isSolved: true,
-    parts: [{ isReached: true }, { text: 'it knows cannot know', isReached: true }],
-  });
+  expect(goalParts(game, round, silent)).toMatchObject([
+    { isReached: true },
+    { text: 'it knows cannot know', isReached: true },
+  ]);
 });
 
 test('the claim that a round is impossible is right if that was proven', () => {

@@ -1,13 +1,13 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ProvenRound } from '#content/compiled.ts';
 import { Prose } from '#figures/prose.tsx';
-import type { RoundProgress } from '#puzzles/judge.ts';
+import type { GoalPart } from '#puzzles/judge.ts';
 import { Icon } from '#ui/styles/icon.tsx';
 import styles from './puzzle-screen.module.css';
 
 interface GoalProps {
   readonly round: Pick<ProvenRound, 'ask' | 'rule'>;
-  readonly parts?: RoundProgress['parts'];
+  readonly parts?: readonly GoalPart[];
   /** Whether the goal may fold if the board below it has too little room. */
   readonly canFold?: boolean;
   /** A quiet line below the goal. */
@@ -47,7 +47,7 @@ export function Goal({ round, parts = [], canFold = false, note }: GoalProps) {
   );
 }
 
-export const GoalParts = ({ parts }: Pick<RoundProgress, 'parts'>) =>
+export const GoalParts = ({ parts }: { readonly parts: readonly GoalPart[] }) =>
   parts.length === 0 ? null : (
     <ul class={styles.parts}>
       {parts.map(({ text, isReached }, index) => (

@@ -10,7 +10,7 @@ import { runOfGame, boardMoves } from '#figures/play/run-of-game.ts';
 import { boardOfReplay } from '#figures/play/board-of-replay.ts';
 import { Board } from '#figures/stage/board.tsx';
 import { testOf } from '#puzzles/condition.ts';
-import { roundProgress, type RoundProgress } from '#puzzles/judge.ts';
+import { goalParts, type GoalPart } from '#puzzles/judge.ts';
 import type { BoardState } from '#simulator/board.ts';
 import { lastState } from '#simulator/replay.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -59,7 +59,7 @@ export function Playing(stage: StageProps) {
   const count = replay.moves.length;
   const countText = countWords(count, givenMoves(roundInPlay, attempt));
   const { claim, refutation } = useRefutation(stage);
-  const progress = roundProgress(game, round, replay);
+  const parts = goalParts(game, round, replay);
   const moves = useMemo(() => boardMoves(game, state, testOf(round.goal, game)), [game, state]);
   const board = useMemo(() => boardOfReplay(game, replay), [game, replay]);
   const scenery = useScenery(stage);
@@ -102,7 +102,7 @@ export function Playing(stage: StageProps) {
     handles.flatMap((handle) => (handle.on === 'board' ? [{ index, verb: handle.verb }] : [])),
   );
   const isWide = useIsWide();
-  useSpokenMoves(replay.indexes, { last, countText }, progress, moves.length === 0);
+  useSpokenMoves(replay.indexes, { last, countText }, parts, moves.length === 0);
   useShortcuts(asked ? {} : { u: undo, z: undo, h: () => setDialog('help') });
   if (isWatching) return <GoodTry {...stage} onWatched={() => watch(false)} />;
   if (asked)
@@ -117,7 +117,7 @@ export function Playing(stage: StageProps) {
   const close = () => setDialog(null);
   return (
     <>
-      <Goal round={round} parts={progress.parts} canFold={!isOpening} />
+      <Goal round={round} parts={parts} canFold={!isOpening} />
       <div class={page.board} data-table>
         <Board
           {...board}
@@ -227,7 +227,7 @@ const countWords = (count: number, given: number): string =>
 function useSpokenMoves(
   path: MovePath,
   { last, countText }: Readonly<Record<'last' | 'countText', string>>,
-  { parts }: RoundProgress,
+  parts: readonly GoalPart[],
   isDeadEnd: boolean,
 ): void {
   const before = useRef({ path, parts });

@@ -6,7 +6,7 @@ import { formattedCount } from '#figures/proof/proof-words.ts';
 import { Forbidden } from '#figures/stage/move-menu.tsx';
 import { withoutSpareRoom } from '#figures/stage/scenery.ts';
 import { Prose } from '#figures/prose.tsx';
-import { isClaimRight, roundProgress } from '#puzzles/judge.ts';
+import { goalParts, isClaimRight } from '#puzzles/judge.ts';
 import { nearMissOf } from '#puzzles/start.ts';
 import { lastState, replayAll } from '#simulator/replay.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -82,7 +82,7 @@ export function PuzzleEnd({ puzzles, ...props }: PuzzleEndProps) {
       <div class={styles.final} data-wired={state.messages.length > 0 || state.trails !== undefined}>
         <Board state={state} scenery={scenery} marks={marks} />
         <Forbidden moves={refused} />
-        {marks.pieces.length === 0 && <GoalParts parts={roundProgress(game, round, replay).parts} />}
+        {marks.pieces.length === 0 && <GoalParts parts={goalParts(game, round, replay)} />}
         {leftOut > 0 && <p>{formattedCount(leftOut, 'other message')} still on the way</p>}
       </div>
       <div class={styles.lesson} id={lessonId}>
