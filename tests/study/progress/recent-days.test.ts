@@ -13,23 +13,17 @@ const row = (day: number, graded = 1): DayRow => ({
   questions: 0,
   reviewMs: 0,
 });
-const days = (...rows: readonly DayRow[]) => recentDays(rows, TODAY).map(({ day, row: done }) => [day - TODAY, !!done]);
+const days = (...rows: readonly DayRow[]) => recentDays(rows, TODAY);
 
 test('the row begins with the first day of study', () => {
-  expect(days()).toEqual([[0, false]]);
-  expect(days(row(TODAY - 2), row(TODAY - 3, 0))).toEqual([
-    [-2, true],
-    [-1, false],
-    [0, false],
-  ]);
+  expect(days()).toEqual([false]);
+  expect(days(row(TODAY - 2), row(TODAY - 3, 0))).toEqual([true, false, false]);
 });
 
-test('the row shows at most thirty days, and does not start again with a new month', () => {
-  const shown = days(row(TODAY - 100), row(TODAY - 29), row(TODAY));
-  expect(shown).toHaveLength(30);
-  expect(shown[0]).toEqual([-29, true]);
+test('the row shows at most seven days', () => {
+  expect(days(row(TODAY - 100), row(TODAY - 6), row(TODAY))).toEqual([true, false, false, false, false, false, true]);
 });
 
 test('a day that is still to come, because a clock was wrong, is not shown', () => {
-  expect(days(row(TODAY + 5))).toEqual([[0, false]]);
+  expect(days(row(TODAY + 5))).toEqual([false]);
 });

@@ -1,24 +1,22 @@
 import { counted } from '#base/counted.ts';
-import { recentDays, studiedDays } from '#progress/recent-days.ts';
+import { recentDays, studiedDays, WEEK_DAYS } from '#progress/recent-days.ts';
 import type { DayRow } from '#progress/rows.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { Beads } from '#ui/drawing/beads.tsx';
 import styles from './returning.module.css';
 import type { Day } from './today-model.ts';
 
-const WEEK_DAYS = 7;
-
 /**
  * All days of study as a count, and the last seven days, lit where the learner studied. In the first week, the days that
  * are still to come fill the row.
  */
 export function Week({ day: { days, today, plan, modules } }: { readonly day: Day }) {
-  const week = recentDays(days, today).slice(-WEEK_DAYS);
+  const week = recentDays(days, today);
   return (
     <span class={styles.week} data-hue={(plan.course?.module ?? modules.at(-1))?.hue}>
       <span>{daysWords(studiedDays(days, today), today)}</span>
       <Beads
-        beads={Array.from({ length: WEEK_DAYS }, (_, index) => ({ isLit: Boolean(week[index]?.row) }))}
+        beads={Array.from({ length: WEEK_DAYS }, (_, index) => ({ isLit: week[index] ?? false }))}
         at={week.length - 1}
       />
     </span>

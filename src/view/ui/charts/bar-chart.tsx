@@ -54,35 +54,25 @@ export function BarChart({ caption, unit, bars }: BarChartProps) {
         })}
         <path class={css.axis} d={`M${LEFT} ${BASE}H${WIDTH}`} />
       </svg>
-      <ChartTable
-        caption={caption}
-        head={['When', unit]}
-        rows={bars.map((bar) => [bar.name, String(bar.value)] as const)}
-      />
+      <ChartTable {...{ caption, unit, bars }} />
     </div>
   );
 }
 
-interface ChartTableProps {
-  readonly caption: string;
-  readonly head: readonly [string, string];
-  readonly rows: readonly (readonly [string, string])[];
-}
-
 /** The values of a chart as a table, for readers who cannot see the chart. */
-function ChartTable({ caption, head, rows }: ChartTableProps) {
+function ChartTable({ caption, unit, bars }: BarChartProps) {
   return (
     <div class="hidden-text">
       <table>
         <caption>{caption}</caption>
         <thead>
           <tr>
-            <th scope="col">{head[0]}</th>
-            <th scope="col">{head[1]}</th>
+            <th scope="col">When</th>
+            <th scope="col">{unit}</th>
           </tr>
         </thead>
         <tbody>
-          {rows.map(([name, value]) => (
+          {bars.map(({ name, value }) => (
             <tr key={name}>
               <th scope="row">{name}</th>
               <td>{value}</td>
