@@ -17,6 +17,14 @@ import type { Tombstone } from './ledger.ts';
 import type { Concept, Module, Question, Source, Track } from './track.ts';
 import type { WorkedExample } from './worked-example.ts';
 
+/** A file whose text can link to concepts and cite sources. */
+interface WithReferences {
+  /** A one-line meaning for each concept that its text links to. */
+  readonly meanings: Readonly<Record<string, string>>;
+  /** Every source that its text cites. */
+  readonly sources: readonly Source[];
+}
+
 export interface SectionSummary {
   readonly id: string;
   readonly title: string;
@@ -58,12 +66,9 @@ export interface RecordPage extends Omit<RecordedRun, '$schema' | 'logsBefore'> 
 export type RecordSummary = Pick<RecordPage, 'id' | 'title' | 'system' | 'version' | 'recorded'>;
 
 /** `optional/records.json`: every run that was recorded on real servers, sorted by system. */
-export interface RecordPages {
+export interface RecordPages extends WithReferences {
   readonly records: readonly RecordPage[];
   readonly removed: readonly RemovedRecord[];
-  /** A one-line meaning for each concept that their text links to. */
-  readonly meanings: Readonly<Record<string, string>>;
-  readonly sources: readonly Source[];
 }
 
 /** A released record that is gone, and the design model that its address leads to. */
@@ -73,14 +78,11 @@ export interface RemovedRecord {
 }
 
 /** `reference.json`: the pages to look up a protocol, sorted by name. */
-export interface ReferencePages {
+export interface ReferencePages extends WithReferences {
   readonly pages: readonly (ReferencePage & {
     /** The sections that teach the protocol. */
     readonly places: readonly { readonly path: string; readonly title: string }[];
   })[];
-  /** A one-line meaning for each concept that their text links to. */
-  readonly meanings: Readonly<Record<string, string>>;
-  readonly sources: readonly Source[];
 }
 
 /** The prose of one design model. */
@@ -140,19 +142,13 @@ export interface OutagePage
 }
 
 /** `optional/outages.json`: all outages, in the order of the sections that explain them. */
-export interface OutagePages {
+export interface OutagePages extends WithReferences {
   readonly outages: readonly OutagePage[];
-  /** A one-line meaning for each concept that their text links to. */
-  readonly meanings: Readonly<Record<string, string>>;
-  readonly sources: readonly Source[];
 }
 
 /** `optional/designs.json`: the prose of all design models, in the order of their catalog. */
-export interface DesignPages {
+export interface DesignPages extends WithReferences {
   readonly designs: readonly DesignPage[];
-  /** A one-line meaning for each concept that their text links to. */
-  readonly meanings: Readonly<Record<string, string>>;
-  readonly sources: readonly Source[];
 }
 
 /** `track.json`: what the Today screen needs, and what the search in every header starts with. */
@@ -176,16 +172,12 @@ export interface TrackFront {
 }
 
 /** `module-<id>.json`: everything that a learner reads in one module. */
-export interface ModuleContent {
+export interface ModuleContent extends WithReferences {
   readonly module: Module;
   readonly summary: ModuleSummary;
   readonly sections: readonly Lesson[];
   /** The cards that its sections ask at the end, and those that an answer in one's own words grades. */
   readonly recallCards: readonly CompiledCard[];
-  /** A one-line meaning for each concept that its text links to. */
-  readonly meanings: Readonly<Record<string, string>>;
-  /** Every source that its text cites. */
-  readonly sources: readonly Source[];
   /** The recorded runs that its sections show or name. */
   readonly records: readonly RecordSummary[];
   /** The design models whose answers its sections explain, including the deeper sections. */
@@ -294,18 +286,15 @@ export interface ConceptPages {
 }
 
 /** `questions.json` */
-export interface QuestionPages {
+export interface QuestionPages extends WithReferences {
   readonly intro: string;
   readonly questions: readonly Question[];
   readonly workedExamples: readonly WorkedExample[];
   /** The design models, in the order of their catalog, and how many outages the course retells. */
   readonly models: readonly Pick<DesignLink, 'id' | 'title' | 'module'>[];
   readonly incidents: number;
-  /** A one-line meaning for each concept that the worked examples link to. */
-  readonly meanings: Readonly<Record<string, string>>;
   /** The titles of the pages that the questions link to. */
   readonly titles: Readonly<Record<string, string>>;
-  readonly sources: readonly Source[];
 }
 
 /** A round with its proof. */
@@ -332,11 +321,8 @@ export interface PuzzleIndex {
 }
 
 /** `puzzles-<module>.json`: the puzzles of one module, and the sources they cite. */
-export interface PuzzlePages {
+export interface PuzzlePages extends WithReferences {
   readonly puzzles: readonly ProvenPuzzle[];
-  /** A one-line meaning for each concept that their text links to. */
-  readonly meanings: Readonly<Record<string, string>>;
-  readonly sources: readonly Source[];
 }
 
 /** `drawings.json`: the thumbnails of lists and offers, by kind and id, as in `section:<id>` and `incident:<id>`. */

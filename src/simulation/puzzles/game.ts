@@ -4,14 +4,13 @@
  */
 import type { Result } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzle-system.ts';
-import type { DrawnEvent } from './games/game-entry.ts';
+import type { DrawnEvent, GameTelling } from './games/game-entry.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';
 import type { System } from '#simulator/system.ts';
-import type { ForbiddenMove, Handle, BoardState } from '#simulator/board.ts';
 import type { RunConfig } from '#simulator/world.ts';
 import type { ConditionScope } from './condition.ts';
 
-export interface Game<State = unknown, GameMove = unknown> extends ConditionScope<State> {
+export interface Game<State = unknown, GameMove = unknown> extends ConditionScope<State>, GameTelling<State, GameMove> {
   /** The system that is played, with only the moves that the player has. */
   readonly system: System<State, GameMove>;
   /**
@@ -27,19 +26,8 @@ export interface Game<State = unknown, GameMove = unknown> extends ConditionScop
   readonly names: readonly string[];
   /** The limits within which proofs in this game hold, one limit each. */
   readonly bounds: readonly string[];
-  /** Describes a step in a sentence without its full stop. `state` is the state before the step. */
-  readonly say: (state: State, step: GameMove) => string;
-  /** In a hand-written game: what a step has led to and why, without its full stop. `null` if `say` tells it all. */
-  readonly tell?: (before: State, step: GameMove, after: State) => string | null;
-  readonly board: (state: State) => BoardState;
-  /** Where on the board a step is made. */
-  readonly handles: (state: State, step: GameMove) => readonly Handle[];
-  /** The moves that a rule forbids at the moment. The board shows them with that rule. */
-  readonly forbidden?: (state: State) => readonly ForbiddenMove[];
   /** The moves that the system has at the moment, but which the puzzle does not give to the player. */
   readonly withheld?: (state: State) => readonly GameMove[];
-  /** The names by which a puzzle can allow a move, starting with its kind: `fire`, `fire: retry timer`. */
-  readonly namesOf: (step: GameMove) => readonly string[];
   /** How to draw a run: either from its worlds, or from what each step draws. */
   readonly picture:
     | { readonly kind: 'worlds'; readonly config: RunConfig<AnyProtocol>; readonly variant: PuzzleSystem }

@@ -8,23 +8,27 @@ export type DrawnEvent =
   | { readonly kind: 'message'; readonly from: number; readonly to: number; readonly label: string }
   | { readonly kind: 'local'; readonly node: number; readonly label: string };
 
-export interface GameRules<State, GameMove> {
+/** How a game shows its states and names its steps. */
+export interface GameTelling<State, GameMove> {
+  /** Describes a step in a sentence without its full stop. `state` is the state before the step. */
+  readonly say: (state: State, step: GameMove) => string;
+  /** In a hand-written game: what a step has led to and why, without its full stop. `null` if `say` tells it all. */
+  readonly tell?: (before: State, step: GameMove, after: State) => string | null;
+  readonly board: (state: State) => BoardState;
+  /** Where on the board a step is made. */
+  readonly handles: (state: State, step: GameMove) => readonly Handle[];
+  /** The moves that a rule forbids at the moment. The board shows them with that rule. */
+  readonly forbidden?: (state: State) => readonly ForbiddenMove[];
+  /** The names by which a puzzle can allow or forbid a step, starting with its kind: `fire`, `fire: retry timer`. */
+  readonly namesOf: (step: GameMove) => readonly string[];
+}
+
+export interface GameRules<State, GameMove> extends GameTelling<State, GameMove> {
   readonly system: System<State, GameMove>;
   /** The columns of the diagram, in order. */
   readonly nodes: readonly string[];
   /** The limits that keep the system finite, in words, one limit each. */
   readonly bounds: readonly string[];
-  /** Describes a step in a sentence without its full stop. */
-  readonly say: (state: State, step: GameMove) => string;
-  /** What a step has led to and why, without its full stop. `null` if `say` tells it all. */
-  readonly tell?: (before: State, step: GameMove, after: State) => string | null;
-  readonly board: (state: State) => BoardState;
-  /** Where on the board a step is made. */
-  readonly handles: (state: State, step: GameMove) => readonly Handle[];
-  /** The moves that a rule of the system forbids at the moment. */
-  readonly forbidden?: (state: State) => readonly ForbiddenMove[];
-  /** The names by which a puzzle can allow or forbid this step, starting with its kind. */
-  readonly namesOf: (step: GameMove) => readonly string[];
   readonly observations: Observations<State>;
   readonly invariants: readonly Invariant<State>[];
   readonly draw: (before: State, step: GameMove, after: State) => readonly DrawnEvent[];
