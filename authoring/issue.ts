@@ -1,3 +1,4 @@
+import { counted } from '#base/counted.ts';
 import { joinedPath } from './json-path.ts';
 
 /** A value together with the place where it was written, so that authors can find what is wrong with it. */
@@ -44,8 +45,5 @@ export function issueLine(issue: ContentIssue): string {
 }
 
 export function issueReport(issues: readonly ContentIssue[]): string {
-  return [
-    `The content has ${issues.length} ${issues.length === 1 ? 'issue' : 'issues'}:`,
-    ...issues.map(issueLine),
-  ].join('\n');
+  return [`The content has ${counted(issues.length, 'issue')}:`, ...issues.map(issueLine)].join('\n');
 }

@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { counted } from '#base/counted.ts';
 import type { RecordedRun } from '#content/record.ts';
 import { allRuns } from './all-runs.ts';
 import { runBlocks } from './blocks/run-blocks.ts';
@@ -41,7 +42,7 @@ export async function main(root: string): Promise<number> {
     });
     if (!isEqual) unequal += 1;
   }
-  const all = `${chosen.length} ${chosen.length === 1 ? 'run' : 'runs'}`;
+  const all = counted(chosen.length, 'run');
   if (chosen.length > 0)
     console.log(`\n${all} in ${Math.round(performance.now() / 1000)} s, ${unequal || 'none'} with other facts`);
   const failed = await tryLists(root, lists.filter(isChosen), values.zsh ? 'zsh' : 'bash');

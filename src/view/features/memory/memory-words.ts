@@ -1,3 +1,4 @@
+import { capitalized } from '#base/capitalized.ts';
 import { counted } from '#base/counted.ts';
 import { stageOf, type ConceptMemory } from '#scheduling/concept-memory.ts';
 import type { MemoryGrowth } from '#scheduling/memory-growth.ts';
@@ -33,5 +34,5 @@ export function growthWords({ cards, earlierDay, earlierCards }: MemoryGrowth, t
   const remembered = `${counted(cards, 'card')} for longer than a week`;
   if (cards === earlierCards) return `You remember ${remembered}, as many as ${then}.`;
   const earlier = earlierCards === 0 ? 'there were none' : `it was ${earlierCards}`;
-  return `You now remember ${remembered}. ${then.charAt(0).toUpperCase()}${then.slice(1)}, ${earlier}.`;
+  return `You now remember ${remembered}. ${capitalized(then)}, ${earlier}.`;
 }

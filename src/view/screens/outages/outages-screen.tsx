@@ -1,3 +1,4 @@
+import { capitalized } from '#base/capitalized.ts';
 import type { Drawings, OutageSummary, ModuleSummary } from '#content/compiled.ts';
 import { plainText } from '#content/markup.ts';
 import { outagesOf } from '#progress/outages.ts';
@@ -68,7 +69,7 @@ function OutagesView({ data: { incidents, modules, drawings } }: { readonly data
 /** A title such as "Acme, 2020: a full disk" says who and when before its colon. */
 function partsOfTitle(title: string): { readonly who: string | undefined; readonly what: string } {
   const [, who, what = title] = /^(.+?): (.+)$/.exec(title) ?? [];
-  return { who, what: what.charAt(0).toUpperCase() + what.slice(1) };
+  return { who, what: capitalized(what) };
 }
 
 /** The learner's guesses, which tell the outages that they have seen. `null` until they have been read. */

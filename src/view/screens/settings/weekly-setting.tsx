@@ -1,4 +1,5 @@
 import { useMemo } from 'preact/hooks';
+import { capitalized } from '#base/capitalized.ts';
 import { counted } from '#base/counted.ts';
 import { weekdays, type Settings } from '#progress/settings.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
@@ -16,7 +17,7 @@ interface WeeklySettingProps {
 }
 
 export const rhythmWords = (value: Settings['reviewOn']): string =>
-  value === 'everyDay' ? 'Every day' : `On ${value.charAt(0).toUpperCase()}${value.slice(1)}s`;
+  value === 'everyDay' ? 'Every day' : `On ${capitalized(value)}s`;
 
 const options = (['everyDay', ...weekdays] as const).map((value) => [value, rhythmWords(value)] as const);
 
