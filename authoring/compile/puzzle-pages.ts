@@ -1,7 +1,6 @@
 import type { ProvenPuzzle, PuzzleIndex, PuzzlePages } from '#content/compiled.ts';
 import { allSections, type Course } from '../course.ts';
-import { pick } from './pick.ts';
-import { citedBy, meaningsIn, written } from './taken-over.ts';
+import { citedBy, meaningsIn, pick, written } from './taken-over.ts';
 
 /**
  * The puzzles in the order of the sections that teach them. Leaves out rounds without a proof, because they cannot be
@@ -26,10 +25,7 @@ export function puzzleIndex(puzzles: readonly ProvenPuzzle[]): PuzzleIndex {
       ...(puzzle.repair?.isOptional && { isRepairOptional: true }),
       rounds: puzzle.rounds
         .filter(({ isExtra }) => !isExtra)
-        .map((round) => ({
-          ...pick(round, 'id', 'ask', 'isOptional', 'replaces'),
-          ...(round.truth.kind === 'possible' && { par: round.truth.par }),
-        })),
+        .map((round) => pick(round, 'id', 'ask', 'isOptional', 'replaces')),
     })),
   };
 }

@@ -1,18 +1,21 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
+import type { Run } from '#content/figure.ts';
 import { faultsLeft } from '#figures/play/faults-left.ts';
 import { GrowingDiagram } from '#figures/play/growing-diagram.tsx';
+import { OtherPaths } from '#figures/play/other-paths.tsx';
 import type { MovePath } from '#puzzles/play.ts';
 import { runOfGame, boardMoves } from '#figures/play/run-of-game.ts';
 import { boardOfReplay } from '#figures/play/board-of-replay.ts';
 import { Board } from '#figures/stage/board.tsx';
 import { testOf } from '#puzzles/condition.ts';
-import { roundProgress, type RoundProgress } from '#puzzles/judge.ts';
+import { goalParts, type GoalPart } from '#puzzles/judge.ts';
 import type { BoardState } from '#simulator/board.ts';
 import { lastState } from '#simulator/replay.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { HistoryStrip } from '#features/page/history-strip.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { useIsWide } from '#ui/layout/use-media.ts';
@@ -26,9 +29,10 @@ import { GoodTry } from './good-try.tsx';
 import { Guess } from './guess.tsx';
 import { HelpDialog } from './help-dialog.tsx';
 import { lastMoveWords } from '#figures/play/last-move-words.ts';
-import { MovesDialog } from './moves-dialog.tsx';
 import { outlookWords, WayBack } from './outlook.tsx';
+import { ShareLink } from './share-link.tsx';
 import type { StageProps } from './stage-props.ts';
+import { StartAgain } from './start-again.tsx';
 import { useClaim } from './use-claim.ts';
 import { useRefutation } from './use-refutation.ts';
 import { useRest } from './use-rest.ts';
@@ -55,7 +59,7 @@ export function Playing(stage: StageProps) {
   const count = replay.moves.length;
   const countText = countWords(count, givenMoves(roundInPlay, attempt));
   const { claim, refutation } = useRefutation(stage);
-  const progress = roundProgress(game, round, replay);
+  const parts = goalParts(game, round, replay);
   const moves = useMemo(() => boardMoves(game, state, testOf(round.goal, game)), [game, state]);
   const board = useMemo(() => boardOfReplay(game, replay), [game, replay]);
   const scenery = useScenery(stage);
@@ -98,7 +102,7 @@ export function Playing(stage: StageProps) {
     handles.flatMap((handle) => (handle.on === 'board' ? [{ index, verb: handle.verb }] : [])),
   );
   const isWide = useIsWide();
-  useSpokenMoves(replay.indexes, { last, countText }, progress, moves.length === 0);
+  useSpokenMoves(replay.indexes, { last, countText }, parts, moves.length === 0);
   useShortcuts(asked ? {} : { u: undo, z: undo, h: () => setDialog('help') });
   if (isWatching) return <GoodTry {...stage} onWatched={() => watch(false)} />;
   if (asked)
@@ -113,7 +117,7 @@ export function Playing(stage: StageProps) {
   const close = () => setDialog(null);
   return (
     <>
-      <Goal round={round} parts={progress.parts} canFold={!isOpening} />
+      <Goal round={round} parts={parts} canFold={!isOpening} />
       <div class={page.board} data-table>
         <Board
           {...board}
@@ -223,7 +227,7 @@ const countWords = (count: number, given: number): string =>
 function useSpokenMoves(
   path: MovePath,
   { last, countText }: Readonly<Record<'last' | 'countText', string>>,
-  { parts }: RoundProgress,
+  parts: readonly GoalPart[],
   isDeadEnd: boolean,
 ): void {
   const before = useRef({ path, parts });
@@ -238,4 +242,29 @@ function useSpokenMoves(
         : [`${last}.`, ...reached.map(({ text }) => `Reached: ${text}.`)];
     announce(isDeadEnd ? [...result, DEAD_END].join(' ') : withSelectedMove(result.join(' ')));
   }, [path]);
+}
+
+interface MovesDialogProps extends StageProps {
+  readonly run: Run;
+  readonly isOpen: boolean;
+  readonly onClose: () => void;
+}
+
+/** The moves made so far as messages over time, and the ways back. */
+function MovesDialog({ run, isOpen, onClose, ...stage }: MovesDialogProps) {
+  const { model, attempt } = stage;
+  return (
+    <Dialog title="What has happened" isOpen={isOpen} onClose={onClose}>
+      <GrowingDiagram run={run} title="The run so far" />
+      <OtherPaths
+        play={attempt.play}
+        onFollow={(path) => {
+          model.apply({ kind: 'follow', path });
+          onClose();
+        }}
+      />
+      <StartAgain {...stage} onClose={onClose} />
+      <ShareLink {...stage} />
+    </Dialog>
+  );
 }

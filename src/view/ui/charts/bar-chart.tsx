@@ -1,6 +1,4 @@
 import css from './chart.module.css';
-import { ChartTable } from './chart-table.tsx';
-import { niceTop } from './chart-scale.ts';
 
 export interface Bar {
   /** The full name, which the table shows: "Tuesday 3 June". */
@@ -56,11 +54,39 @@ export function BarChart({ caption, unit, bars }: BarChartProps) {
         })}
         <path class={css.axis} d={`M${LEFT} ${BASE}H${WIDTH}`} />
       </svg>
-      <ChartTable
-        caption={caption}
-        head={['When', unit]}
-        rows={bars.map((bar) => [bar.name, String(bar.value)] as const)}
-      />
+      <ChartTable {...{ caption, unit, bars }} />
     </div>
   );
+}
+
+/** The values of a chart as a table, for readers who cannot see the chart. */
+function ChartTable({ caption, unit, bars }: BarChartProps) {
+  return (
+    <div class="hidden-text">
+      <table>
+        <caption>{caption}</caption>
+        <thead>
+          <tr>
+            <th scope="col">When</th>
+            <th scope="col">{unit}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {bars.map(({ name, value }) => (
+            <tr key={name}>
+              <th scope="row">{name}</th>
+              <td>{value}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+/** A round number of at least `value`, where an axis can end. It is even, so that half of it is a whole number too. */
+export function niceTop(value: number): number {
+  if (value <= 2) return 2;
+  const power = 10 ** Math.floor(Math.log10(value));
+  return [1, 2, 4, 6, 8, 10].map((step) => step * power).find((top) => top >= value) ?? 10 * power;
 }
