@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, render, screen } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { ringLayout } from '#ui/drawing/ring-layout.ts';
 
 afterEach(cleanup);
@@ -23,13 +23,13 @@ test.each([0, 1, 2, 3, 6, 7, 8, 14, 40, 41, 99, 160, 161, 200, 1000])(
 
 test('a drawing says what it means, unless the words beside it do', () => {
   const drawing = { meaning: 'The ferry waits.', nodes: [] };
-  render(<Picture drawing={drawing} />);
-  render(<Picture drawing={drawing} isDecorative />);
+  render(<DrawingView drawing={drawing} />);
+  render(<DrawingView drawing={drawing} isDecorative />);
   expect(screen.getAllByRole('img').map((each) => each.getAttribute('aria-label'))).toEqual(['The ferry waits.']);
 });
 
 test('a course without drawings gets a plain one, which a screen reader skips', () => {
-  const { container } = render(<Picture drawing={undefined} />);
+  const { container } = render(<DrawingView drawing={undefined} />);
   expect(container.querySelectorAll('rect')).toHaveLength(3);
   expect(screen.queryByRole('img')).toBeNull();
 });

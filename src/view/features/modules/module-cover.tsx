@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { ModuleState } from '#progress/module-state.ts';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { CheckRing, checkWords } from './check-ring.tsx';
 import css from './module-cover.module.css';
 
@@ -25,7 +25,7 @@ export function ModuleCover({ module, state, children }: ModuleCoverProps) {
         </p>
       </div>
       <div class={css.picture}>
-        <Picture drawing={module.cover} />
+        <DrawingView drawing={module.cover} />
       </div>
       {state?.isPassed && (
         <div class={css.emblem} role="img" aria-label={`The emblem of ${module.id}`}>

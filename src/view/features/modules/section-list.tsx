@@ -3,7 +3,7 @@ import { counted } from '#base/counted.ts';
 import type { Drawings, ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import type { ModuleState } from '#progress/module-state.ts';
 import { href } from '#services/device/navigation-service.ts';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { Icon } from '#ui/styles/icon.tsx';
 import { WORD_GAP } from '#ui/text/word-gap.ts';
 import { CheckRing, checkWords } from './check-ring.tsx';
@@ -76,7 +76,7 @@ function entryOf({ id, title, minutes }: SectionSummary, { module, marks, extras
     path: `/learn/${module.id}/${id}/${extra ? `#${extra.fragment}` : ''}`,
     title,
     note: extra ? `${standing} · ${counted(extra.count, 'extra step')}` : standing,
-    picture: <Picture drawing={drawings[`section:${id}`]} isDecorative />,
+    picture: <DrawingView drawing={drawings[`section:${id}`]} isDecorative />,
     isFinished: isDone(mark),
   };
 }

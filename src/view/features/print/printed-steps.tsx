@@ -8,7 +8,7 @@ import { ToldStep } from '#features/reading/told-step.tsx';
 import { Prose } from '#figures/prose.tsx';
 import { seenOnAndWhen } from '#figures/transcript/seen-on.ts';
 import { Banner } from '#ui/drawing/banner.tsx';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { PrintedFigure } from './printed-figure.tsx';
 import css from './printed-reading.module.css';
 
@@ -36,7 +36,7 @@ export function PrintedSteps({ section, records, heading: Heading, below }: Prin
         {step.drawing && (
           <div class={css.drawing}>
             <Banner>
-              <Picture drawing={step.drawing} />
+              <DrawingView drawing={step.drawing} />
             </Banner>
           </div>
         )}

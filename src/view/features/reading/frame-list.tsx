@@ -1,6 +1,6 @@
 import type { Frames } from '#content/section.ts';
 import { Prose } from '#figures/prose.tsx';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import styles from './frame-list.module.css';
 
 /** A story in pictures, each with its caption. */
@@ -10,7 +10,7 @@ export function FrameList({ frames, id }: { readonly frames: Frames; readonly id
       {frames.map(({ drawing, caption }) => (
         <li key={caption} data-wide-drawing={drawing.isWide}>
           <div>
-            <Picture drawing={drawing} />
+            <DrawingView drawing={drawing} />
           </div>
           <Prose as="p" class="read" text={caption} />
         </li>

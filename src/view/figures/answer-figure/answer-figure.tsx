@@ -4,7 +4,7 @@ import type { Point } from '#content/drawing.ts';
 import { CellGrid } from '#ui/answers/cell-grid.tsx';
 import { canvas } from '#ui/drawing/canvas.ts';
 import { Cross, Crown } from '#ui/drawing/parts.tsx';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import css from './answer-figure.module.css';
 import { clearOfFoot } from './clear-of-foot.ts';
 import { LANES_TOP, layOutTimeline, type PlacedStep, WIDTH } from './timeline-layout.ts';
@@ -25,7 +25,7 @@ export function DrawnAnswer({ figure, scrolls }: DrawnAnswerProps) {
     <div ref={box} class={css.figure} data-kind={figure.kind}>
       {figure.kind === 'timeline' && <DrawnTimeline timeline={figure} />}
       {figure.kind === 'grid' && <CellGrid grid={figure.grid} />}
-      {figure.kind === 'drawing' && <Picture drawing={figure.drawing} />}
+      {figure.kind === 'drawing' && <DrawingView drawing={figure.drawing} />}
     </div>
   );
 }

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import type { Scene } from '#content/scene.ts';
 import { canvas as canvasClass } from '#ui/drawing/canvas.ts';
 import { Cross, Node } from '#ui/drawing/parts.tsx';
-import { layWire, OnWire } from '#ui/drawing/picture.tsx';
+import { layWire, OnWire } from '#ui/drawing/drawing-view.tsx';
 import { Wire } from '#ui/drawing/wire.tsx';
 import type { Canvas } from './lay-out.ts';
 import { Bar, Chart, Log, Words } from './scene-parts.tsx';

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { Drawing } from '#content/drawing.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Banner } from '#ui/drawing/banner.tsx';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
 import { onWindowEvents } from '#ui/layout/window-event.ts';
 import { FileButton } from '#features/backup/file-button.tsx';
@@ -44,7 +44,7 @@ export function ImportStart({ model, pasted, onPaste }: ImportStartProps) {
   return (
     <>
       <Banner>
-        <Picture drawing={drawing} />
+        <DrawingView drawing={drawing} />
       </Banner>
       <div class="stack tight">
         <h2 class={styles.result}>{model.updates.value ? 'Choose the newer version' : 'Bring your decks along'}</h2>

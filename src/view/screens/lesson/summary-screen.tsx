@@ -13,7 +13,7 @@ import { WholeIdea } from '#features/reading/whole-idea.tsx';
 import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';
 import css from './lesson-end.module.css';
@@ -67,7 +67,7 @@ export function Summary({ content, section, above, children }: SummaryProps) {
         ) : (
           <div class={css.plain}>
             <div class={css.picture}>
-              <Picture drawing={section.drawing} />
+              <DrawingView drawing={section.drawing} />
             </div>
             <h1>{section.takeaway ? <Prose text={section.takeaway} /> : section.title}</h1>
           </div>

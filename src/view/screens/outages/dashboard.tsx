@@ -1,6 +1,6 @@
 import type { OutagePage, PlayedMoment } from '#content/compiled.ts';
 import { plainText } from '#content/markup.ts';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { Diagram } from './diagram.tsx';
 import { evidenceOf, lookOf, momentOf, nameOfPart, openEvidence, openOption } from './outage-play.ts';
@@ -21,7 +21,7 @@ export function Dashboard({ model: { outage, play, lookAt } }: { readonly model:
   if (!outage.diagram)
     return (
       <div class={styles.dashboard}>
-        <Picture drawing={moment.drawing} />
+        <DrawingView drawing={moment.drawing} />
       </div>
     );
   return (

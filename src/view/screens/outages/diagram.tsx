@@ -4,7 +4,7 @@ import type { DiagramLook, OutageDiagram } from '#content/outage.ts';
 import { canvas } from '#ui/drawing/canvas.ts';
 import { nodeBox } from '#ui/drawing/geometry.ts';
 import { Note } from '#ui/drawing/parts.tsx';
-import { PictureParts } from '#ui/drawing/picture.tsx';
+import { DrawingParts } from '#ui/drawing/drawing-view.tsx';
 import styles from './diagram.module.css';
 
 interface DiagramProps {
@@ -33,7 +33,7 @@ export function Diagram({ diagram, look, meaning, tappable = [], seen = [], mark
           <Area key={area.name} {...area} />
         ))}
         {parts.map(({ id, name, at }) => id === marked && <Halo key={id} name={name} at={at} />)}
-        <PictureParts {...drawnWith(diagram, look)} />
+        <DrawingParts {...drawnWith(diagram, look)} />
         <g class={styles.notes} data-notes>
           {parts.map(
             ({ id, at, note, hasCrown }) => note && <Note key={id} at={placeOfNote(at, hasCrown)} text={note} />,

@@ -2,7 +2,7 @@ import type { Drawings, OutageSummary, ModuleSummary } from '#content/compiled.t
 import { plainText } from '#content/markup.ts';
 import { outagesOf } from '#progress/outages.ts';
 import { href } from '#services/device/navigation-service.ts';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { Tile } from '#ui/drawing/tile.tsx';
 import { partsOfTitle } from '#features/outages/outage-title.ts';
 import { watchPrompts } from '#features/outages/watch-prompts.ts';
@@ -52,7 +52,7 @@ function OutagesView({ data: { incidents, modules, drawings } }: { readonly data
                 href={href(path)}
                 hue={modules.find((each) => each.id === module)?.hue}
                 layout="above"
-                picture={<Picture drawing={drawings[`incident:${id}`]} isDecorative />}
+                picture={<DrawingView drawing={drawings[`incident:${id}`]} isDecorative />}
                 kicker={[who, isDone && '✓ finished'].filter(Boolean).join(' · ')}
                 title={what}
                 note={plainText(summary)}

@@ -2,7 +2,7 @@ import { nounFor } from '#base/counted.ts';
 import type { OutagePage, OutagePages, PlayedMoment } from '#content/compiled.ts';
 import { Prose } from '#figures/prose.tsx';
 import { AnsweredOptions } from '#ui/answers/answered-options.tsx';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';
 import { References } from '#features/reading/references.tsx';
 import { Diagram } from './diagram.tsx';
@@ -42,7 +42,7 @@ function PrintedMoment({ outage, moment, step }: PrintedMomentProps) {
   const look = lookOf(outage, { ...notBegun, step, seen: evidence.map(({ part }) => part) });
   return (
     <section class={styles.moment}>
-      {outage.diagram ? <Diagram diagram={outage.diagram} {...{ look, meaning }} /> : <Picture drawing={drawing} />}
+      {outage.diagram ? <Diagram diagram={outage.diagram} {...{ look, meaning }} /> : <DrawingView drawing={drawing} />}
       <div class="stack">
         {time && (
           <h2 class="kicker">

@@ -3,7 +3,7 @@ import type { Drawings, ModuleSummary, PuzzleSummary } from '#content/compiled.t
 import { puzzleProgress, type PuzzleProgress } from '#progress/puzzle-progress.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Beads } from '#ui/drawing/beads.tsx';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { Tile } from '#ui/drawing/tile.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
@@ -50,7 +50,7 @@ function PuzzlesView({ data: { puzzles, modules, names, drawings } }: { readonly
             href={href(`/puzzles/${puzzle.id}/`)}
             hue={modules.find(({ id }) => id === puzzle.module)?.hue}
             layout={layout}
-            picture={<Picture drawing={drawings[`puzzle:${puzzle.id}`]} isDecorative />}
+            picture={<DrawingView drawing={drawings[`puzzle:${puzzle.id}`]} isDecorative />}
             title={puzzle.title}
             note={
               <>

@@ -3,7 +3,7 @@ import type { Question } from '#content/track.ts';
 import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';
 import { LinkRow } from '#ui/controls/link-row.tsx';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { Tile } from '#ui/drawing/tile.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';
 import { classNames } from '#ui/styles/class-names.ts';
@@ -93,7 +93,7 @@ function Models({ data: { pages, modules, drawings } }: { readonly data: Questio
               href={href(`/design/${id}/`)}
               hue={modules.find((each) => each.id === module)?.hue}
               layout="above"
-              picture={<Picture drawing={drawings[`design:${id}`]} isDecorative />}
+              picture={<DrawingView drawing={drawings[`design:${id}`]} isDecorative />}
               title={title}
             />
           </li>

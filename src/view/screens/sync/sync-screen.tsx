@@ -7,7 +7,7 @@ import { Notice } from '#ui/layout/notice.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
 import { moveFocus } from '#ui/layout/focus.ts';
 import { Banner } from '#ui/drawing/banner.tsx';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { syncDrawing } from './sync-drawing.ts';
 import { CodePart } from './code-part.tsx';
 import { ConnectionPart } from './connection-part.tsx';
@@ -61,7 +61,7 @@ function SyncView() {
       notice={
         <>
           <Banner>
-            <Picture drawing={syncDrawing} />
+            <DrawingView drawing={syncDrawing} />
           </Banner>
           {introduction}
         </>

@@ -1,7 +1,7 @@
 import type { ModuleSummary } from '#content/compiled.ts';
 import { moduleProgress } from '#progress/module-progress.ts';
 import { href } from '#services/device/navigation-service.ts';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import styles from './course-path.module.css';
 import type { Day } from './today-model.ts';
 
@@ -14,7 +14,7 @@ export function CoursePath({ day }: { readonly day: Day }) {
         <section key={module.id} class={styles.module} data-hue={module.hue}>
           <a class={styles.head} href={href(`/learn/${module.id}/`)}>
             <span class={styles.cover}>
-              <Picture drawing={module.cover} isDecorative />
+              <DrawingView drawing={module.cover} isDecorative />
             </span>
             <span class="kicker">
               {module.id} · {standing(module, day)}{' '}

@@ -8,7 +8,7 @@ import { useServices } from '#services/services.ts';
 import { TryList } from '#ui/answers/try-list.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Banner } from '#ui/drawing/banner.tsx';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { bringIntoView } from '#ui/layout/bring-into-view.ts';
 import { Deferred, loadAhead } from '#ui/layout/deferred.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
@@ -88,7 +88,7 @@ export function FirstQuestion({ hook, start, answered, onAnswer }: FirstQuestion
     <>
       {drawing && (
         <Banner>
-          <Picture drawing={drawing} />
+          <DrawingView drawing={drawing} />
         </Banner>
       )}
       <h2 class={styles.question}>

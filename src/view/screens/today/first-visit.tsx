@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { useMedia } from '#ui/layout/use-media.ts';
 import { FirstQuestion } from './first-question.tsx';
 import styles from './today-screen.module.css';
@@ -38,7 +38,7 @@ export function FirstVisit({ track: { hook, modules, subject }, answered, onAnsw
         <ul class="stack loose">
           {modules.map(({ id, title, hue, minutes, cover }) => (
             <li key={id} class="stack tight" data-hue={hue}>
-              <div class={styles.cover}>{hasCovers && <Picture drawing={cover} isDecorative />}</div>
+              <div class={styles.cover}>{hasCovers && <DrawingView drawing={cover} isDecorative />}</div>
               <p class="kicker">
                 Module {id} · {minutes} min
               </p>

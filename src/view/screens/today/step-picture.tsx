@@ -1,6 +1,6 @@
 import { nounFor } from '#base/counted.ts';
 import type { Drawings, ModuleSummary } from '#content/compiled.ts';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { Ring, type RingProps } from '#ui/drawing/ring.tsx';
 import type { Day } from './today-model.ts';
 
@@ -15,7 +15,7 @@ interface StepPictureProps {
 }
 
 export function StepPicture({ sight, drawings, isSmall }: StepPictureProps) {
-  if (typeof sight === 'string') return drawings && <Picture drawing={drawings[sight]} isDecorative />;
+  if (typeof sight === 'string') return drawings && <DrawingView drawing={drawings[sight]} isDecorative />;
   const { nodes, centre } = sight;
   return <Ring nodes={nodes} centre={isSmall && centre && 'count' in centre ? { count: centre.count } : centre} />;
 }

@@ -7,7 +7,7 @@ import type { CheckRow, SectionRow } from '#progress/rows.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { Tile } from '#ui/drawing/tile.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { Rows } from '#features/page/fold-row.tsx';
@@ -97,7 +97,7 @@ function Offers({ index: { modules }, drawings, sections, pass }: OffersProps) {
           key={section.id}
           href={href(`/learn/${module.id}/${section.id}/`)}
           hue={module.hue}
-          picture={<Picture drawing={drawings[`section:${section.id}`]} isDecorative />}
+          picture={<DrawingView drawing={drawings[`section:${section.id}`]} isDecorative />}
           kicker={`${module.id} · ${isDeeper ? 'Go deeper · ' : ''}${section.minutes} min`}
           title={section.title}
           note={noteOn(section)}

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { Drawing } from '#content/drawing.ts';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import css from './empty-state.module.css';
 
 interface EmptyStateProps {
@@ -22,7 +22,7 @@ const nothingYet: Drawing = {
 export function EmptyState({ title, children, action }: EmptyStateProps) {
   return (
     <div class={css.empty}>
-      <Picture drawing={nothingYet} />
+      <DrawingView drawing={nothingYet} />
       <h2>{title}</h2>
       {children !== undefined && <p>{children}</p>}
       {action}

@@ -11,7 +11,7 @@ import { References } from '#features/reading/references.tsx';
 import { PinnedActions, type FigureAction } from '#figures/player/main-action.tsx';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { Banner } from '#ui/drawing/banner.tsx';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
 import { useMedia } from '#ui/layout/use-media.ts';
 import { SourceList } from '#ui/text/source-list.tsx';
@@ -88,7 +88,7 @@ function Page({ content, step, page, model, bookmarks }: PageStepProps) {
         </h1>
         {step.drawing && (
           <Banner>
-            <Picture drawing={step.drawing} />
+            <DrawingView drawing={step.drawing} />
           </Banner>
         )}
         {recalled && (

@@ -8,7 +8,7 @@ import type { Ask, Step } from '#content/step.ts';
 import { PictureView } from '#figures/pictures/picture-view.tsx';
 import { LONGEST_NAME_CHARACTERS } from '#progress/limits.ts';
 import { Banner } from '#ui/drawing/banner.tsx';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import type { LessonModel } from '../lesson-model.ts';
 import type { LessonState } from '../lesson-state.ts';
 import { StepFrame, type StepProps } from './step-frame.tsx';
@@ -39,7 +39,7 @@ export function StepView({ step, model, exits }: StepViewProps) {
   const pictures = usePictures(state.section, step, work);
   const drawing = step.drawing && (
     <Banner>
-      <Picture drawing={step.drawing} />
+      <DrawingView drawing={step.drawing} />
     </Banner>
   );
   const props: StepProps = {

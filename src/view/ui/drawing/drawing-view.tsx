@@ -4,10 +4,10 @@ import { edgeOf, nodeBox, pointAlong } from './geometry.ts';
 import { Cross, Message, Node, Note } from './parts.tsx';
 import { Wire } from './wire.tsx';
 
-interface PictureProps {
+interface DrawingViewProps {
   /** A course need not have drawings, so there is a plain one. */
   readonly drawing: Drawing | undefined;
-  /** Set it if the words beside the picture say all that a listener needs, as in a link. */
+  /** Set it if the words beside the drawing say all that a listener needs, as in a link. */
   readonly isDecorative?: boolean;
 }
 
@@ -25,18 +25,18 @@ const plain: Drawing = {
 };
 
 /** Draws a drawing of the course, as wide as its container and in the container's hue. */
-export function Picture({ drawing = plain, isDecorative = false }: PictureProps) {
+export function DrawingView({ drawing = plain, isDecorative = false }: DrawingViewProps) {
   const { meaning, isWide } = drawing;
   const spoken = isDecorative || !meaning ? { 'aria-hidden': true } : ({ role: 'img', 'aria-label': meaning } as const);
   return (
     <svg class={css.canvas} viewBox={`0 0 ${isWide ? 320 : 160} 100`} {...spoken}>
-      <PictureParts {...drawing} />
+      <DrawingParts {...drawing} />
     </svg>
   );
 }
 
-/** The inside of a picture, for a canvas of another size. */
-export function PictureParts({ nodes, wires = [], notes = [] }: Pick<Drawing, 'nodes' | 'wires' | 'notes'>) {
+/** The inside of a drawing, for a canvas of another size. */
+export function DrawingParts({ nodes, wires = [], notes = [] }: Pick<Drawing, 'nodes' | 'wires' | 'notes'>) {
   const laid = wires.map((wire) => layWire(wire, nodes));
   return (
     <>
