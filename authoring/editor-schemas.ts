@@ -14,6 +14,7 @@ import { conceptsFile, moduleFile, questionsFile, sourcesFile, track } from '#co
 import { whatIfsFile } from '#content/what-if.ts';
 import { workedExamplesFile } from '#content/worked-example.ts';
 import { firstPuzzle } from './earlier-formats/first-puzzles.ts';
+import { writtenRun } from './parse/written-runs.ts';
 import { queuesFile } from './queue/queues-file.ts';
 import { ONLY_A_QUOTATION } from './queue/quotations.ts';
 
@@ -47,7 +48,7 @@ export function schemaFiles(): ReadonlyMap<string, string> {
     const json = z.toJSONSchema(schema, {
       io: 'input',
       override: ({ jsonSchema }) => {
-        withOptionalRun(jsonSchema);
+        withWrittenRun(jsonSchema);
         describeKind(jsonSchema);
         if (name === 'section') withQuotedNumbers(jsonSchema);
       },
@@ -57,9 +58,11 @@ export function schemaFiles(): ReadonlyMap<string, string> {
   return new Map(texts);
 }
 
-/** An author writes either a simulation, or the nodes and events to draw. So the schema requires neither. */
-function withOptionalRun(json: JsonSchema): void {
+/** An author writes either a simulation, or the lanes and events to draw. So the schema requires neither. */
+function withWrittenRun(json: JsonSchema): void {
   if (json.properties?.['simulation'] === undefined) return;
+  const { nodes: _nodes, ...others } = json.properties;
+  json.properties = { ...others, ...z.toJSONSchema(writtenRun, { io: 'input' }).properties };
   json.required = (json.required ?? []).filter((key) => key !== 'nodes' && key !== 'events');
 }
 

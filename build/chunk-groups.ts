@@ -64,11 +64,10 @@ export const chunks: Readonly<Record<string, Chunk>> = {
       'src/device/services/study',
     ],
   },
-  // A review loads it while the learner thinks about a card, so it brings nothing else along.
-  'answer-figure': { files: ['src/view/figures/answer-figure/answer-figure.tsx'] },
 
   // The diagrams estimate the width of words too, and must not load the pictures of steps for that.
   'text-width': { files: ['src/view/ui/space-time/text-width.ts'] },
+  // A review loads it while the learner thinks about a card that has a figure.
   pictures: { folders: ['src/view/figures/pictures'] },
 
   // Each of these would otherwise be a file of a few hundred bytes, and an entry in the service worker's list.

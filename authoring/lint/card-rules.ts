@@ -1,13 +1,17 @@
-import type { Card } from '#content/card.ts';
+import type { AnswerFigure, Card } from '#content/card.ts';
 import { allCards } from '../course.ts';
+import { hasEarlierFigure } from '../earlier-formats/card-figures.ts';
 import { issueAt } from '../issue.ts';
+import { valueAt } from '../json-path.ts';
 import { countWords, markupNodes, plainText } from '#content/markup.ts';
-import { timelineErrors } from '#figures/answer-figure/timeline-layout.ts';
+import { meaningErrors } from '../pictures/meaning-errors.ts';
+import { pictureFaults } from '../pictures/picture-faults.ts';
 import type { Rule } from './known.ts';
 
 /** Answers should have fewer than 12 words. With more than 20, a card no longer asks for a single fact. */
 const mostWordsOfAnswer = 20;
 const mostInList = 3;
+const mostRows = 7;
 
 /** Each card asks for a single fact, and nobody can answer it without knowing that fact. */
 export const cardsAskOneFact: Rule = (course) =>
@@ -16,8 +20,20 @@ export const cardsAskOneFact: Rule = (course) =>
 export const figuresFitTheirCards: Rule = (course) =>
   allCards(course).flatMap((card) => {
     const { figure } = card.value;
-    return figure?.kind === 'timeline' ? timelineErrors(figure).map((reason) => issueAt(card, 'figure', reason)) : [];
+    if (!figure) return [];
+    const isConverted = hasEarlierFigure(valueAt(course.writtenFiles.get(card.file), card.path));
+    return figureErrors(figure, isConverted).map((reason) => issueAt(card, 'figure', reason));
   });
+
+/** A converted figure was made for another layout, so it only has to make sense. */
+function figureErrors(figure: AnswerFigure, isConverted: boolean): readonly string[] {
+  if (figure.kind === 'drawing') return [];
+  if (isConverted) return figure.kind === 'sequence' ? meaningErrors(figure, []) : [];
+  const { errors, shortRows, flaws } = pictureFaults([], { id: 'figure', picture: figure });
+  const rows = figure.kind === 'sequence' ? figure.events.filter(({ isBeside }) => !isBeside).length : 0;
+  const tooLong = rows > mostRows ? [`it has ${rows} rows; at most ${mostRows} fit below an answer`] : [];
+  return [...errors, ...shortRows, ...flaws, ...tooLong];
+}
 
 type LintError = readonly [path: string, reason: string];
 

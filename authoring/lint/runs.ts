@@ -30,7 +30,7 @@ export function runErrors(run: Run): readonly LintError[] {
   const nodes = run.nodes.map((node) => node.id);
   const repeated = nodes.some((id, index) => nodes.indexOf(id) !== index);
   return [
-    ...(repeated ? [['nodes', 'a node is listed more than once'] as const] : []),
+    ...(repeated ? [['', 'a lane is listed more than once'] as const] : []),
     ...run.events.flatMap((event, index) =>
       eventErrors(event, index, run, new Set(nodes)).map(([path, reason]): LintError => [
         joinedPath(`events[${index}]`, path),
@@ -43,12 +43,12 @@ export function runErrors(run: Run): readonly LintError[] {
 function eventErrors(event: RunEvent, index: number, run: Run, nodes: ReadonlySet<string>): readonly LintError[] {
   const before = run.events[index - 1];
   const strangers = nodesOf(event).filter((node) => !nodes.has(node));
-  const errors: LintError[] = strangers.map((node) => ['', `there is no node ${node} in the run`]);
-  if (before !== undefined && before.at > event.at) errors.push(['at', 'events must be in the order of their time']);
+  const errors: LintError[] = strangers.map((node) => ['', `there is no lane ${node} in the run`]);
+  if (before !== undefined && before.at > event.at) errors.push(['', 'events must be in the order of their time']);
   if ('until' in event && event.until <= event.at) errors.push(['until', 'it ends before it begins']);
   if (event.kind !== 'message') return errors;
   if (event.arrives <= event.at) errors.push(['arrives', 'a message must arrive after it was sent']);
-  if (event.from === event.to) errors.push(['to', 'a message must go to another node']);
+  if (event.from === event.to) errors.push(['to', 'a message must go to another lane']);
   if (isDown(run, event.from, event.at)) errors.push(['from', `${event.from} has crashed and cannot send`]);
   if (event.isLost === true || event.isUnderWay === true) return errors;
   if (isDown(run, event.to, event.arrives)) errors.push(['to', `${event.to} has crashed, so the message must be lost`]);

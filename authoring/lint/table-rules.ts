@@ -1,4 +1,4 @@
-/** The tables of texts, questions and cards. Those in the pictures of steps are checked with their pictures. */
+/** The tables of texts and questions. Those of steps and cards are checked as pictures. */
 import { grid, type Grid } from '#content/item.ts';
 import type { Block } from '#content/section.ts';
 import type { Course } from '../course.ts';

@@ -1,6 +1,6 @@
 /** Every kind of file in a course: where it belongs inside the folder of its track, and how it is read. */
 import * as z from 'zod';
-import { cardsFile } from '#content/card.ts';
+import type { Card } from '#content/card.ts';
 import { checkFile } from '#content/check-file.ts';
 import { designText } from '#content/design.ts';
 import { drillsFile } from '#content/drills.ts';
@@ -13,6 +13,7 @@ import { section, type Section } from '#content/section.ts';
 import { conceptsFile, moduleFile, questionsFile, sourcesFile, track } from '#content/track.ts';
 import { whatIfsFile } from '#content/what-if.ts';
 import { workedExamplesFile } from '#content/worked-example.ts';
+import { convertedCard, schemaOfCards, type CardsFile } from '../earlier-formats/card-figures.ts';
 import { convertedPuzzle, schemaOfPuzzle, type PuzzleFile } from '../earlier-formats/first-puzzles.ts';
 import { schemaOfOutage, type OutageFile } from '../earlier-formats/outage-file.ts';
 import { presentWhatIf } from '../former-wordings/conditions.ts';
@@ -43,8 +44,8 @@ export const formats = {
     issues: folderIssues(file, file.value.id),
   })),
   section: format(/^modules\/[^/]+\/sections\/[^/]+\.json$/, section, sectionIn),
-  cards: format(/^modules\/[^/]+\/cards\/[^/]+\.json$/, cardsFile, (file) => ({
-    ...listIn(file, 'cards'),
+  cards: format<CardsFile, Card>(/^modules\/[^/]+\/cards\/[^/]+\.json$/, schemaOfCards, (file) => ({
+    entries: listIn(file, 'cards').entries.map((each) => ({ ...each, value: convertedCard(each.value) })),
     issues: folderIssues(file, file.value.module),
   })),
   check: format(/^modules\/[^/]+\/check\/[^/]+\.json$/, checkFile, itemsIn),

@@ -5,7 +5,7 @@ import { certainIssues, despiteGaps, type FileGap } from '../gaps.ts';
 import type { ContentIssue, Located } from '../issue.ts';
 import { isWithin } from '../json-path.ts';
 import { withQuotedQueues, type QueueResults } from '../queue/quotations.ts';
-import { checkSchema, type SchemaError } from './check-schema.ts';
+import { checkSchema } from './check-schema.ts';
 import { parseJson, type ContentFile } from './parse-json.ts';
 import { withQuotedFacts } from './quoted-facts.ts';
 import { salvage } from './salvage.ts';
@@ -58,18 +58,20 @@ export function readFile<Value, Entry>(
   };
 }
 
-/** Fills in the quotations and the simulated runs, and then applies the schema. */
+/** Fills in the quotations and the runs, and then applies the schema. */
 function valueOf<Value>(
   text: string,
   json: unknown,
   schema: FileFormat<Value, unknown>['schema'],
   { runSimulation, records, queues }: Surroundings,
 ) {
-  const asItIs = (value: unknown) => ({ value, errors: [] });
+  const asItIs = (value: unknown) => ({ value, errors: [], unfilled: [] });
   const quoted = text.includes('{queue:') ? withQuotedQueues(json, queues ?? new Map()) : asItIs(json);
   const withFacts = text.includes('{record:') ? withQuotedFacts(quoted.value, records) : quoted.value;
-  const whole = text.includes('"simulation"') ? withPossibleRuns(withFacts, runSimulation) : asItIs(withFacts);
-  const unfilled = [...quoted.errors.map(({ path }) => path), ...whole.errors.flatMap(pathsOfRun)];
+  const whole = /"(simulation|lanes|events)"/.test(text)
+    ? withPossibleRuns(withFacts, runSimulation)
+    : asItIs(withFacts);
+  const unfilled = [...quoted.errors.map(({ path }) => path), ...whole.unfilled];
   const fitting = typeof schema === 'function' ? schema(whole.value) : schema;
   const checked = checkSchema(fitting, whole.value);
   const { value, gaps } = checked.ok ? { value: checked.value, gaps: [] } : salvage(fitting, whole.value);
@@ -80,7 +82,3 @@ function valueOf<Value>(
     gaps: [...gaps, ...unfilled.map((path) => ({ path, lost: 'parts' }) as const)],
   };
 }
-
-/** A simulation that fails cannot add the nodes and events beside it. */
-const pathsOfRun = ({ path }: SchemaError): readonly string[] =>
-  ['simulation', 'nodes', 'events'].map((key) => path.replace(/\bsimulation\b.*/, key));

@@ -74,20 +74,21 @@ export function cellsWords(cells: number, columns: number): string {
 }
 
 function sequenceErrors({ lanes, events }: PictureOf<'sequence'>): readonly string[] {
-  return events.flatMap(({ from, to, at, label, state, arrivesAfter }, index) => {
+  return events.flatMap(({ from, to, at, label, state, arrivesAfter, until, hasCrown }, index) => {
     const isMessage = from !== undefined || to !== undefined;
     const event = `the event ${quoted(label)}`;
     return [
       ...lacking([from, to, at], lanes, 'lane'),
-      ...lacking([arrivesAfter], events.slice(index + 1), 'later event'),
+      ...lacking([arrivesAfter, until], events.slice(index + 1), 'later event'),
       ...unless(
         !isMessage || (from !== undefined && to !== undefined && from !== to && at === undefined),
         `${event} needs either two different lanes in “from” and “to”, or one in “at”`,
       ),
       ...unless(state !== 'down' || at !== undefined, `${event} needs “at” to say which lane is down`),
+      ...unless(!(until ?? hasCrown) || at !== undefined, `${event} needs “at” to last or to have a crown`),
       ...unless(
-        isMessage || (arrivesAfter === undefined && state !== 'lost' && state !== 'waiting'),
-        `${event} is no message, so it cannot be lost or late`,
+        isMessage || (arrivesAfter === undefined && (state === undefined || state === 'down')),
+        `${event} is no message, so it cannot be lost or late, and no link that can be cut`,
       ),
     ];
   });

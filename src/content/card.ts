@@ -1,7 +1,15 @@
 import * as z from 'zod';
-import { cardFigure } from './card-figure.ts';
+import { drawing } from './drawing.ts';
 import { markup, paragraphRef, recordIds, revised, schemaKey, slug } from './ids.ts';
+import { logs, sequence, table } from './picture.ts';
 import { shared } from './shared-keys.ts';
+
+export const cardFigure = z.discriminatedUnion('kind', [
+  sequence,
+  table,
+  logs,
+  z.strictObject({ kind: z.literal('drawing'), drawing }),
+]);
 
 /** One fact to remember. The prompt of a cloze card contains the answer once, as {{hidden words}}. */
 export const card = z.strictObject({
@@ -24,7 +32,7 @@ export const card = z.strictObject({
   figure: cardFigure
     .optional()
     .describe(
-      'A small timeline, grid or drawing that shows this very answer, with the names of the lesson. It never appears with the question.',
+      'A small picture that shows this very answer, with the names of the lesson. It never appears with the question.',
     ),
 });
 
@@ -35,3 +43,4 @@ export const cardsFile = z.strictObject({
 });
 
 export type Card = z.infer<typeof card>;
+export type AnswerFigure = z.infer<typeof cardFigure>;

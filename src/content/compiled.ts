@@ -2,8 +2,7 @@
  * What the build ships: the content, checked and cut into the files that screens load. This file only has types, so
  * that screens know the shape of the content without loading zod.
  */
-import type { AnswerFigure } from './card-figure.ts';
-import type { Card } from './card.ts';
+import type { AnswerFigure, Card } from './card.ts';
 import type { DesignText } from './design.ts';
 import type { Drawing } from './drawing.ts';
 import type { Item } from './item.ts';

@@ -3,93 +3,70 @@ import { markup, slug } from './ids.ts';
 import { simulation } from './simulation.ts';
 import { shared } from './shared-keys.ts';
 
-const time = z.int().min(0).max(400);
-const at = time.describe('When it happens or begins, in whole units of the figure’s own scale.');
-const node = slug.describe('The id of the node at which it happens.');
-const says = {
-  text: markup.describe('The same step as a sentence, for the list beside the diagram and for screen readers.'),
-};
+export const runTime = z.int().min(0).max(400);
+export const runCells = z.array(
+  z.strictObject({
+    text: z.string().max(9).describe('What the cell shows, without markup.'),
+    isCommitted: z.boolean().optional().describe('Whether the entry is drawn as committed.'),
+  }),
+);
+/** When an event happens or begins, and its sentence for the list beside the diagram and for screen readers. */
+const told = { at: runTime, text: markup };
+const atNode = { ...told, node: slug };
 
 /**
  * An event in a run. The diagram has a column for each node, and time runs downwards. Times are whole units of the
  * figure's own scale.
  */
-export const runEvent = z.discriminatedUnion('kind', [
+const runEvent = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('message'),
-    at,
-    arrives: time.describe('When the message arrives, or is lost.'),
-    from: slug.describe('The id of the node that sends the message.'),
-    to: slug.describe('The id of the node that the message is for.'),
-    label: z.string().describe('A few words in the diagram.'),
-    isLost: z.boolean().optional().describe('Whether the message never arrives.'),
-    isUnderWay: z.boolean().optional().describe('Whether the message is still in flight when the run ends.'),
-    ...says,
+    ...told,
+    /** When the message arrives, or is lost. */
+    arrives: runTime,
+    from: slug,
+    to: slug,
+    label: z.string(),
+    isLost: z.boolean().optional(),
+    /** Whether the message is still in flight when the run ends. */
+    isUnderWay: z.boolean().optional(),
   }),
   z.strictObject({
     kind: z.literal('local'),
-    at,
-    node,
-    label: z.string().describe('A few words in the diagram.'),
-    tone: z.enum(['plain', 'good', 'bad']).optional().describe('Marks the event as good or bad.'),
-    cells: z
-      .array(
-        z.strictObject({
-          text: z.string().max(9).describe('What the cell shows, without markup.'),
-          isCommitted: z.boolean().optional().describe('Whether the entry is drawn as committed.'),
-        }),
-      )
-      .optional()
-      .describe('What the node holds now, such as its log. It is drawn as a row of cells in place of the label.'),
-    ...says,
+    ...atNode,
+    label: z.string(),
+    tone: z.enum(['plain', 'good', 'bad']).optional(),
+    /** What the node holds now, such as its log. It is drawn in place of the label. */
+    cells: runCells.optional(),
   }),
-  z.strictObject({ kind: z.literal('crash'), at, node, ...says }),
-  z.strictObject({ kind: z.literal('restart'), at, node, ...says }),
-  z.strictObject({ kind: z.literal('pause'), at, node, ...says }),
-  z.strictObject({ kind: z.literal('resume'), at, node, ...says }),
+  z.strictObject({ kind: z.literal('crash'), ...atNode }),
+  z.strictObject({ kind: z.literal('restart'), ...atNode }),
+  z.strictObject({ kind: z.literal('pause'), ...atNode }),
+  z.strictObject({ kind: z.literal('resume'), ...atNode }),
   z.strictObject({
     kind: z.literal('span'),
-    at,
-    until: time.describe('When it ends.'),
-    node,
-    label: z.string().describe('A few words in the diagram.'),
-    isInCharge: z.boolean().optional().describe('For the bar of a role, whether the node leads the others in it.'),
-    ...says,
+    ...atNode,
+    until: runTime,
+    label: z.string(),
+    /** For the bar of a role, whether the node leads the others in it. */
+    isInCharge: z.boolean().optional(),
   }),
-  z.strictObject({
-    kind: z.literal('cut'),
-    at,
-    until: time.describe('When it ends.'),
-    between: z.tuple([slug, slug]).describe('The ids of the two nodes whose link is cut.'),
-    ...says,
-  }),
-  z.strictObject({
-    kind: z.literal('clock'),
-    at,
-    node,
-    shows: z.string().describe('What the node’s clock shows.'),
-    ...says,
-  }),
+  z.strictObject({ kind: z.literal('cut'), ...told, until: runTime, between: z.tuple([slug, slug]) }),
+  z.strictObject({ kind: z.literal('clock'), ...atNode, shows: z.string() }),
 ]);
 
 /**
- * A run as the space-time diagram draws it, with columns and events in order of time. If it comes from the simulator,
- * the author only writes `simulation`, and the build adds the columns and events.
+ * A run as the space-time diagram draws it. The build makes its nodes and events of a `simulation`, or of the lanes and
+ * events that an author writes (`authoring/parse/written-runs.ts`). Courses for earlier releases have them as they are here.
  */
 export const run = z
   .strictObject({
     nodes: z
-      .array(
-        z.strictObject({
-          id: shared.id,
-          name: z.string().max(14).describe('The name that learners see, without markup.'),
-        }),
-      )
+      .array(z.strictObject({ id: shared.id, name: z.string().max(14).describe('Its name, without markup.') }))
       .min(2)
-      .max(5)
-      .describe('The columns of the diagram, from left to right.'),
-    events: z.array(runEvent).min(2).describe('What happens, in order of time.'),
-    simulation: simulation.optional().describe('Lets the simulator make the nodes and events.'),
+      .max(5),
+    events: z.array(runEvent).min(2),
+    simulation: simulation.optional().describe('Lets the simulator make the lanes and events.'),
     timeAxis: z
       .strictObject({
         unit: z
@@ -104,7 +81,7 @@ export const run = z
       .optional()
       .describe('Draws a time axis beside the diagram. Give one wherever the text names times.'),
   })
-  .describe('The run that the diagram shows. Write either its nodes and events, or a simulation.');
+  .describe('The run that the diagram shows. Write either its lanes and events, or a simulation.');
 
 export const prediction = z.strictObject({
   prompt: shared.prompt,

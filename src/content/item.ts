@@ -148,7 +148,7 @@ const hotSpot = z.strictObject({
     .array(
       z.strictObject({
         ...option.shape,
-        node: slug.describe('The id of the node in whose column the spot lies.'),
+        node: slug.describe('The id of the lane on which the spot lies.'),
         at: z.int().min(0).describe('The time of the spot.'),
       }),
     )

@@ -48,7 +48,7 @@ const row = {
   cells: z.array(cell).describe('From left to right. A cell is named row.column, or row.2 for the second one.'),
 };
 
-const table = z.strictObject({
+export const table = z.strictObject({
   kind: z.literal('table'),
   ...common,
   servers: z
@@ -59,7 +59,7 @@ const table = z.strictObject({
   rows: z.array(z.strictObject(row)).max(7).describe('Each row has its heading and its cells.'),
 });
 
-const logs = z.strictObject({
+export const logs = z.strictObject({
   kind: z.literal('logs'),
   ...common,
   servers: z.enum(['rows', 'none']).optional().describe('With none, the rows have plain words as their headings.'),
@@ -72,7 +72,7 @@ const logs = z.strictObject({
     .describe('Each row is a log, a cart or a vector.'),
 });
 
-const sequence = z.strictObject({
+export const sequence = z.strictObject({
   kind: z.literal('sequence'),
   ...common,
   lanes: z.array(z.strictObject(server)).min(2).max(5).describe('Who takes part, from left to right.'),
@@ -85,10 +85,13 @@ const sequence = z.strictObject({
         at: slug.optional().describe('The lane at which something happens. Without any lane, the event is a heading.'),
         label,
         state: z
-          .enum(['lost', 'waiting', 'down'])
+          .enum(['lost', 'waiting', 'cut', 'down'])
           .optional()
-          .describe('A message is lost or is still waiting on its way, or the lane goes down here.'),
+          .describe('A message is lost or is still waiting on its way, a link is cut, or the lane goes down here.'),
         arrivesAfter: slug.optional().describe('The id of a later event that overtakes this message.'),
+        until: slug.optional().describe('The id of the last event during which a pause or a wait at a lane goes on.'),
+        isBeside: z.literal(true).optional().describe('Puts the event into the row of the one before it.'),
+        hasCrown: server.hasCrown,
         tone,
       }),
     )

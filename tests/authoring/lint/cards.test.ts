@@ -39,18 +39,17 @@ test.each([
   ['fog; tide; wind; night', 4],
 ])('“%s” has a list of %i', (text, count) => expect(longestList(text)).toBe(count));
 
-describe('a timeline must fit below the answer', () => {
-  const note = { kind: 'note', lane: 'Ferry', label: 'waits' };
-  const call = { kind: 'message', from: 'Ferry', to: 'Harbour', label: 'call' };
+describe('a sequence must fit below the answer', () => {
+  const note = { at: 'ferry', label: 'waits' };
   test.each([
-    [[note, { ...note, lane: 'Tug' }], 'step 2 needs a lane that the timeline does not have'],
-    [[note, { kind: 'cut', lane: 'Harbour' }], 'step 2 needs a lane that the timeline does not have'],
+    [[{ ...note, at: 'tug' }], 'no lane “tug”'],
+    [[{ ...note, state: 'cut' }], 'no link that can be cut'],
+    [[{ ...note, until: 'dawn' }], 'no later event “dawn”'],
     [Array.from({ length: 8 }, () => note), 'it has 8 rows; at most 7 fit below an answer'],
-    [[note, { ...call, label: 'w'.repeat(20) }], `“${'w'.repeat(20)}” is too long for its message`],
-    [[note, { ...call, lasts: 2 }], '“call” outlasts the last row'],
-    [[note, { ...note, label: 'sails', isBeside: true }], '“sails” covers “waits”'],
-  ])('%j', (steps, reason) => {
-    const figure = { kind: 'timeline', meaning: 'The ferry waits.', lanes: ['Ferry', 'Harbour'], steps };
-    expect(issuesOf({ figure })).toEqual([at('figure', reason)]);
+    [[note, { ...note, label: 'sails', isBeside: true }], '“waits” and “sails” collide'],
+  ])('%j', (events, reason) => {
+    const lanes = ['ferry', 'harbour'].map((id) => ({ id, label: id }));
+    const figure = { kind: 'sequence', meaning: 'The ferry waits.', lanes, events };
+    expect(issuesOf({ figure })).toEqual([expect.stringContaining(reason)]);
   });
 });

@@ -31,13 +31,13 @@ function errorsOf(...events: readonly RunEvent[]): string[] {
 
 describe('a run must be possible:', () => {
   test.each<readonly [string, readonly RunEvent[], string]>([
-    ['its nodes exist', [message(0, 1, 'a', 'ghost')], 'events[0]: there is no node ghost in the run'],
+    ['its nodes exist', [message(0, 1, 'a', 'ghost')], 'events[0]: there is no lane ghost in the run'],
     ['messages take time', [message(3, 3, 'a', 'b')], 'events[0].arrives: a message must arrive after it was sent'],
-    ['messages go to another node', [message(3, 4, 'a', 'a')], 'events[0].to: a message must go to another node'],
+    ['messages go to another node', [message(3, 4, 'a', 'a')], 'events[0].to: a message must go to another lane'],
     [
       'events are in order',
       [message(3, 4, 'a', 'b'), message(2, 4, 'b', 'a')],
-      'events[1].at: events must be in the order of their time',
+      'events[1]: events must be in the order of their time',
     ],
     ['spans take time', [span(4, 4)], 'events[0].until: it ends before it begins'],
     [
@@ -104,7 +104,7 @@ describe('the questions about a run fit the run:', () => {
           ],
         }),
       ),
-    ).toContain(`${paths.section}: screens[0].blocks[1].events[0]: there is no node south in the run`);
+    ).toContain(`${paths.section}: screens[0].blocks[1].events[0]: there is no lane south in the run`);
   });
   test('something happens at every spot that a learner can choose', () => {
     expect(issuesAfter((fixture) => Object.assign(item(fixture, 'hot-spot').spots[0] ?? {}, { at: 1 }))).toEqual([

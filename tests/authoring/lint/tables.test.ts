@@ -50,7 +50,6 @@ describe.each<[string, Plant]>([
     'a solution',
     (fixture, cells) => Object.assign(item(fixture, 'numeric'), { solution: { text: 'See.', grid: gridOf(cells) } }),
   ],
-  ['a card', ({ cards }, cells) => Object.assign(cards[0]!, { figure: { kind: 'grid', grid: gridOf(cells) } })],
 ])('in the table of %s', (_, plant) => {
   const lacking = [expect.stringContaining('into a cell that has nothing to show')];
 

@@ -24,7 +24,7 @@ function LoadedFigure({ id, isShown, scrolls }: Omit<CardFigureProps, 'card'> & 
   const { content } = useServices();
   const [drawn, setDrawn] = useState<VNode | null>(null);
   useEffect(() => {
-    Promise.all([content.cardFigures(), import('#figures/answer-figure/answer-figure.tsx'), allStyles()]).then(
+    Promise.all([content.cardFigures(), import('#figures/pictures/answer-figure.tsx'), allStyles()]).then(
       ([{ [id]: figure }, { DrawnAnswer }]) =>
         setDrawn(figure ? <DrawnAnswer figure={figure} scrolls={scrolls} /> : null),
       // The answer is complete without its figure.

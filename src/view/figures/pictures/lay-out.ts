@@ -15,6 +15,8 @@ import { layOutTimeline } from './timeline.ts';
 /** How wide a picture is on a phone of 360 px, and on one of 320 px. */
 export const USUAL_PX = 320;
 export const NARROW_PX = 280;
+/** The content check lets the card figures of earlier releases pass, which were made for this width. */
+const WIDEST_PX = 360;
 const PIXEL_CANVAS = { width: 320, height: 150 };
 
 export type Table = PictureOf<'table' | 'logs'>;
@@ -76,10 +78,10 @@ export function fittingWidthPx(states: readonly Drawable[], targets: readonly Ta
       const canvas = layOut(state, states, targets, widthPx);
       return collisionsIn(canvas).length + closeTargets(canvas, targets).length === 0;
     });
-  if (wantedPx >= USUAL_PX) return USUAL_PX;
+  // The content check has made sure that a picture with changes fits, and trying them all would take time.
+  if (wantedPx >= USUAL_PX && states.length > 1) return USUAL_PX;
   const smaller = [0, 1, 2, 3, 4, 5].map((step) => wantedPx + 12 * step).filter((widthPx) => widthPx < NARROW_PX);
-  // The content check has made sure that the picture fits a narrow phone.
-  return [...smaller, Math.max(wantedPx, NARROW_PX)].find(fits) ?? NARROW_PX;
+  return [...smaller, Math.min(Math.max(wantedPx, NARROW_PX), USUAL_PX), USUAL_PX].find(fits) ?? WIDEST_PX;
 }
 
 /** The pairs of targets that stand too close for a finger to tell them apart. */

@@ -1,4 +1,4 @@
-/** Lays out messages between lanes. Every event has a row of its own, and time runs downwards. */
+/** Lays out messages between lanes. An event has a row of its own unless it `isBeside` another, and time runs downwards. */
 import type { PictureOf } from '#content/picture.ts';
 import { pillWidth } from '#ui/drawing/geometry.ts';
 import {
@@ -8,6 +8,7 @@ import {
   EDGE,
   emptySketch,
   everyPart,
+  halfOfServer,
   inSlots,
   LINE,
   linesOf,
@@ -51,27 +52,36 @@ export function layOutSequence(picture: Sequence, { states, width, targets }: Se
   const slotsOf = ({ events }: Sequence) => inSlots(states[0]?.events ?? [], events);
   const heightOf = (event: Event | undefined): number =>
     event ? Math.max(ownHeight(event, lanes), targets.includes(event.id ?? '') ? REACH : 0) : 0;
-  const heights = mostOfEach(states.map((state) => slotsOf(state).map(heightOf)));
-  const arrivals = mostOfEach(
-    states.map((state) => slotsOf(state).map((event) => (isOvertaking(event, state) ? ARROW + 2 : 0))),
-  );
-  const topOf = (slot: number): number => top + sum(heights.slice(0, slot)) + sum(arrivals.slice(0, slot));
+  const inEachSlot = (need: (event: Event | undefined, state: Sequence) => number): readonly number[] =>
+    mostOfEach(states.map((state) => slotsOf(state).map((event) => need(event, state))));
+  const newRows = inEachSlot((event) => (event && !event.isBeside ? 1 : 0));
+  const rows = newRows.map((_, slot) => sum(newRows.slice(1, slot + 1)));
+  const inEachRow = (needs: readonly number[]): readonly number[] =>
+    [...new Set(rows)].map((row) => most(needs.filter((_, slot) => rows[slot] === row)));
+  const heights = inEachRow(inEachSlot(heightOf));
+  const arrivals = inEachRow(inEachSlot((event, state) => (isOvertaking(event, state) ? ARROW + 2 : 0)));
+  const topOf = (row: number): number => top + sum(heights.slice(0, row)) + sum(arrivals.slice(0, row));
   const height = topOf(heights.length) + EDGE + 2;
 
   const sketch = emptySketch();
   for (const lane of picture.lanes) {
     const x = lanes.xOf(lane.id);
     sketch.wires.push({ from: [x, headY], to: [x, height - EDGE], state: 'faint' });
-    drawServer(sketch, lane, [x, headY]);
+    drawServer(sketch, lane, [onCanvas(x, 2 * halfOfServer(lane)[0], width), headY]);
     write(sketch, noteOf(lane), [x, headY + NODE_RADIUS + 2], lane.tone);
   }
   const slots = slotsOf(picture);
+  const bottomOf = (id: string | undefined): number | undefined => {
+    const row = rows[slots.findIndex((other) => id !== undefined && other?.id === id)];
+    return row === undefined ? undefined : topOf(row + 1);
+  };
   for (const [slot, event] of slots.entries()) {
     if (!event) continue;
-    const y = topOf(slot) + ((heights[slot] ?? 0) - ownHeight(event, lanes)) / 2;
-    const overtaker = slots.findIndex((other) => other?.id !== undefined && other.id === event.arrivesAfter);
-    if (event.from) drawMessage(sketch, event, lanes, y, overtaker < 0 ? undefined : topOf(overtaker + 1) - 5);
-    else if (event.at) drawAtLane(sketch, event, lanes, y + PILL_ROW / 2);
+    const row = rows[slot] ?? 0;
+    const y = topOf(row) + ((heights[row] ?? 0) - ownHeight(event, lanes)) / 2;
+    const end = bottomOf(event.arrivesAfter ?? event.until);
+    if (event.from) drawMessage(sketch, event, lanes, y, event.state === 'cut' ? height - EDGE : end && end - 5);
+    else if (event.at) drawAtLane(sketch, event, lanes, y + crownAbove(event) + PILL_ROW / 2, end);
     else write(sketch, wordsOf(event, lanes), [width / 2, y + 3], event.tone ?? 'strong');
   }
   return { ...sketch, height };
@@ -83,19 +93,22 @@ const isOvertaking = (event: Event | undefined, { events }: Sequence): boolean =
 const wordsOf = ({ from, to, label }: Event, { xOf, width }: Lanes): readonly string[] =>
   linesOf(label, from ? Math.abs(xOf(to) - xOf(from)) - 8 : width - 2 * EDGE);
 
+const crownAbove = ({ hasCrown }: Event): number => (hasCrown ? 11 : 0);
+
 function ownHeight(event: Event, lanes: Lanes): number {
-  if (event.at) return PILL_ROW;
+  if (event.at) return PILL_ROW + crownAbove(event);
   return wordsOf(event, lanes).length * LINE + (event.from ? ARROW : 5);
 }
 
-function drawMessage(sketch: Sketch, event: Event, lanes: Lanes, top: number, arrivalY: number | undefined): void {
+/** `endY` is where a late message arrives, or where a cut ends. */
+function drawMessage(sketch: Sketch, event: Event, lanes: Lanes, top: number, endY: number | undefined): void {
   const { id, state, tone } = event;
   const [fromX, toX] = [lanes.xOf(event.from), lanes.xOf(event.to)];
   const words = wordsOf(event, lanes);
   const y = top + words.length * LINE + 4;
   const way = Math.sign(toX - fromX);
   const middle = (fromX + toX) / 2;
-  write(sketch, words, [middle, top], tone ?? 'strong');
+  write(sketch, words, [middle, top], tone ?? (state === 'cut' ? 'bad' : 'strong'));
   sketch.areas.set(id, { at: [middle, (top + y + 5) / 2], size: [Math.abs(toX - fromX) - 4, y - top + 9] });
   const start = { from: [fromX, y] satisfies [number, number], tone };
   if (state === 'lost') {
@@ -103,28 +116,44 @@ function drawMessage(sketch: Sketch, event: Event, lanes: Lanes, top: number, ar
     sketch.crosses.push({ at: [toX - way * 14, y] });
   } else if (state === 'waiting') {
     sketch.wires.push({ ...start, to: [toX - way * 20, y], state: 'dashed', hasArrow: true });
-  } else if (arrivalY === undefined) {
+  } else if (endY === undefined) {
     sketch.wires.push({ ...start, to: [toX - way * 2, y], hasArrow: true });
+  } else if (state === 'cut') {
+    sketch.wires.push({ from: [middle, y], to: [middle, endY], state: 'dashed', tone: 'bad' });
+    sketch.crosses.push({ at: [middle, y + 1] });
   } else {
     const x = toX - way * WAIT;
     sketch.wires.push(
       { ...start, to: [x, y], state: 'dashed' },
-      { from: [x, y], to: [x, arrivalY], state: 'dashed', tone },
-      { from: [x, arrivalY], to: [toX - way, arrivalY], hasArrow: true, tone },
+      { from: [x, y], to: [x, endY], state: 'dashed', tone },
+      { from: [x, endY], to: [toX - way, endY], hasArrow: true, tone },
     );
   }
 }
 
-function drawAtLane(sketch: Sketch, { id, at, label, state, tone }: Event, { xOf, width }: Lanes, y: number): void {
+/** `endY` is where something ends that goes on during later events. */
+function drawAtLane(sketch: Sketch, event: Event, { xOf, width }: Lanes, y: number, endY: number | undefined): void {
+  const { id, at, label, state, hasCrown } = event;
   const x = xOf(at);
   if (state !== 'down') {
-    const centre = onCanvas(x, pillWidth(label) + 8, width);
-    sketch.notes.push({ at: [centre, y], text: label, isPill: true, tone: tone === 'faint' ? undefined : tone });
-    sketch.areas.set(id, { at: [centre, y], size: [pillWidth(label) + 8, PILL_ROW + 2] });
+    const across = pillWidth(label);
+    const centre = onCanvas(x, across + 8, width);
+    const tone = event.tone === 'faint' ? undefined : event.tone;
+    // Only a node wears a crown, so a dot stands behind the words.
+    if (hasCrown) sketch.nodes.push({ id: `crown-${x}-${y}`, at: [centre, y - 3], size: 'dot', hasCrown });
+    if (endY === undefined) sketch.notes.push({ at: [centre, y], text: label, isPill: true, tone });
+    else
+      sketch.bars.push({
+        at: [centre - across / 2, y - 10],
+        size: [across, endY - y + 8],
+        label,
+        tone: tone === 'good' || tone === 'bad' ? tone : 'faint',
+      });
+    sketch.areas.set(id, { at: [centre, y], size: [across + 8, PILL_ROW + 2] });
     return;
   }
   const way = x > width / 2 ? -1 : 1;
   sketch.crosses.push({ at: [x, y] });
-  write(sketch, linesOf(label, Infinity), [x + way * 11, y - LINE / 2], tone ?? 'bad', way > 0 ? 'start' : 'end');
+  write(sketch, linesOf(label, Infinity), [x + way * 11, y - LINE / 2], event.tone ?? 'bad', way > 0 ? 'start' : 'end');
   sketch.areas.set(id, { at: [x + (way * widthOf(label)) / 2, y], size: [widthOf(label) + 30, PILL_ROW] });
 }

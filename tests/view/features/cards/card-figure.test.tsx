@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, render, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
-import type { AnswerFigure } from '#content/card-figure.ts';
+import type { AnswerFigure } from '#content/card.ts';
 import { CardFace } from '#features/cards/card-face.tsx';
 import { ServicesContext } from '#services/services.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
@@ -10,13 +10,10 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 afterEach(cleanup);
 
 const figure: AnswerFigure = {
-  kind: 'timeline',
+  kind: 'sequence',
   meaning: 'The ferry’s call does not reach the harbour.',
-  lanes: ['Ferry', 'Harbour'],
-  steps: [
-    { kind: 'message', from: 'Ferry', to: 'Harbour', label: 'call', fate: 'lost' },
-    { kind: 'note', lane: 'Ferry', label: 'waits' },
-  ],
+  lanes: ['ferry', 'harbour'].map((id) => ({ id, label: id })),
+  events: [{ from: 'ferry', to: 'harbour', label: 'call', state: 'lost' }],
 };
 const content = fixtureContent(({ cards }) => Object.assign(cards[0] ?? {}, { figure }));
 const { cards } = await content.deck();
@@ -37,10 +34,10 @@ function show(hasFigure: boolean, cardFigures = content.cardFigures) {
 test('a figure is loaded during the question, and appears only with the answer, with its meaning in words', async () => {
   const { loads, container, reveal } = show(true);
   await waitFor(() => expect(loads.count).toBe(1));
-  await import('#figures/answer-figure/answer-figure.tsx');
+  await import('#figures/pictures/answer-figure.tsx');
   expect(container.querySelector('svg')).toBeNull();
   reveal();
-  expect((await screen.findByRole('img', { name: figure.meaning })).textContent).toBe('FerryHarbourcallwaits');
+  expect((await screen.findByRole('img', { name: figure.meaning })).textContent).toBe('ferryharbourcall');
   expect(container.querySelector('[aria-describedby]')?.getAttribute('aria-describedby')).toContain(
     screen.getByText('A diagram follows.').id,
   );

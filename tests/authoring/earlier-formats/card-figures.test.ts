@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { allCards } from '#authoring/course.ts';
+import { lintCourse } from '#authoring/lint/lint-course.ts';
+import { courseOf, soundFixture } from '../fixture.ts';
+
+/** The figure as the app gets it, from a strict course that has no issues. */
+function converted(figure: object) {
+  const fixture = soundFixture();
+  fixture.track.isStrict = true;
+  Object.assign(fixture.cards[0]!, { figure });
+  const course = courseOf(fixture);
+  expect(lintCourse(course).filter(({ path }) => path.includes('figure'))).toEqual([]);
+  return allCards(course)[0]?.value.figure;
+}
+
+test('a timeline becomes a sequence, even if its names are too wide for a new one', () => {
+  const [ferry, quay] = ['The ferry of the north', 'Quay'];
+  const steps = [
+    { kind: 'message', from: ferry, to: quay, label: 'call', lasts: 2 },
+    { kind: 'wait', lane: ferry, label: 'paused', lasts: 2 },
+    { kind: 'note', lane: quay, label: 'leads', tone: 'key', hasCrown: true, isBeside: true },
+    { kind: 'crash', lane: quay },
+    { kind: 'message', from: quay, to: ferry, label: 'stop', fate: 'refused' },
+    { kind: 'cut', lane: ferry },
+    { kind: 'message', from: ferry, to: quay, label: 'why?', fate: 'lost' },
+  ];
+  expect(converted({ kind: 'timeline', meaning: 'A call.', lanes: [ferry, quay], steps })).toMatchObject({
+    kind: 'sequence',
+    lanes: [{ label: ferry }, { label: quay }],
+    events: [
+      { from: 'lane-0', to: 'lane-1', label: 'call', arrivesAfter: 'step-2' },
+      { at: 'lane-0', label: 'paused', until: 'step-3' },
+      { id: 'step-2', at: 'lane-1', tone: 'strong', hasCrown: true, isBeside: true },
+      { id: 'step-3', at: 'lane-1', state: 'down' },
+      { label: 'stop (refused)', tone: 'bad' },
+      { from: 'lane-0', to: 'lane-1', state: 'cut' },
+      { label: 'why?', state: 'lost' },
+    ],
+  });
+});
+
+test('a grid becomes logs, even if a row has more cells than there are columns', () => {
+  const rows = [{ name: 'Ferry', note: 'late', cells: [{ text: 'a' }, { text: 'b', mark: 'removed' }] }];
+  expect(converted({ kind: 'grid', grid: { caption: 'The log', columns: ['1'], rows } })).toMatchObject({
+    kind: 'logs',
+    caption: 'The log',
+    columns: [{ label: '1' }],
+    rows: [{ label: 'Ferry', note: 'late', cells: ['a', { label: 'b', tone: 'struck' }] }],
+  });
+});
