@@ -119,8 +119,8 @@ function drawMessage(sketch: Sketch, event: Event, lanes: Lanes, top: number, en
   } else if (endY === undefined) {
     sketch.wires.push({ ...start, to: [toX - way * 2, y], hasArrow: true });
   } else if (state === 'cut') {
-    sketch.wires.push({ from: [middle, y], to: [middle, endY], state: 'dashed', tone: 'bad' });
-    sketch.crosses.push({ at: [middle, y + 1] });
+    sketch.wires.push({ from: [middle, y + 3], to: [middle, endY], state: 'dashed', tone: 'bad' });
+    sketch.crosses.push({ at: [middle, y + 3] });
   } else {
     const x = toX - way * WAIT;
     sketch.wires.push(
