@@ -11,7 +11,7 @@ import { runSummary } from '#figures/player/run-summary.ts';
 import { Prose } from '#figures/prose.tsx';
 import { seenOnAndWhen } from '#figures/transcript/seen-on.ts';
 import { Banner } from '#ui/drawing/banner.tsx';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { SpaceTimeDiagram } from '#ui/space-time/space-time-diagram.tsx';
 import css from './printed-reading.module.css';
 
@@ -39,7 +39,7 @@ export function PrintedSteps({ section, records, heading: Heading, below }: Prin
         {step.drawing && (
           <div class={css.drawing}>
             <Banner>
-              <Picture drawing={step.drawing} />
+              <DrawingView drawing={step.drawing} />
             </Banner>
           </div>
         )}

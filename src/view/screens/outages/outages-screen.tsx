@@ -5,7 +5,7 @@ import { outagesOf } from '#progress/outages.ts';
 import type { PromptRow } from '#progress/rows.ts';
 import { href } from '#services/device/navigation-service.ts';
 import type { Services } from '#services/services.ts';
-import { Picture } from '#ui/drawing/picture.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { Tile } from '#ui/drawing/tile.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
 import { keepLoading, stateOf, useWatched } from '#features/page/screen-model.ts';
@@ -53,7 +53,7 @@ function OutagesView({ data: { incidents, modules, drawings } }: { readonly data
                 href={href(path)}
                 hue={modules.find((each) => each.id === module)?.hue}
                 layout="above"
-                picture={<Picture drawing={drawings[`incident:${id}`]} isDecorative />}
+                picture={<DrawingView drawing={drawings[`incident:${id}`]} isDecorative />}
                 kicker={[who, isDone && '✓ finished'].filter(Boolean).join(' · ')}
                 title={what}
                 note={plainText(summary)}
