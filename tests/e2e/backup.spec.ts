@@ -1,4 +1,5 @@
 /** Lost progress comes back from a copy that the app has made, and progress moves to another device in a file. */
+import { open as openFile, rm } from 'node:fs/promises';
 import { appStarted, logCopied } from '#tests/support/browser.ts';
 import { expect, open, test } from './support/app-test.ts';
 import { counter, gradeCard, openReview } from './support/learner.ts';
@@ -99,4 +100,22 @@ test('an answer that an older app has kept outside the log moves into it when th
   await page.waitForFunction(() => localStorage.getItem('quorum.own-words') === null);
   const edits = [{ key: 'slow-or-dead#why', texts: { text: 'Silence looks the same.' } }];
   expect((await stored(page)).events).toMatchObject([{ kind: 'textsWritten', of: 'answer', edits }]);
+});
+
+test('a large video is refused from its size or its first bytes', async ({ page }) => {
+  await open(page, 'you/settings/');
+  for (const [bytes, words] of [
+    [1e9, 'This file has 1,000 MB, and a Quorum backup has at most 400 MB.'],
+    [3e8, 'This file is not a Quorum backup'],
+  ] as const) {
+    const path = test.info().outputPath(`${bytes}.mp4`);
+    // The file is sparse, so it takes no room on the disk.
+    const file = await openFile(path, 'w');
+    await file.write('\0\0\0 ftypisom');
+    await file.truncate(bytes);
+    await file.close();
+    await page.locator('input[type=file]').first().setInputFiles(path);
+    await expect(page.locator('main').getByText(words)).toBeVisible();
+    await rm(path);
+  }
 });

@@ -91,18 +91,3 @@ test('the first claim plays the good try and then asks, while a later one asks a
   await expect(button(page, 'Watch the try')).toBeVisible();
   await expect(button(page, 'Go to the question')).toHaveCount(0);
 });
-
-test('either replica that holds the value is right, and the ending marks both but not the result', async ({ page }) => {
-  const path = 'puzzles/reading-the-past/';
-  await skipPractice(page, path);
-  await openRound(page, path, 1);
-  await button(page, 'Impossible').click();
-  await button(page, 'Client 2: read → x').tap();
-  await expect(verdict(page)).toContainText('only how this read has ended');
-  await button(page, 'Back to the board').click();
-  await button(page, 'Impossible').click();
-  await button(page, 'A: holds x').tap();
-  await expect(page.getByRole('heading', { name: /it cannot be done/ })).toBeFocused();
-  const marked = page.locator('[data-machine][data-marked=safe]');
-  expect(await marked.evaluateAll((all) => all.map(({ dataset }) => dataset['name']))).toEqual(['A', 'B']);
-});

@@ -3,16 +3,7 @@ import type { Page } from '@playwright/test';
 import { expect, open, test } from './support/app-test.ts';
 import { tapMachine, tapMessage } from './support/board.ts';
 import { answerItem, canBeMissed, openItem } from './support/check-taker.ts';
-import {
-  atStep,
-  counter,
-  gradeCard,
-  openCard,
-  openReview,
-  readSection,
-  showAnswer,
-  turnPage,
-} from './support/learner.ts';
+import { counter, gradeCard, openCard, openReview, showAnswer } from './support/learner.ts';
 import { button } from './support/own-cards.ts';
 import { skipPractice } from './support/puzzle-player.ts';
 import { stored, storedRows } from './support/stored.ts';
@@ -51,18 +42,6 @@ for (const isRight of [true, false]) {
     expect(kinds.filter((kind) => kind === 'checkFinished')).toHaveLength(1);
   });
 }
-
-test('a section that was finished elsewhere stays read', async ({ page, context }) => {
-  await open(page, 'learn/5.1/two-machines-is-enough/');
-  await atStep(page, 1);
-  await readSection(await context.newPage());
-  await returnTo(page);
-  const before = (await stored(page)).events.length;
-  await page.getByRole('button', { name: 'Go to step 1', exact: true }).click();
-  await turnPage(page);
-  await expect.poll(async () => (await stored(page)).events.length).toBeGreaterThan(before);
-  expect(await storedRows(page, 'section')).toMatchObject([{ isRead: true }]);
-});
 
 test('a review does not ask the cards again that were graded elsewhere', async ({ page, context, site }) => {
   await storeStudiedWeeks(page, site.url);

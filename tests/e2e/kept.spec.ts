@@ -1,12 +1,11 @@
-/** Answers and typed text survive when the learner leaves the page, updates in another tab, or has a full device. */
+/** Answers survive when the learner leaves the page, or updates in another tab. */
 import type { Page } from '@playwright/test';
 import type { Item } from '#content/item.ts';
-import { expect, firstMorning, installed, open, started, test } from './support/app-test.ts';
+import { expect, installed, open, started, test } from './support/app-test.ts';
 import { newerDatabase, startScript, thisVersion } from './support/builds.ts';
 import { answerItem, itemsLeft } from './support/check-taker.ts';
 import { fixDraws } from './support/fixed-draw.ts';
 import { showAnswer } from './support/learner.ts';
-import { createProfile } from './support/profile.ts';
 import { lookForUpdate, runningScript, serveReplaceable, updatePrompt } from './support/replaceable-site.ts';
 import { stored } from './support/stored.ts';
 
@@ -69,44 +68,5 @@ test('a check can continue in an old tab while another tab upgrades the database
     expect((await kinds(page)).filter((kind) => kind === 'checkAnswered')).toHaveLength(4);
   } finally {
     await site.close();
-  }
-});
-
-test('a design review that was typed on a full device is still there later, and is saved once there is room', async ({
-  contextOptions,
-  launchOptions,
-  site,
-}) => {
-  const profile = await createProfile({ ...launchOptions, ...contextOptions, baseURL: site.url });
-  try {
-    const first = await profile.start(firstMorning);
-    const firstPage = await first.newPage();
-    await open(firstPage, 'you/settings/');
-    await expect(firstPage.getByText('Saved answers and changes')).toBeAttached();
-    await first.close();
-    // Chromium applies the limit to a new browser process, from its first write on.
-    const context = await profile.start(firstMorning);
-    const page = await context.newPage();
-    const { origin } = new URL(site.url);
-    const devtools = await context.newCDPSession(page);
-    await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 });
-    await open(page, 'questions/review/');
-    const system = page.getByRole('textbox', { name: /Which system/ });
-    await system.fill('Checkout');
-    await page.getByRole('textbox', { name: /^1\./ }).fill('We wait for the bank.');
-    await page.getByRole('link', { name: 'Your system' }).click();
-    await expect(page.getByRole('heading', { level: 1, name: 'Your system' })).toBeVisible();
-
-    await open(page, 'questions/review/');
-    await expect(page.getByText('This device has no room left').first()).toBeVisible();
-    await expect(page.getByRole('button', { name: /^Checkout/ })).toBeVisible();
-    expect(await kinds(page)).not.toContain('textsWritten');
-
-    await devtools.send('Storage.overrideQuotaForOrigin', { origin });
-    await page.getByRole('button', { name: 'Try again' }).click();
-    await expect.poll(() => kinds(page)).toContain('textsWritten');
-    await context.close();
-  } finally {
-    await profile.remove();
   }
 });

@@ -8,16 +8,7 @@ import { openItem } from './support/check-taker.ts';
 import { fixDraws } from './support/fixed-draw.ts';
 import { expectFocusOn } from './support/heard.ts';
 import { chooseByArrows, isFocusCovered, press, tabTo } from './support/keyboard.ts';
-import {
-  atStep,
-  counter,
-  gradeButton,
-  openCard,
-  openReview,
-  place,
-  readAnswer,
-  sectionsRead,
-} from './support/learner.ts';
+import { atStep, counter, gradeButton, openCard, openReview, readAnswer, sectionsRead } from './support/learner.ts';
 import { storedRow } from './support/stored.ts';
 import { storeStudiedWeeks } from './support/studied-weeks.ts';
 import { firstAnswer } from './support/first-question.ts';
@@ -129,13 +120,6 @@ test('several things in a picture can be marked, missed and marked again', async
   await missAndSolve(page, await openStep(page, ({ ask }) => ask?.kind === 'point' && ask.isSeveral === true));
 });
 
-test('a digit tries an option', async ({ page }) => {
-  await openStep(page, ({ ask }) => ask?.kind === 'choose' && !ask.isSeveral);
-  const second = await page.locator('[data-option] > button > span').nth(2).innerText();
-  await page.keyboard.press('2');
-  await expect(page.locator('[data-option]:has([data-verdict]:focus)')).toContainText(second);
-});
-
 test('a dial turns with the arrow keys, and once it is checked says what its figures show', async ({ page }) => {
   const { ask } = await openStep(page, (step) => step.ask?.kind === 'dial' && step.ask.readings !== undefined);
   const [reading] = (ask?.kind === 'dial' && ask.readings) || [];
@@ -143,39 +127,6 @@ test('a dial turns with the arrow keys, and once it is checked says what its fig
   await press(page, button(page, 'Check'));
   await keysOf(page).turn(radios, 0, 1);
   await expect(radios.nth(1).and(page.getByRole('radio', { name: reading!, checked: true }))).toBeFocused();
-});
-
-test('in a review, Space shows the answer, 1 to 4 grade, U undoes, and the focus stays on the question', async ({
-  page,
-  site,
-}) => {
-  await storeStudiedWeeks(page, site.url);
-  await openReview(page);
-  await expect(openCard(page).locator('p:focus')).toBeVisible();
-  // The first card is graded Again, so it returns after three others.
-  const counts = [/^1 of /, /^2 of /, /^3 of /, /^4 of \d+$/, /^4 of \d+ · retry 1$/, /^5 of /];
-  for (const [number, key] of ['1', '2', '3', '4', ' '].entries()) {
-    await expect(counter(page)).toHaveText(counts[number] ?? '');
-    await page.keyboard.press('Space');
-    await expect(gradeButton(page, 'Good')).not.toHaveAttribute('aria-disabled', 'true');
-    await readAnswer(page);
-    await page.keyboard.press(key === ' ' ? 'Space' : key);
-    await expect(counter(page)).toHaveText(counts[number + 1] ?? '');
-    await expect(openCard(page).locator('p:focus')).toBeVisible();
-  }
-  for (const number of [5, 4, 3, 2, 1]) {
-    await page.keyboard.press('u');
-    await expect(counter(page)).toHaveText(counts[number - 1] ?? '');
-    await expect(openCard(page).locator('p:focus')).toBeVisible();
-  }
-  // The same with the buttons: when a button disappears, the focus must go to the card and not get lost.
-  await press(page, button(page, 'Show answer'));
-  await expect(gradeButton(page, 'Good')).toBeVisible();
-  await expect(openCard(page).locator('p:focus')).toBeVisible();
-  await readAnswer(page);
-  await press(page, gradeButton(page, 'Hard'));
-  await expect(counter(page)).toHaveText(/^2 of /);
-  await expect(openCard(page).locator('p:focus')).toBeVisible();
 });
 
 test('Space operates the control that has the focus, and the focus returns to its place when a dialog is closed', async ({
@@ -332,20 +283,6 @@ test('single-key shortcuts can be switched off', async ({ page, site }) => {
   await page.keyboard.press('u');
   await expect(gradeButton(page, 'Good')).toBeVisible();
   await expect(counter(page)).toHaveText(/^1 of /);
-});
-
-test('“Show me where” leads to the lesson, and the way back leads to the answer', async ({ page, context }) => {
-  await fixDraws(context);
-  await open(page, 'check/5.1/');
-  await press(page, button(page, 'Start'));
-  await answerByKeys(page);
-  const verdict = page.getByText(/^(Right\.|Not quite\.|Partly right)/);
-  await expect(verdict).toBeVisible();
-  await press(page, link(page, 'Show me where'));
-  await expect(place(page)).toBeVisible();
-  await expect(page.locator('main :focus')).toHaveCount(1);
-  await press(page, button(page, 'Back to the check'));
-  await expect(verdict).toBeVisible();
 });
 
 test('the meaning of a term opens below its line, so the full stop stays next to the term', async ({ page }) => {

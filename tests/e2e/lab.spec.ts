@@ -59,30 +59,6 @@ test('a learner can harm a running cluster, take over, go back, and share the mo
   await context.close();
 });
 
-test('a question about the cluster is answered by a run, or at once for a learner who prefers reduced motion', async ({
-  page,
-}) => {
-  const question = 'Cut off two of five';
-  await open(page, 'lab/');
-  await button(page, 'What if?').tap();
-  await button(page, question).tap();
-  await button(page, 'Yes').tap();
-  await expect(narration(page)).toContainText('because');
-  await button(page, 'Skip to the answer').tap();
-  await expect(page.getByText('You were right.', { exact: true })).toBeVisible();
-  const shown = await position(page);
-
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await open(page, 'lab/');
-  await expect(button(page, 'Step')).toBeVisible();
-  await expect(button(page, 'Run')).toHaveCount(0);
-  await button(page, 'What if?').tap();
-  await button(page, question).tap();
-  await button(page, 'Yes').tap();
-  await expect(page.getByText('You were right.', { exact: true })).toBeVisible({ timeout: 1000 });
-  expect(await position(page)).toEqual(shown);
-});
-
 test('a link that half fails can be made and cured with the keyboard alone, and each step is heard', async ({
   page,
 }) => {

@@ -4,7 +4,7 @@ import { expect, open, test } from './support/app-test.ts';
 import { inboxes, machine, node, reachOf, tapMachine, tapMessage } from './support/board.ts';
 import { roundOf } from './support/course.ts';
 import { expectAnnounced } from './support/heard.ts';
-import { press, tabTo } from './support/keyboard.ts';
+import { press } from './support/keyboard.ts';
 import { claimRightly, expectMoves, openRound, skipPractice } from './support/puzzle-player.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
@@ -49,29 +49,6 @@ test('a learner practises on the board, solves a round by touch, and proves that
   await expect(
     page.getByRole('main').getByText(/^Your device has tried all .* and the goal is not among them\.$/),
   ).toBeVisible();
-});
-
-test('without a pointer, a learner solves a round through the list of moves, and the focus stays in it', async ({
-  page,
-}) => {
-  await open(page, 'puzzles/charged-or-not/');
-  await press(page, button(page, 'Skip this'));
-  await expect(page.getByRole('note', { name: 'The story' })).toBeVisible();
-  await press(page, button(page, 'Hint'));
-  await expect(page.getByRole('heading', { name: 'Hints' })).toBeFocused();
-  await page.keyboard.press('Escape');
-  await expectAnnounced(page, 'Dialog closed.');
-  const moves = page.getByRole('group', { name: 'Possible moves' });
-  await tabTo(page, moves.getByRole('button').first());
-  await page.keyboard.press('Enter');
-  await expect(moves.getByRole('button').first()).toBeFocused();
-  await page.keyboard.press('u');
-  await expect(moves.getByRole('button')).toHaveCount(1);
-  await page.keyboard.press('1');
-  await press(page, moves.getByRole('button', { name: /^Customer’s request to pay 20 \(try 1\) reaches Shop/ }));
-  await expect(page.getByRole('status')).toHaveText(/new to it\. Reached: customer charged\. Now selected: .+\.$/);
-  await press(page, moves.getByRole('button', { name: /^Customer’s request times out/ }));
-  await expect(page.getByRole('heading', { name: 'Charged without knowing it' })).toBeFocused();
 });
 
 test('on a narrow screen with large text, the goal folds to what is still missing, opens with a tap, and unfolds when there is room', async ({

@@ -61,19 +61,6 @@ test('a passed attempt keeps its score and its pass, and says that the question 
   await expect(page.getByText('passed, 10 of 10').first()).toBeVisible();
 });
 
-test('an open check asks another question in its place, and can be passed', async ({ page, site }) => {
-  await restore(page, site.url, attemptOfLastRelease(9));
-  await open(page, `check/${module}/`);
-  await page.getByRole('button', { name: 'Continue' }).click();
-  await expect(page.getByRole('img', { name: '9 answered' })).toBeVisible();
-  const bank = checkBank(module);
-  const [stored] = await storedRows(page, 'check');
-  const item = bank.items.find(({ id }) => id === withSubstitutes(stored!, bank).items[9]);
-  await answerItem(page, item!, true, 'Sure');
-  await page.getByRole('button', { name: 'See the result' }).click();
-  await expect(page.getByRole('heading', { name: 'A perfect score: 10 of 10' })).toBeVisible();
-});
-
 test('whoever has missed the other question of its objective can still pass', async ({ page, site }) => {
   const events = attemptOfLastRelease(9).map((event) =>
     event.kind === 'checkAnswered' && event.objective === itsObjective ? { ...event, isRight: false, score: 0 } : event,

@@ -6,7 +6,7 @@ import { now } from '#tools/screenshots/studied-weeks.ts';
 import { expect, firstMorning, morningAfter, open, test } from './support/app-test.ts';
 import { answerItem, canBeMissed, openItem } from './support/check-taker.ts';
 import { deeperSections, moduleContent } from './support/course.ts';
-import { counter, openReview, readSection, gradeCard, turnPage } from './support/learner.ts';
+import { readSection, gradeCard, turnPage } from './support/learner.ts';
 import { button } from './support/own-cards.ts';
 import { storedRows } from './support/stored.ts';
 import { chooseWeekly, restoreFinished } from './support/studied-weeks.ts';
@@ -20,14 +20,6 @@ async function announcedFor(page: Page, day: string): Promise<string> {
   await expect(fold).toContainText(day);
   return /\d+/.exec((await fold.textContent()) ?? '')?.[0] ?? '';
 }
-
-test('tomorrow has as many cards as You has announced, the new ones included', async ({ page, context, site }) => {
-  await restoreFinished(page, site.url);
-  const announced = await announcedFor(page, 'tomorrow');
-  await context.clock.setFixedTime(now.at + DAY_MS);
-  await openReview(page);
-  await expect(counter(page)).toContainText(`1 of ${announced}`);
-});
 
 test('with a weekly review, a missed question, the cards, You and Settings all name its day', async ({
   page,

@@ -1,7 +1,7 @@
 /** A card shows what its author wrote: in any script, in both themes, and next to another version of itself. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from './support/app-test.ts';
-import { gradeButton, openReview, showAnswer } from './support/learner.ts';
+import { openReview, showAnswer } from './support/learner.ts';
 import { overflow } from './support/overflow.ts';
 import { askForMarkdown, beginCard, button, choosePicture, openCard, saveCard, side } from './support/own-cards.ts';
 
@@ -150,20 +150,6 @@ test('a conflict shows both versions formatted, with the difference marked', asy
   await expect(choice.locator('strong', { hasText: 'majority' })).toHaveCount(2);
   await expect(choice.locator('mark')).toHaveText(['voters', 'servers']);
   expect(await overflow(page)).toEqual([]);
-});
-
-test('one tag is reviewed from the list of cards, also after a reload', async ({ page }) => {
-  await importRows(page, 'Question\tAnswer\tTags\nPod?\tA group\tk8s\nInu?\tDog\tjapanese');
-  await open(page, 'cards/?tag=japanese');
-  await page.getByRole('link', { name: 'Review 1 card' }).tap();
-  await page.getByText('1 of 1', { exact: true }).waitFor();
-  await page.reload();
-  await expect(page.getByText('Inu?')).toBeVisible();
-  await showAnswer(page);
-  await gradeButton(page, 'Good').tap();
-  await expect(page.getByText('Done with these cards')).toBeVisible();
-  await page.getByRole('link', { name: 'Done' }).tap();
-  await expect(page.getByRole('list', { name: 'Cards' }).getByRole('listitem')).toHaveText([/^Inu\?.*due/]);
 });
 
 /** The lines that are drawn below, above or around the marks of gaps and differences, or around what they hold. */

@@ -115,6 +115,7 @@ test('a move that a hint shows has the focus, and the list covers the board only
   await expect(focused).toHaveCount(1);
   expect((await reachOf(page.locator('[data-shown=true]'))).isInView).toBe(true);
   await press(page, button(page, 'Hint'));
+  await expect(page.getByRole('heading', { name: 'Hints' })).toBeFocused();
   await press(page, button(page, 'Show me one move'));
   await expect(focused).toHaveCount(1);
   expect((await reachOf(focused)).isInView).toBe(true);

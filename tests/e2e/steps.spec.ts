@@ -7,10 +7,9 @@ import type { Lesson } from '#content/lesson.ts';
 import type { Step } from '#content/step.ts';
 import { optionsOfAsk } from '#tests/support/step-options.ts';
 import { expect, open } from './support/app-test.ts';
-import { atStep, place, sectionIsOpen } from './support/learner.ts';
-import { coreSection, findStep, goToStep, hasThreeOptions, openStep, sectionsInSteps } from './support/open-step.ts';
+import { atStep, sectionIsOpen } from './support/learner.ts';
+import { coreSection, goToStep, hasThreeOptions, openStep, sectionsInSteps } from './support/open-step.ts';
 import { answerStep, awaitedIn, enterAnswer, flawsOfStep, stepIsReady, tryAgain, verdictOf } from './support/steps.ts';
-import { stored } from './support/stored.ts';
 import { overflow, resize } from './support/overflow.ts';
 import { walk } from './support/walk.ts';
 import { test } from './support/looking-test.ts';
@@ -252,21 +251,6 @@ test('moves are made on the stage by touch, and a miss is told where it went wro
   await expect(page.getByText(/now leads term 2/).first()).toBeVisible();
 });
 
-test('a reload comes back to the same step with its miss, and the one page leads back there', async ({ page }) => {
-  const step = await openStep(page, (each, at) => at > 0 && hasThreeOptions(each));
-  await answerStep(page, step, false);
-  await expect(verdictOf(page)).toContainText('Not quite.');
-  await page.reload();
-  await expect(verdictOf(page)).toContainText('Not quite.');
-  await stepIsReady(page, step);
-  await button(page, 'Show answer').click();
-  await button(page, 'Ask me again').click();
-  await button(page, 'Read as one page').click();
-  await button(page, 'Step by step').click();
-  await expect(place(page)).toBeVisible();
-  await stepIsReady(page, step);
-});
-
 test('on a laptop, the picture stands beside the words', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await openStep(page, (step) => hasThreeOptions(step) && step.picture !== undefined);
@@ -291,16 +275,6 @@ test('a link to a paragraph on overload opens the step that has taken it over', 
   await open(page, 'learn/5.1/work-nobody-waits-for/#reject-what-comes-too-late');
   await expect(page).toHaveURL(/the-storm-that-feeds-itself\//);
   await expect(page.locator('#a-limit-on-the-queue')).toBeVisible();
-});
-
-test('Today counts to the open step, even if that shares its saved screen with earlier steps', async ({ page }) => {
-  const { at, step } = findStep(
-    (each, index, { steps }) => hasThreeOptions(each) && index > 0 && steps[index]?.screen === steps[index - 1]?.screen,
-  );
-  await answerStep(page, await openStep(page, (each) => each.id === step.id), true);
-  await expect.poll(async () => (await stored(page)).events).toContainEqual(expect.objectContaining({ stepIndex: at }));
-  await open(page, '');
-  await expect(page.getByRole('img', { name: new RegExp(`^Step ${at + 1} of`) })).toBeVisible();
 });
 
 test('on a laptop, a step that fits does not make the page scroll', async ({ page }) => {

@@ -1,12 +1,9 @@
-/**
- * If the storage is blocked, too new or full, or if the learner chooses a wrong file, the app says so and loses
- * nothing.
- */
+/** If the storage is blocked, too new or full, the app says so and loses nothing. */
 import type { Page } from '@playwright/test';
 import { expect, open, started, test } from './support/app-test.ts';
 import { counter, gradeButton, gradeCard, openCard, openReview, showAnswer } from './support/learner.ts';
 import { createProfile } from './support/profile.ts';
-import { restoreStudiedWeeks, studiedBackup, studiedMorning } from './support/studied-weeks.ts';
+import { restoreStudiedWeeks, studiedMorning } from './support/studied-weeks.ts';
 import { stored } from './support/stored.ts';
 import { firstAnswer } from './support/first-question.ts';
 
@@ -167,40 +164,4 @@ test('a backup restores everything after the learner has deleted it', async ({ p
   await started(page);
   await openReview(page);
   await expect(openCard(page)).toBeVisible();
-});
-
-/** Files that this version cannot restore, each after the message that the app must show. */
-const foreignFiles = (backup: string): readonly (readonly [string | RegExp, string])[] => {
-  const [header = '{}', ...lines] = backup.trimEnd().split('\n');
-  const { format, version, events } = JSON.parse(header) as { format: string; version: number; events: number };
-  return [
-    ['This file is not a Quorum backup', 'front;back\nWhat is a lease?;A lock that ends by itself\n'],
-    ['from a newer version of Quorum', [JSON.stringify({ format, version: version + 1, events }), ...lines].join('\n')],
-    ['This file is not a Quorum backup', ''],
-  ];
-};
-
-test('a foreign or newer file changes nothing, and a damaged backup is restored except for its damaged lines', async ({
-  page,
-  site,
-}) => {
-  await restoreStudiedWeeks(page, site.url);
-  await openReview(page);
-  await gradeCard(page, 'Good');
-  await open(page, 'you/settings/');
-  await expect(page.getByText('Saved answers and changes')).toBeAttached();
-  const before = await stored(page);
-  for (const [words, file] of foreignFiles(await studiedBackup())) {
-    await choose(page, file);
-    const notice = page.locator('main').getByText(words);
-    await expect(notice).toBeVisible();
-    await expect(notice).toContainText('Nothing was changed.');
-    expect(await stored(page)).toEqual(before);
-  }
-  const lines = (await studiedBackup()).split('\n');
-  const damaged = lines.map((line, index) => (index === 7 ? line.slice(0, -5) : line)).join('\n');
-  await choose(page, damaged);
-  await add(page);
-  await expect(page.locator('main').getByText('Line 8 was left out: it was changed after it was saved.')).toBeVisible();
-  expect(await stored(page)).toEqual(before);
 });

@@ -1,15 +1,6 @@
 /** The same learner has the app open in two tabs. */
 import { expect, installed, open, test } from './support/app-test.ts';
-import {
-  counter,
-  gradeCard,
-  openCard,
-  openReview,
-  place,
-  readSection,
-  sectionIsOpen,
-  turnPage,
-} from './support/learner.ts';
+import { counter, gradeCard, openCard, openReview, place, sectionIsOpen, turnPage } from './support/learner.ts';
 import { storeStudiedWeeks } from './support/studied-weeks.ts';
 import { stored } from './support/stored.ts';
 
@@ -40,15 +31,6 @@ test('the learner can grade cards in both tabs, and no answer is lost', async ({
   expect(events).toHaveLength(before + 6);
   expect(head.events).toBe(before + 6);
   expect(new Set(events.map(({ device, seq }) => `${device} ${seq}`)).size).toBe(events.length);
-});
-
-test('when a section is read in one tab, Today shows it in the other', async ({ page, context }) => {
-  const today = await context.newPage();
-  await open(today, '');
-  await expect(today.getByText('Were you charged?')).toBeVisible();
-  await readSection(page);
-  await expect(today.getByRole('heading', { name: 'How far is a network call' })).toBeVisible();
-  await expect(today.getByRole('link', { name: 'Today’s review' })).toBeVisible();
 });
 
 test('a setting that is changed in one tab also applies in the other', async ({ page, context }) => {

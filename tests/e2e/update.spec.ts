@@ -101,23 +101,6 @@ for (const [place, now, next] of [
   });
 }
 
-test('the files of the old version are deleted once no tab uses them any more', async ({ page }) => {
-  const site = await serveReplaceable(thisVersion);
-  try {
-    await open(page, site.url);
-    await installed(page);
-    await site.replace(nextVersion);
-    await lookForUpdate(page);
-    await updatePrompt(page).click();
-    await runs(page, nextVersion);
-    await open(page, site.url);
-    await expect.poll(() => keptFiles(page)).not.toContain(startScript(thisVersion));
-    expect(await keptFiles(page)).toContain(startScript(nextVersion));
-  } finally {
-    await site.close();
-  }
-});
-
 test('a version that was fetched in the middle of a deployment is not installed, and the next attempt installs it completely', async ({
   page,
 }, testInfo) => {
@@ -141,6 +124,7 @@ test('a version that was fetched in the middle of a deployment is not installed,
     await runs(page, nextVersion);
     await started(page);
     await expect.poll(() => keptFiles(page)).not.toContain(startScript(thisVersion));
+    expect(await keptFiles(page)).toContain(startScript(nextVersion));
   } finally {
     await site.close();
   }

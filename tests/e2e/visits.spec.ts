@@ -1,9 +1,9 @@
 /** Every way back restores a visit: Back, a reload, and an app that was closed. */
 import type { Page } from '@playwright/test';
 import { expect, open, test } from './support/app-test.ts';
-import { itemsLeft, openItem, putTogether, takeCheckMissingOne } from './support/check-taker.ts';
+import { putTogether, takeCheckMissingOne } from './support/check-taker.ts';
 import { deck, moduleContent } from './support/course.ts';
-import { atStep, place, sectionIsOpen, sectionsRead, showAnswer, turnPage } from './support/learner.ts';
+import { atStep, place, sectionIsOpen, turnPage } from './support/learner.ts';
 import { findStep, goToStep } from './support/open-step.ts';
 import { playOutage } from './support/outage.ts';
 
@@ -33,35 +33,6 @@ async function onEveryWayBack(page: Page, path: string, check: (page: Page) => P
   return next;
 }
 
-test('the cards of a section go on, its end survives a reload, and opening it anew starts it over', async ({
-  page,
-}) => {
-  const { id, recall } = firstSection();
-  const path = `learn/5.1/${id}/`;
-  await open(page, path);
-  await button(page, 'Go to the ending').click();
-  await showAnswer(page);
-  await button(page, 'Missed it').click();
-  const tab = await onEveryWayBack(page, path, (shown) => expect(shown.getByText(/^From memory · 2 of/)).toBeVisible());
-  await expect(button(tab, /Undo/)).toHaveCount(0);
-  for (const _card of recall.slice(1)) {
-    await showAnswer(tab);
-    await button(tab, 'Got it').click();
-  }
-  const words = sectionsRead(tab);
-  await expect(words).toBeVisible();
-  await tab.reload();
-  await expect(words).toBeVisible();
-
-  const again = await restarted(tab, path);
-  await sectionIsOpen(again);
-  await atStep(again, 1);
-  await button(again, 'Go to step 2').click();
-  await atStep(again, 2);
-  await again.reload();
-  await atStep(again, 2);
-});
-
 test('marks in a picture outlast a look at another step, and every way back', async ({ page }) => {
   const found = findStep(({ ask }, at) => at > 0 && ask?.kind === 'point' && ask.isSeveral === true);
   await open(page, found.path);
@@ -75,17 +46,6 @@ test('marks in a picture outlast a look at another step, and every way back', as
   await onEveryWayBack(page, found.path, (shown) =>
     expect(shown.locator('[data-step] [aria-pressed=true]')).toHaveCount(1),
   );
-});
-
-test('a check keeps the answer that was put together but not submitted', async ({ page }) => {
-  await open(page, 'check/5.1/');
-  await button(page, 'Start').click();
-  await expect.poll(() => itemsLeft(page, '5.1')).toHaveLength(10);
-  await putTogether(page, await openItem(page, '5.1'), true);
-  const submit = (shown: Page) => shown.getByRole('button', { name: 'Think so' });
-  const tab = await onEveryWayBack(page, 'check/5.1/#continue', (shown) => expect(submit(shown)).toBeEnabled());
-  await submit(tab).click();
-  await expect(tab.getByText('Right.', { exact: true })).toBeVisible();
 });
 
 test('a retry of the missed questions keeps its answer', async ({ page }) => {

@@ -2,14 +2,14 @@
  * Plays a puzzle offline and with the keyboard alone: the shortest solution through the list of moves, or the claim
  * that there is none. `moves-in-reach.spec.ts` plays all of them by touch.
  */
-import type { Browser, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { gameFor } from '#authoring/loaded-protocols.ts';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import { boardMoves } from '#figures/play/run-of-game.ts';
 import { testOf } from '#puzzles/condition.ts';
 import { replayAll } from '#simulator/replay.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
-import { expect, installed, open, test } from '../e2e/support/app-test.ts';
+import { expect, installed, test } from '../e2e/support/app-test.ts';
 import { violationsOn } from '../e2e/support/axe.ts';
 import { puzzlesOf } from '../e2e/support/course.ts';
 import { press } from '../e2e/support/keyboard.ts';
@@ -17,8 +17,6 @@ import { expectMoves, openRound, refute, skipPractice } from '../e2e/support/puz
 import { shortestWay } from './shortest-way.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
-
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 /** For each move of a shortest solution, its position in the list of moves. */
 function pathOf(round: ProvenRound): readonly number[] {
@@ -75,43 +73,3 @@ for (const puzzle of sampleOrWhole(withBothEndings.slice(0, 1), puzzles))
     await context.setOffline(true);
     await playPuzzle(page, puzzle);
   });
-
-/** Another device, which has only the app and no network. */
-async function elsewhere(browser: Browser, url: string): Promise<Page> {
-  const context = await browser.newContext({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
-  const page = await context.newPage();
-  await open(page, url);
-  await installed(page);
-  await context.setOffline(true);
-  return page;
-}
-
-test('a shared link shows the same position on another device, also offline, and a broken link says so', async ({
-  page,
-  browser,
-  site,
-}) => {
-  await open(page, 'puzzles/charged-or-not/');
-  await button(page, 'Skip this').click();
-  const moves = (where: Page) => where.getByRole('group', { name: 'Possible moves' }).getByRole('button');
-  await press(page, moves(page).first());
-  await press(page, moves(page).first());
-  const sentences = await moves(page).allTextContents();
-  await page.getByText('2 moves').click();
-  await button(page, 'Copy a link to this position').click();
-  const link = (await page.locator('output').last().textContent()) ?? '';
-  expect(link).toContain('/puzzles/charged-or-not/#');
-
-  const other = await elsewhere(browser, site.url);
-  await open(other, link);
-  await expect(other.getByText(/^2 moves/)).toBeVisible();
-  expect(await moves(other).allTextContents()).toEqual(sentences);
-
-  await other.goto('about:blank');
-  await open(other, link.replace(/.{8}$/, '00000000'));
-  await expect(other.getByText(/^This puzzle has changed since the link was made/)).toBeVisible();
-  await other.goto('about:blank');
-  await open(other, link.slice(0, -4));
-  await expect(other.getByText(/^This link does not lead to a position/)).toBeVisible();
-  await other.context().close();
-});

@@ -1,6 +1,8 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
+import { failed } from '#base/result.ts';
+import { editOf, textsWritten } from '#progress/writing-edits.ts';
 import { isPresent, textsOf } from '#progress/writing.ts';
 import { designReviewScreen } from '#screens/design-review/design-review-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -146,6 +148,34 @@ test('if a review cannot be saved, its text stays, and the learner can try again
   fireEvent.click(button('Try again'));
   await waitFor(async () => expect(await saved(services)).toHaveLength(1));
   await waitFor(() => expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull());
+});
+
+test('a review that a full device could not save is listed after a reload, and is saved once there is room', async () => {
+  const { services, unmount } = await show();
+  const append = vi.spyOn(services.progress, 'append').mockResolvedValue(failed({ kind: 'quota' }));
+  type(await system(), 'Checkout');
+  unmount();
+  history.replaceState(null, '', '/');
+  await show(services.reloaded());
+  await screen.findByRole('button', { name: /^Checkout/ });
+  const retry = await screen.findByRole('button', { name: 'Try again' });
+  append.mockRestore();
+  fireEvent.click(retry);
+  await expect.poll(() => saved(services)).toMatchObject([{ system: 'Checkout' }]);
+});
+
+test('two versions of an answer wait for a choice in the form', async () => {
+  const services = fakeServices();
+  for (const device of ['phone', 'laptop']) {
+    const edit = editOf('r1', undefined, { system: 'Checkout', 'what-if-fog': `From the ${device}` });
+    await services.progress.append(textsWritten('designReview', [edit], device), services.clock.now());
+  }
+  await show(services);
+  fireEvent.click(await screen.findByRole('button', { name: /^Checkout/ }));
+  const versions = await screen.findByRole('group', { name: 'Versions of Answer 1' });
+  fireEvent.click(within(versions).getByRole('button', { name: 'Keep both' }));
+  await waitFor(() => expect(answer(/what-if-fog/)).toHaveProperty('value', 'From the phone\n\nFrom the laptop'));
+  expect(screen.queryByRole('group', { name: /^Versions/ })).toBeNull();
 });
 
 test('an answer to a question that an update has removed stays in the form and in the export', async () => {

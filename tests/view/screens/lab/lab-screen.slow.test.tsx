@@ -134,6 +134,9 @@ test('a question waits for a guess, plays the answer, and says whether the guess
   screen.getByText('You said “It stops”, and that is not what happened.');
   expect(document.activeElement?.textContent).toContain('Two of three are a majority.');
   expect(moment()).toMatch(/^900 ms /);
+  ask('Crash one of three');
+  for (const name of ['It goes on', 'Skip to the answer']) fireEvent.click(button(name));
+  screen.getByText('You were right.');
 });
 
 test('the reader can step through a run in both directions, and see what a server holds at each moment', async () => {

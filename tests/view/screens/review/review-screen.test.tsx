@@ -115,7 +115,7 @@ test('Space shows the answer and then grades it Good, the digits grade it, and U
   await screen.findByText('2 of 5');
   key('U');
   await screen.findByText('1 of 5');
-  expect(await question()).toBe(first);
+  expect(document.activeElement?.textContent).toBe(`Question of ${first}?`);
   expect(await kinds()).toEqual(['sectionRead', 'cardGraded', 'cardGraded', 'gradeUndone', 'gradeUndone']);
 });
 
