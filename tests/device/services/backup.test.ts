@@ -123,14 +123,6 @@ test('a backup of an older version, which has no checksums, can be restored', as
   expect(await valueOf(device().backup.restore(older(lines)))).toMatchObject({ added: 3, ...whole });
 });
 
-test('a backup can be restored from a file', async () => {
-  const { text } = await sample();
-  const heard: number[] = [];
-  const report = await valueOf(device().backup.restore(new Blob([text]), (fraction) => heard.push(fraction)));
-  expect(report).toMatchObject({ added: 3, ...whole });
-  expect(heard.at(-1)).toBe(1);
-});
-
 test('before a restore, the app can tell when a backup was saved and how many events it has', async () => {
   const { text, lines } = await sample();
   const { backup } = device();

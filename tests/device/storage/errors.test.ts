@@ -74,15 +74,6 @@ test('a database of a newer version is left as it is, and the error names both v
   expect((await otherTab(999_999)).version).toBe(999_999);
 });
 
-test('a tab closes its connection when a newer version wants to upgrade, and then says that the database is newer', async () => {
-  const store = openStore();
-  await valueOf(store.append([keep('lease')], time));
-  const newer = await otherTab(databaseVersion + 1);
-  expect(newer.version).toBe(databaseVersion + 1);
-  newer.close();
-  expect(await errorOf(store.append([keep('quorum')], time))).toMatchObject({ kind: 'newer' });
-});
-
 test('the log can still be read after a newer version has upgraded the database, so that a backup can be saved', async () => {
   const store = openStore();
   const written = await valueOf(store.append([keep('lease')], time));

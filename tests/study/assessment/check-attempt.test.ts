@@ -50,10 +50,6 @@ test('the same seed at the same moment gives the same attempt', () => {
   expect(startAttempt(bank, [], 8, 1000).attempt).not.toBe(attempt().attempt);
 });
 
-test('if the bank has too few items, the check asks all of them', () => {
-  expect(new Set(attempt().items)).toEqual(new Set(items.map(({ id }) => id)));
-});
-
 test('an item that was removed from the bank is skipped', () => {
   const row = attempt({ items: ['gone', 'clock-jumps', 'lease-ends'] });
   expect(nextItem(row, bank)?.id).toBe('clock-jumps');

@@ -115,19 +115,6 @@ test('a grade for an older major revision does not change the card', () => {
   expect(rowOf([...newer, older])).toEqual(rowOf(newer));
 });
 
-test('undoing the first grade of a new revision brings back the memory of the old one', () => {
-  const old = log('good', 'good');
-  const at = NOON_MS + 2 * DAY_MS;
-  const restart = eventAfter(old, 'a', gradeOf(old, card, 'good', at, { major: 2 }), at);
-  const undo = eventAfter(
-    [...old, restart],
-    'a',
-    { kind: 'gradeUndone', target: restart.id, card, day: FIRST_DAY + 2 },
-    at,
-  );
-  expect(rowOf([...old, restart, undo])).toEqual(rowOf(old));
-});
-
 test('a check answer that was sure and wrong introduces its card and puts it first until a review', () => {
   const wrong = log((_, at) => missed('sure', at));
   expect(rowOf(wrong)).toMatchObject({

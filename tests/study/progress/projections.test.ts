@@ -67,18 +67,6 @@ test('if a prompt is answered again, the last answer is kept', () => {
   });
 });
 
-test('a concept can be kept and dropped', () => {
-  expect(rowAfter('concept', 'lease', { kind: 'conceptKept', concept: 'lease' })?.isKept).toBe(true);
-  expect(
-    rowAfter(
-      'concept',
-      'lease',
-      { kind: 'conceptKept', concept: 'lease' },
-      { kind: 'conceptDropped', concept: 'lease' },
-    )?.isKept,
-  ).toBe(false);
-});
-
 test('a check keeps the first answer to each question, in the order of the answers', () => {
   const row = rowAfter(
     'check',

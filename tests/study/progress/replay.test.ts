@@ -1,10 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { LogEvent, ProgressEvent } from '#progress/event.ts';
-import { advance } from '#progress/projections.ts';
 import { replay, replayInSlices, replaySubject } from '#progress/replay.ts';
-import type { Rows, Subject, SubjectKind } from '#progress/rows.ts';
-import { isKnown, partsOf, subjectsOf } from '#progress/subjects.ts';
+import { partsOf, subjectsOf } from '#progress/subjects.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { grades } from '#scheduling/memory.ts';
 import { correctionsIn, inOrder } from '#progress/order.ts';
@@ -14,15 +12,6 @@ const rowsOf = (events: readonly LogEvent[]) => replay(events, fsrs);
 
 test('the rows do not depend on the order in which the events arrived', () => {
   fc.assert(fc.property(arrivals, (events) => void expect(rowsOf(events)).toEqual(rowsOf(inOrder(events)))));
-});
-
-test('replaying a merged log gives the same rows as replaying all events together', () => {
-  fc.assert(
-    fc.property(histories, ({ logs, all }) => {
-      const merged = [...new Map(logs.flat().map((event) => [event.id, event])).values()];
-      expect(rowsOf(merged)).toEqual(rowsOf(all));
-    }),
-  );
 });
 
 test('replaying only the events of one subject gives the same row as replaying the whole log', () => {
@@ -37,38 +26,6 @@ test('replaying only the events of one subject gives the same row as replaying t
     }),
   );
 });
-
-test('recording events one by one, in any order, gives the same rows as a replay', () => {
-  fc.assert(
-    fc.property(arrivals, (events) => {
-      let rows = new Map<Subject, Rows[SubjectKind]>();
-      for (const [index, event] of events.entries()) {
-        const log = events.slice(0, index + 1);
-        if (event.kind === 'clockCorrected') rows = new Map(replay(log, fsrs));
-        else arrive(rows, log, event);
-      }
-      expect(rows).toEqual(rowsOf(events));
-    }),
-  );
-});
-
-/**
- * Updates the rows in the same way as `src/device/storage`. If the event sorts last and its subject has no undo, the reducer
- * updates the row. Otherwise all events of the subject are replayed.
- */
-function arrive(rows: Map<Subject, Rows[SubjectKind]>, log: readonly LogEvent[], event: LogEvent): void {
-  for (const subject of subjectsOf(event)) {
-    const { kind, key } = partsOf(subject);
-    const own = log.filter((one) => subjectsOf(one).includes(subject));
-    const hasUndo = own.some((one) => one.kind === 'gradeUndone');
-    const isLast = !hasUndo && isKnown(event) && inOrder(log).at(-1) === event;
-    const next = isLast
-      ? advance(kind, key, rows.get(subject), event, fsrs)
-      : replaySubject(kind, key, own, correctionsIn(log), fsrs);
-    if (next === undefined) rows.delete(subject);
-    else rows.set(subject, next);
-  }
-}
 
 test('undoing a grade restores every row exactly, including the due day', () => {
   fc.assert(

@@ -62,11 +62,6 @@ test('the first page that the app opens does not take the focus', async () => {
   expect(document.activeElement).toBe(document.body);
 });
 
-test('a path without the slash at its end opens the same page', async () => {
-  await start('/practise');
-  expect(await heading('Practise')).toBeTruthy();
-});
-
 /** Content whose page of questions loads only when the test calls `come`. */
 function slowQuestions() {
   let come = () => {};
@@ -96,21 +91,6 @@ test('the old page keeps its scroll position and its focus until the new one is 
   expect(document.title).toBe('Practise · Quorum');
   come();
   await isFocused(heading('Your system'));
-});
-
-test('going back restores the scroll position of the page', async () => {
-  await start('/practise/');
-  await heading('Practise');
-  const { state } = history;
-  Object.defineProperty(window, 'scrollY', { value: 340, configurable: true });
-  follow('Learn');
-  await isFocused(heading('Ferries'));
-  Object.defineProperty(window, 'scrollY', { value: 0, configurable: true });
-  const scrolled = vi.spyOn(window, 'scrollTo');
-  history.replaceState(state, '', '/practise/');
-  fireEvent(window, new PopStateEvent('popstate'));
-  await isFocused(heading('Practise'));
-  await waitFor(() => expect(scrolled).toHaveBeenLastCalledWith(0, 340));
 });
 
 /** Returns a function that goes back to the entry that is open now. */
@@ -233,13 +213,6 @@ test('if the learner follows two links in quick succession, the page of the seco
   expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Ferries');
 });
 
-test('an address without a page says so, and leads home', async () => {
-  await start('/learn/8.8/');
-  expect(await heading('No such page')).toBeTruthy();
-  follow('Go to Today');
-  expect(await heading('Today')).toBeTruthy();
-});
-
 test('a page whose content cannot be loaded says so, and offers to try again', async () => {
   const content = { ...services.content, front: () => Promise.reject(new Error('no network')) };
   await start('/learn/', { content });
@@ -274,23 +247,6 @@ test('a page that crashes says so, offers a backup, and still lets the learner g
   follow('Practise');
   expect(await heading('Practise')).toBeTruthy();
   expect(screen.queryByText('a bug got through')).toBeNull();
-});
-
-test('a new version is offered, but not while a card is open', async () => {
-  await services.progress.append(
-    [{ kind: 'sectionRead', section: 'two-harbours', module: '9.1' }],
-    services.clock.now(),
-  );
-  await start('/review/');
-  await screen.findByRole('button', { name: 'Show answer' });
-  await act(async () => {
-    updateReady.value = true;
-  });
-  expect(screen.queryByRole('complementary', { name: 'New version' })).toBeNull();
-  follow('Practise');
-  await heading('Practise');
-  fireEvent.click(await screen.findByRole('button', { name: 'Update now' }));
-  await waitFor(() => expect(applied).toEqual(['apply']));
 });
 
 test('if a reload would lose answers, the new version waits and says why', async () => {

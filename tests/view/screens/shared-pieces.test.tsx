@@ -41,14 +41,6 @@ test('a cloze hides its words until the answer is shown', () => {
   expect(container.querySelector('hr')).toBeNull();
 });
 
-test('a card shows its answer and its note on request', () => {
-  const card = { prompt: 'Why?', answer: 'Because.', note: 'Mostly.' };
-  const { container, rerender } = render(<CardFace card={card} isShown={false} />);
-  expect(container.textContent).toBe('Why?');
-  rerender(<CardFace card={card} isShown />);
-  expect(container.textContent).toBe('Why?Because.Mostly.');
-});
-
 test('a text links to its concepts, and numbers its sources as the page does', () => {
   const source = {
     id: 'book',

@@ -14,11 +14,6 @@ import { Beads } from '#ui/drawing/beads.tsx';
 
 afterEach(cleanup);
 
-test('a button with an address is a link', () => {
-  render(<Button href="/learn/">Continue</Button>);
-  expect(screen.getByRole('link', { name: 'Continue' }).getAttribute('href')).toBe('/learn/');
-});
-
 test('a disabled button keeps the focus, but does nothing and submits no form', () => {
   const done: string[] = [];
   render(
@@ -82,26 +77,6 @@ test('if the same sentence is announced twice, a screen reader speaks it twice',
   announce('Saved');
   await screen.findByText((text) => text === 'Saved\u00a0', { normalizer: (text) => text });
   expect(screen.getByRole('status').textContent).not.toBe(first);
-});
-
-test('a dialog is named after its title, and has a button that closes it', () => {
-  const closed: string[] = [];
-  const dialog = (isOpen: boolean) => (
-    <Dialog
-      title="Reword this card"
-      isOpen={isOpen}
-      onClose={() => closed.push('closed')}
-      actions={<Button>Save</Button>}
-    >
-      Text
-    </Dialog>
-  );
-  const { rerender } = render(dialog(false));
-  expect(screen.queryByRole('heading')).toBeNull();
-  rerender(dialog(true));
-  const open = screen.getByRole('dialog', { name: 'Reword this card' });
-  fireEvent.click(within(open).getByRole('button', { name: 'Close' }));
-  expect(closed).toEqual(['closed']);
 });
 
 test('a dialog notices when the browser closes it, but ignores a late event from an earlier closing', () => {

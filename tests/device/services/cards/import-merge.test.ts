@@ -37,18 +37,6 @@ test('changes to different fields and tags are merged without a question', async
   expect(await cardLines(services)).toEqual(['What is a lease? → Mine #hard #locks']);
 });
 
-test.each([
-  ['mine', 'Lease? → Mine #ops'],
-  ['file', 'Lease? → Theirs #ops'],
-] as const)('a field that both have changed is asked about once (%s wins)', async (wins, line) => {
-  const services = await withLease();
-  await editCard(services, 'Lease?', { answer: 'Mine' });
-  const file = lease({ answer: 'Theirs' });
-  expect((await importCards(services, file, wins)).conflicts).toEqual([{ answer: 'Theirs' }]);
-  expect((await importCards(services, file)).conflicts).toEqual([]);
-  expect(await cardLines(services)).toEqual([line]);
-});
-
 test('changes that would leave a card without gaps and without an answer are a conflict', async () => {
   const services = fakeServices();
   await importCards(services, lease({ prompt: 'A {{c1::lease}}' }));

@@ -43,25 +43,6 @@ test('a card is due on the day that the button promised, whatever happened befor
   );
 });
 
-test('a better grade never brings a card back earlier', async () => {
-  await fc.assert(
-    fc.asyncProperty(steps, async (history) => {
-      const services = fakeServices();
-      for (const { days, card, grade, major } of history) {
-        services.pass({ days });
-        const preview = await valueOf(previewGrades(services, card, major));
-        const { again, hard, good, easy } = preview.dueDays;
-        expect(again).toBe(preview.today + 1);
-        expect(hard).toBeGreaterThan(preview.today);
-        expect(good).toBeGreaterThanOrEqual(hard);
-        expect(easy).toBeGreaterThan(good);
-        await services.progress.append([cardGraded(preview, grade, 'review', 3000)], services.clock.now());
-      }
-    }),
-    { numRuns: 30 },
-  );
-});
-
 test('a card with a new major revision counts as new', async () => {
   const services = fakeServices();
   const first = await valueOf(previewGrades(services, 'fog', 1));

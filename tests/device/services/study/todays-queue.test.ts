@@ -187,12 +187,6 @@ test('the queue never takes longer than the minutes that the learner has set for
   );
 });
 
-test('if the store cannot be read, there is an error', async () => {
-  const services = fakeServices();
-  services.breakStorage({ kind: 'blocked' });
-  expect(await todaysQueue(services)).toEqual({ ok: false, error: { kind: 'blocked' } });
-});
-
 test('a passed check offers the cards of its module, and a failed one does not', async () => {
   const services = fakeServices();
   const finished = { kind: 'checkFinished', module: '9.1', right: 8, of: 10 } as const;

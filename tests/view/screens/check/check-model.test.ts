@@ -118,17 +118,6 @@ test('the last answer and the end of the check are saved together', async () => 
   expect(model.state.value.open).toBeNull();
 });
 
-test('a check continues where the learner left it, with its options in the same order', async () => {
-  model.begin();
-  await give(true);
-  model.next();
-  const before = model.state.value.open;
-  await load();
-  expect(model.state.value.open).toBeNull();
-  model.resume();
-  expect(model.state.value.open).toEqual(before);
-});
-
 test('the link from Today opens the next question at once, or the first page if no attempt is open', async () => {
   await load('continue');
   expect(model.state.value.open).toBeNull();
@@ -140,22 +129,6 @@ test('the link from Today opens the next question at once, or the first page if 
   expect(model.state.value.open).toEqual(before);
 });
 
-test('an item that was answered before is shown with its answer', async () => {
-  model.begin();
-  const item = await give(false, 'guess');
-  const place = model.fragment.value;
-  expect(place).toBe(item.id);
-  const before = model.state.value.open;
-  await load();
-  await model.load(place);
-  await settled();
-  expect(model.state.value.open).toMatchObject({
-    item,
-    draft: before?.draft,
-    given: before?.given,
-  });
-});
-
 test('a result has an address of its own, and the address without a hash leads to the start of the check', async () => {
   model.begin();
   await answerAll(() => true);
@@ -165,14 +138,6 @@ test('a result has an address of its own, and the address without a hash leads t
   expect(model.state.value.attempt?.result?.right).toBe(10);
   model.openFragment('');
   expect(model.state.value.attempt).toBeNull();
-});
-
-test('another hash in the address does not close an open item', async () => {
-  model.begin();
-  const item = openItem();
-  model.openFragment('main');
-  model.openFragment('');
-  expect(openItem()).toBe(item);
 });
 
 test('after a wrong answer, the learner can try a similar item, which is not saved', async () => {

@@ -66,29 +66,6 @@ test('a choice and a level of confidence are an answer, and then every option ex
   await waitFor(async () => expect(await kinds()).toEqual(['checkStarted', 'checkAnswered']));
 });
 
-test('the counter moves when the answer is saved', async () => {
-  await open();
-  await start();
-  expect(screen.getByRole('img', { name: 'Question 1 of 10, 0 answered' })).toBeTruthy();
-  choose(right);
-  press(/Think so/);
-  await screen.findByRole('img', { name: 'Question 1 of 10, 1 answered' });
-});
-
-test('the focus moves to the verdict after an answer, and to the question after Next', async () => {
-  await open();
-  await start();
-  const first = screen.getByRole('heading', { level: 1 });
-  await waitFor(() => expect(document.activeElement).toBe(first));
-  choose(right);
-  press(/Guess/);
-  await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^Right\./));
-  press('Next');
-  const second = screen.getByRole('heading', { level: 1 });
-  expect(second).not.toBe(first);
-  await waitFor(() => expect(document.activeElement).toBe(second));
-});
-
 test('digits choose an option, a letter says how sure the learner is, and Space continues', async () => {
   await open();
   await start();

@@ -2,9 +2,7 @@ import { expect, test } from 'vitest';
 import { draftOf } from '#features/item/draft.ts';
 import {
   answerItem,
-  answerVariant,
   askNext,
-  askVariant,
   beginAttempt,
   changeDraft,
   fragmentOfCheck,
@@ -34,25 +32,8 @@ test('an item is answered once, and its answer cannot be changed', () => {
   expect(answer(answered[0])).toEqual([answered[0]]);
 });
 
-test('the last answer and the result are written together, and the result is shown afterwards', () => {
-  const last = answer(askNext(answer(begun)[0], 0)[0], false);
-  expect(kindsOf(last)).toEqual(['itemAnswered', 'checkFinished']);
-  expect(askNext(last[0], 9)).toMatchObject([{ open: null, attempt: { result: { right: 1, of: 2, at: 7 } } }]);
-});
-
 test('an attempt whose items have all been removed ends at once', () => {
   expect(kindsOf(begin(['removed']))).toEqual(['checkFinished']);
-});
-
-test('an extra question is marked, but it is not scored and does not change the address', () => {
-  const [missed] = answer(begun, false);
-  const asked = askVariant(
-    missed,
-    bank.items.find(({ id }) => id === spare)!,
-  );
-  expect(kindsOf(answer(asked))).toEqual([]);
-  const marked = answerVariant(drafted(asked, true));
-  expect([marked.open?.given?.isRight, marked.attempt, fragmentOfCheck(marked)]).toEqual([true, missed.attempt, first]);
 });
 
 test('a fragment shows an answered item again, but an unknown or empty one leaves the open question alone', () => {

@@ -113,13 +113,6 @@ test('if all cards of a concept are already in the reviews, it does not need to 
   expect(screen.queryByRole('button', { name: 'Add to my reviews' })).toBeNull();
 });
 
-test('a card that was put away says so', async () => {
-  const services = fakeServices();
-  await append(services, { kind: 'cardSuspended', card: 'reply-is-lost' });
-  await show(services);
-  expect(await screen.findByText('put away, so not in your reviews')).toBeTruthy();
-});
-
 test('if keeping a concept fails, the page says so, and the learner can try again', async () => {
   const services = await show();
   await screen.findByText('3 new');

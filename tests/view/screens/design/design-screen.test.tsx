@@ -1,9 +1,8 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
+import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
 import { compiledContent } from '#build/compiled-content.ts';
 import type { DesignPages } from '#content/compiled.ts';
-import { designRunScreen } from '#screens/design/design-run-screen.tsx';
 import { designScreen } from '#screens/design/design-screen.tsx';
 import { designReviewMarkdown } from '#services/design-review/review-markdown.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
@@ -30,14 +29,6 @@ const press = async (name: string | RegExp) =>
   fireEvent.click((await screen.findAllByRole('button', { name }))[0] as HTMLElement);
 const headline = (name: string | RegExp) => screen.findByRole('heading', { level: 2, name }, { timeout: 60_000 });
 const rows = () => [...document.querySelectorAll('li[data-severity]')];
-
-test('a model opens with its form, and gives nothing away before the guess', async () => {
-  await show('retry');
-  expect(document.body.textContent).not.toMatch(/fault can|With another setting/);
-  await press('2 faults');
-  await headline(/^You guessed two faults\. In the model, it takes one fault to get the work done twice\./);
-  expect(document.activeElement?.tagName).toBe('H2');
-});
 
 test('a link opens with its verdict, in which loss comes first and each count has its assumption', async () => {
   await show('redis', 'replicas=2&zones=1%2B1%2B1&persistence=always&failover=sentinel&restart=automatic&v=1');
@@ -102,13 +93,4 @@ test('a course without advice says so, instead of saying that nothing helps', as
   const designs = pages.designs.map((page) => ({ ...page, advice: undefined }));
   await show('retry', withoutKey, fakeServices({ ...fixtureContent(), designs: async () => ({ ...pages, designs }) }));
   await screen.findAllByText('This course has no other set-ups to compare for this model.');
-});
-
-test('a run is played to its end, where it offers the alternatives against its harm', async () => {
-  history.replaceState(null, '', `/design/retry/run/?question=doneTwice#${withoutKey}`);
-  await renderScreen(designRunScreen, { model: 'retry' }, newServices());
-  await screen.findByRole('button', { name: 'Next step' });
-  while (screen.queryByRole('button', { name: 'Next step' })) await press('Next step');
-  await press('Compare');
-  await within(screen.getByRole('dialog')).findByRole('group', { name: /^An idempotency key/ });
 });

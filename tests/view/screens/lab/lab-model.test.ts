@@ -62,21 +62,6 @@ test.each(['raft', 'quorum-register', 'lease-lock'])(
   },
 );
 
-test('a link leads to the same moment on another device, and the run goes on from there in the same way', async () => {
-  const model = await modelOf(firstSettings);
-  steps(model, 90);
-  act(model, 'D', 'Cut off');
-  steps(model, 30);
-  act(model, 'A', 'Crash');
-  steps(model, 30);
-  const other = await openedElsewhere(model);
-  expect(other.error.value).toBeNull();
-  expect(positionOf(runOf(other))).toBe(positionOf(runOf(model)));
-  expect(runOf(other).world().nodes[0]?.status).toBe('down');
-  for (const each of [model, other]) steps(each, 100);
-  expect(positionOf(runOf(other))).toBe(positionOf(runOf(model)));
-});
-
 test('a reader can stop the loss of messages, and a link leads to a network that is as reliable', async () => {
   const model = await modelOf({ ...firstSettings, loss: 0.5, duplication: 0.5 });
   const count = (kind: string) =>

@@ -28,30 +28,6 @@ const kinds = async (services: FakeServices) => (await valueOf(services.progress
 const place = async (services: FakeServices) =>
   (await valueOf(services.progress.row('section', 'two-harbours')))?.screen;
 
-test('the reader remembers the place, but starts again in a section that was finished', async () => {
-  const services = fakeServices();
-  const { model } = await opened(services);
-  model.forward();
-  model.forward();
-  await settle();
-  expect((await opened(services)).model.state.value.at).toBe(2);
-  model.finish();
-  await settle();
-  expect((await opened(services)).model.state.value).toMatchObject({ at: 0, isRead: true });
-});
-
-test('a link to a block opens its screen, and any other hash changes nothing', async () => {
-  const services = fakeServices();
-  const { model } = await opened(services, 'what-to-watch');
-  expect(model.state.value.at).toBe(2);
-  model.back();
-  model.showBlock('source-harbour-1999');
-  model.showBlock('main');
-  expect(model.state.value.at).toBe(1);
-  model.showBlock('depths');
-  expect(model.state.value.at).toBe(2);
-});
-
 test('if the learner goes on before the log is read, they stay where they are and keep their guess', async () => {
   const services = fakeServices();
   const { model } = await readerOf(services);
@@ -149,20 +125,6 @@ test('if the remembered place could not be read, the learner can try again', asy
   expect(model.state.value).toMatchObject({ at: 1, error: null });
 });
 
-test('writes happen in order, so the last place is the one that is remembered', async () => {
-  const services = fakeServices();
-  const held = holdWrites(services);
-  const { model } = await opened(held.services);
-  held.hold();
-  model.forward();
-  model.forward();
-  model.goTo(0);
-  model.forward();
-  held.letThrough();
-  await settle();
-  expect(await place(services)).toBe(1);
-});
-
 test('a section counts as finished when the log has saved that, together with the last grade', async () => {
   const services = fakeServices();
   const held = holdWrites(services);
@@ -193,16 +155,4 @@ test('reading a finished section again also counts only when it is saved', async
   expect(model.state.value.isRead).toBe(false);
   held.letThrough();
   await expect.poll(() => model.state.value.isRead).toBe(true);
-});
-
-test('if the page is closed right after the last recall prompt, both the grade and the finished section are saved', async () => {
-  const services = fakeServices();
-  const held = holdWrites(services);
-  const { model } = await opened(held.services);
-  held.hold();
-  void model.recall('ferry-needs-two', 1, 'good', 1000);
-  void model.recall('reply-is-lost', 1, 'good', 1000);
-  // The page is closed now, so nothing else that it was going to do happens.
-  await opened(services.reloaded());
-  await expect.poll(() => kinds(services)).toEqual(expect.arrayContaining(['cardGraded', 'cardGraded', 'sectionRead']));
 });

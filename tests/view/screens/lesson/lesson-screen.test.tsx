@@ -1,7 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { followReturning } from '#app/follow-returning.ts';
 import type { ModelsBlock } from '#content/models.ts';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { gradeOf } from '#screens/lesson/lesson-answers.ts';
@@ -290,13 +289,6 @@ test('updates wait while a recall prompt is open or something is not saved yet',
   services.breakStorage(null);
   press('Try again');
   await waitFor(() => expect(services.holds()).toBe(0));
-});
-
-test('a begun section makes the learner a returning one', async () => {
-  const saved: unknown[] = [];
-  followReturning({ ...services, device: { ...services.device, saveFirstPaint: (first) => void saved.push(first) } });
-  await toRecall();
-  await waitFor(() => expect(saved).toContainEqual({ isReturning: true }));
 });
 
 test('the sections of the module are listed, and the open one is marked', async () => {

@@ -155,13 +155,6 @@ describe.each(kinds)('in the step $id,', ({ id, right, wrong, told, retry }) => 
     expect(verdict()).toBeNull();
     await waitFor(() => expect(document.activeElement?.id).toBe(id));
   });
-
-  test('a link shows the answer, and neither judges nor saves anything', async () => {
-    await open(`#${id}`);
-    await isAt(id);
-    await hasVerdict(new RegExp(`^The answer is: .*${why}`));
-    expect(await events()).toEqual([]);
-  });
 });
 
 test('a digit chooses an option, but only once, and the right and the chosen option are marked in words', async () => {

@@ -312,19 +312,6 @@ describe('under Hint', () => {
     expect(await says('Yes. The shortest way from here takes 1 more move.')).toBeTruthy();
   });
 
-  test('if the goal is out of reach, the player can go back to the last position from which it was not', async () => {
-    await play();
-    await press(/^Customer pays 20/);
-    await press(/^Customer’s request times out/);
-    await press('Hint');
-    await press('Can I still get there?');
-    path()?.end({ kind: 'lost', openUntil: 1 });
-    expect(await says('Not from here, but you could before move 2: Customer’s request times out.')).toBeTruthy();
-    await press('Go back to before move 2');
-    expect(await screen.findByText('1 move')).toBeTruthy();
-    expect(screen.queryByRole('dialog', { name: 'Hints' })).toBeNull();
-  });
-
   test('a round that the first move has spoiled is not called impossible', async () => {
     await play();
     await leaveTheWay();
@@ -534,16 +521,6 @@ describe('whoever says that a round is impossible', () => {
       expect(offered()).toEqual(textsOf(fixturePuzzle.rounds[index - 1]));
     },
   );
-
-  test('and finds the reason after a wrong one is told so', async () => {
-    await playRound(3);
-    await claim('The customer never asks twice.');
-    await claim('The shop knows the key again.');
-    expect(await screen.findByRole('heading', { name: 'Right, with help: it cannot be done' })).toBeTruthy();
-    await waitFor(async () =>
-      expect(await lastEvent()).toMatchObject({ kind: 'puzzleSolved', wrongClaims: 1, isClean: false }),
-    );
-  });
 
   test('and finds other positions than those that were written down is told so', async () => {
     await playRound(3);

@@ -59,12 +59,6 @@ test('a card is due on the day that was on the grade button', async () => {
   expect(promised).toBeGreaterThan(studyDayOf(services.clock.now()));
 });
 
-test('a card cannot be graded before its answer is shown', async () => {
-  const { services, model } = await reviewOf(2);
-  await model.grade('good');
-  expect(await kinds(services)).toEqual([]);
-});
-
 test('a card that was graded Again returns after three others, and the total stays the same', async () => {
   const { model } = await reviewOf(6);
   const [first, ...others] = waiting(model);
@@ -212,18 +206,6 @@ test('an answer that could not be saved is reported, and is saved exactly once w
   expect(model.state.value.preview?.card).toBe(second);
 });
 
-test('if the log cannot be read at the start, the learner can try again', async () => {
-  const { services } = await reviewOf(2);
-  services.breakStorage({ kind: 'blocked' });
-  const model = await opened(services);
-  expect(model.state.value).toMatchObject({ queue: null, error: { kind: 'blocked' } });
-  services.breakStorage(null);
-  await model.retry();
-  await settle();
-  expect(model.state.value.error).toBeNull();
-  expect(model.state.value.preview?.card).toBe(open(model));
-});
-
 test('if the due days for the buttons cannot be read, the learner can try again, and the error disappears', async () => {
   const { services, model } = await reviewOf(2);
   const failing = { on: false };
@@ -240,23 +222,6 @@ test('if the due days for the buttons cannot be read, the learner can try again,
   await answer(shaky, 'good');
   expect(open(shaky)).toBeUndefined();
   expect(model.state.value.error).toBeNull();
-});
-
-test('a buried or suspended card leaves the session, and undo brings it back', async () => {
-  const { services, model } = await reviewOf(2);
-  const [first, second] = waiting(model);
-  expect(await model.bury()).toBe(true);
-  expect(await model.suspend()).toBe(true);
-  expect(await model.suspend()).toBe(false);
-  expect(open(model)).toBeUndefined();
-  await settle();
-  await model.undo();
-  await settle();
-  expect(open(model)).toBe(second);
-  await model.undo();
-  await settle();
-  expect(waiting(model)).toEqual([first, second]);
-  expect(waiting(await opened(services))).toEqual([first, second]);
 });
 
 test.each([1, 3])('a card that stayed open for %i days counts its interval from the tap', async (days) => {

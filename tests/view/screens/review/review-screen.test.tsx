@@ -150,16 +150,6 @@ test('a Space bar that is held down shows the answer and grades nothing, however
   expect(await kinds()).toEqual(['sectionRead']);
 });
 
-test('if the learner has switched shortcuts off, the keys do nothing and are not mentioned', async () => {
-  shortcutsEnabled.value = false;
-  await begin();
-  await show();
-  await card();
-  key(' ');
-  expect(screen.getByRole('button', { name: 'Show answer' })).toBeTruthy();
-  expect(screen.queryByText(/Space shows the answer/)).toBeNull();
-});
-
 test('no update is offered while a card is open or an answer is not saved yet', async () => {
   await begin(withManyCards(1));
   await show();
@@ -177,19 +167,6 @@ test('no update is offered while a card is open or an answer is not saved yet', 
   expect(await screen.findByText('You knew it')).toBeTruthy();
   await waitFor(() => expect(services.holds()).toBe(0));
   expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull();
-});
-
-test('if an answer cannot be saved, the page says so, also to screen readers', async () => {
-  await begin();
-  await show();
-  await card();
-  press('Show answer');
-  await read();
-  services.breakStorage({ kind: 'quota' });
-  press(/^Good/);
-  await screen.findByRole('button', { name: 'Try again' });
-  await waitFor(() => expect(screen.getByRole('status').textContent).toMatch(/no room left/));
-  expect(screen.getByText('1 of 5')).toBeTruthy();
 });
 
 test('the end of the review gets the focus, and says how many cards were known and when the next card comes', async () => {

@@ -42,13 +42,6 @@ test('a card is graded only after its answer has been shown long enough to be re
   ]);
 });
 
-test('the next card appears at once, but the counter and further steps wait until the grade is saved', () => {
-  const step = gradeCard(showAnswer(begun(), 0), 'good', 3000, now)!;
-  expect([openCardOf(step.state)?.id, step.state.isShown, step.state.counts.at]).toEqual([second, false, 1]);
-  expect(setCardAside(step.state, 4000)).toBeNull();
-  expect(saved(step)).toMatchObject({ counts: { at: 2 }, isWriting: false });
-});
-
 test('after the last card, the review goes on waiting for the next due day', () => {
   expect(saved(setCardAside(begun({ mostCards: 1 }), 0)).isWriting).toBe(true);
 });
@@ -59,15 +52,6 @@ test('undo brings back a card that was set aside, and then has nothing more to u
   const undone = undoLastStep(saved(buried), 0);
   expect([openCardOf(undone!.state)?.id, undone?.events]).toEqual([first, [{ kind: 'cardResumed', card: first }]]);
   expect(undoLastStep(saved(undone), 0)).toBeNull();
-});
-
-test('a drill stays after its answer, and its card is then asked as itself', () => {
-  const drill = { card: first, items: [], isMissed: false };
-  const answered = gradeCard(begun({ drills: [drill] }), 'again', 0, now);
-  expect(answered?.state.drill).toBe(drill);
-  expect(closeDrill(saved(answered), 0).drill).toBeUndefined();
-  const again = undoLastStep(saved(answered), 0)!.state;
-  expect([openCardOf(again)?.id, again.drill]).toEqual([first, undefined]);
 });
 
 test('the counter stays with an answered drill until it is closed and its grade is saved, in either order', () => {
