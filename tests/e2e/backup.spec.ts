@@ -1,7 +1,8 @@
 /** Lost progress comes back from a copy that the app has made, and progress moves to another device in a file. */
 import { open as openFile, rm } from 'node:fs/promises';
 import { appStarted, logCopied } from '#tests/support/browser.ts';
-import { expect, open, test } from './support/app-test.ts';
+import { expect, open } from './support/app-test.ts';
+import { test } from './support/devices-test.ts';
 import { counter, gradeCard, openReview } from './support/learner.ts';
 import { stored } from './support/stored.ts';
 import { refuseSharing } from './support/sharing.ts';
@@ -42,7 +43,7 @@ test('if the storage is cleared during a review, the app notices at once and can
 
 test('progress can be sent to another device as a file, and the import there can be undone', async ({
   page,
-  browser,
+  newDevice,
   site,
 }) => {
   await restoreStudiedWeeks(page, site.url);
@@ -57,40 +58,35 @@ test('progress can be sent to another device as a file, and the import there can
   expect(download.suggestedFilename()).toBe('quorum-2026-03-18.txt');
   const sent = (await stored(page)).events;
 
-  const laptop = await browser.newContext({ baseURL: site.url });
-  try {
-    const there = await laptop.newPage();
-    await open(there, 'you/settings/');
-    await there.getByRole('radio', { name: 'Dark' }).check();
-    await expect.poll(async () => (await stored(there)).events.length).toBe(1);
-    const own = (await stored(there)).events;
-    const [chooser] = await Promise.all([
-      there.waitForEvent('filechooser'),
-      there.getByRole('button', { name: 'Restore a backup' }).press('Enter'),
-    ]);
-    await chooser.setFiles(await download.path());
-    const question = there.getByRole('dialog', { name: 'Restore this backup?' });
-    await expect(question).toContainText('Everything on this device is kept');
-    await question.getByRole('button', { name: 'Restore progress' }).click();
-    await expect(
-      there.locator('main').getByText(`Progress restored (${sent.length} answers and changes).`),
-    ).toBeVisible();
-    // The browser's own file field does not fit our design, so it must stay hidden and never get the focus.
-    await expect(there.locator('input[type=file]')).toBeHidden();
-    await there.locator('input[type=file]').focus();
-    await expect(there.locator('input[type=file]')).not.toBeFocused();
-    expect(new Set((await stored(there)).events.map(({ id }) => id))).toEqual(
-      new Set([...sent, ...own].map(({ id }) => id)),
-    );
+  const there = await newDevice();
+  await open(there, 'you/settings/');
+  await there.getByRole('radio', { name: 'Dark' }).check();
+  await expect.poll(async () => (await stored(there)).events.length).toBe(1);
+  const own = (await stored(there)).events;
+  const [chooser] = await Promise.all([
+    there.waitForEvent('filechooser'),
+    there.getByRole('button', { name: 'Restore a backup' }).press('Enter'),
+  ]);
+  await chooser.setFiles(await download.path());
+  const question = there.getByRole('dialog', { name: 'Restore this backup?' });
+  await expect(question).toContainText('Everything on this device is kept');
+  await question.getByRole('button', { name: 'Restore progress' }).click();
+  await expect(
+    there.locator('main').getByText(`Progress restored (${sent.length} answers and changes).`),
+  ).toBeVisible();
+  // The browser's own file field does not fit our design, so it must stay hidden and never get the focus.
+  await expect(there.locator('input[type=file]')).toBeHidden();
+  await there.locator('input[type=file]').focus();
+  await expect(there.locator('input[type=file]')).not.toBeFocused();
+  expect(new Set((await stored(there)).events.map(({ id }) => id))).toEqual(
+    new Set([...sent, ...own].map(({ id }) => id)),
+  );
 
-    await there.getByText('Earlier copies on this device').click();
-    await expect(there.getByText('Before a restore · 1 answer or change')).toBeVisible();
-    await there.getByRole('button', { name: 'Undo this restore' }).click();
-    await expect(there.locator('main').getByText('The restore is undone.')).toBeVisible();
-    expect((await stored(there)).events).toEqual(own);
-  } finally {
-    await laptop.close();
-  }
+  await there.getByText('Earlier copies on this device').click();
+  await expect(there.getByText('Before a restore · 1 answer or change')).toBeVisible();
+  await there.getByRole('button', { name: 'Undo this restore' }).click();
+  await expect(there.locator('main').getByText('The restore is undone.')).toBeVisible();
+  expect((await stored(there)).events).toEqual(own);
 });
 
 test('an answer that an older app has kept outside the log moves into it when the app starts', async ({ page }) => {

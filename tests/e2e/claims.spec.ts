@@ -6,11 +6,11 @@ import { flawsOfBoard, machine, reachOf, tapMachine, tapMessage } from './suppor
 import { press, tabTo } from './support/keyboard.ts';
 import { openRound, skipPractice } from './support/puzzle-player.ts';
 import { test } from './support/looking-test.ts';
+import { button } from './support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
 const PUZZLE = 'puzzles/one-vote-each/';
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const question = (page: Page) => page.locator('p', { hasText: 'Tap the fact or the rule that stands in the way.' });
 const verdict = (page: Page) => page.locator('[data-verdict]');
 

@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { daysRemembered } from '#tests/support/browser.ts';
-import { expect, installed, morningAfter, open, test } from './support/app-test.ts';
+import { expect, installed, morningAfter, open } from './support/app-test.ts';
+import { test } from './support/devices-test.ts';
 import { counter, gradeButton, openReview, showAnswer } from './support/learner.ts';
 import { overflow } from './support/overflow.ts';
 import {
@@ -184,38 +185,32 @@ test('a card of 40,000 characters is saved, one more is refused, and a long word
 
 test('a backup brings the pictures to another device, and undoing the restore takes them away', async ({
   page,
-  browser,
-  site,
+  newDevice,
 }) => {
   await writeCardWithPicture(page, 'Which log?', 'This one:', 4);
   await open(page, 'you/settings/#backup');
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save a backup').tap()]);
   expect(download.suggestedFilename()).toBe('quorum-2026-03-02.zip');
-  const laptop = await browser.newContext({ baseURL: site.url });
-  try {
-    const there = await laptop.newPage();
-    const restore = async () => {
-      await open(there, 'you/settings/#backup');
-      const [chooser] = await Promise.all([there.waitForEvent('filechooser'), button(there, 'Restore a backup').tap()]);
-      await chooser.setFiles({
-        name: 'backup.zip',
-        mimeType: 'application/zip',
-        buffer: readFileSync(await download.path()),
-      });
-      await expect(there.getByRole('dialog')).toContainText('with all your own cards and 1 picture.');
-      await button(there, 'Restore progress').tap();
-      await expect(there.locator('main')).toContainText('Added 1 picture.');
-    };
-    await restore();
-    await expect(there.locator('main')).toContainText('This device holds 1 picture');
-    await button(there, 'Undo this restore').tap();
-    await expect(there.locator('main')).toContainText('The restore is undone.');
-    await expect(there.locator('main')).not.toContainText('This device holds');
-    await restore();
-    await expectPicture(await openCard(there, 'Which log?'), 4);
-  } finally {
-    await laptop.close();
-  }
+  const there = await newDevice();
+  const restore = async () => {
+    await open(there, 'you/settings/#backup');
+    const [chooser] = await Promise.all([there.waitForEvent('filechooser'), button(there, 'Restore a backup').tap()]);
+    await chooser.setFiles({
+      name: 'backup.zip',
+      mimeType: 'application/zip',
+      buffer: readFileSync(await download.path()),
+    });
+    await expect(there.getByRole('dialog')).toContainText('with all your own cards and 1 picture.');
+    await button(there, 'Restore progress').tap();
+    await expect(there.locator('main')).toContainText('Added 1 picture.');
+  };
+  await restore();
+  await expect(there.locator('main')).toContainText('This device holds 1 picture');
+  await button(there, 'Undo this restore').tap();
+  await expect(there.locator('main')).toContainText('The restore is undone.');
+  await expect(there.locator('main')).not.toContainText('This device holds');
+  await restore();
+  await expectPicture(await openCard(there, 'Which log?'), 4);
 });
 
 test('somebody who has only written a card finds its review in the first paint, and no welcome', async ({ page }) => {

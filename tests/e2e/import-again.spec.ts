@@ -1,13 +1,10 @@
 /** A phone still runs the real build of 3c1a735d, and shares its cards with an updated laptop through sync. */
 import type { Page } from '@playwright/test';
-import { serve } from '#build/serve.mjs';
-import { codeOf, newKey } from '#services/sync/pairing-code.ts';
-import { lacksHistory, siteOfCommit } from '#tests/support/other-commits.ts';
-import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
-import { expect, firstMorning, open, test } from './support/app-test.ts';
+import { expect, firstMorning, open } from './support/app-test.ts';
+import { test } from './support/devices-test.ts';
 import { overflow } from './support/overflow.ts';
-import { stored } from './support/stored.ts';
-import { join, status, syncNow } from './support/syncing.ts';
+import { button } from './support/own-cards.ts';
+import { exchange, join } from './support/syncing.ts';
 import { olderReleases } from './support/release-tags.ts';
 
 /** The release whose import overwrote the learner's edits. */
@@ -15,7 +12,6 @@ const RELEASE = '3c1a735d';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const result = (page: Page) => page.locator('main').getByText(/^Found/);
 const sayNewer = (page: Page) => page.getByRole('radio', { name: 'Yes, update those cards' }).check();
 
@@ -56,70 +52,53 @@ async function edit(page: Page, question: string, answer: string): Promise<void>
   await page.getByText('Your changes are saved.').first().waitFor();
 }
 
-async function exchange(from: Page, to: Page): Promise<void> {
-  for (const page of [from, to]) {
-    await open(page, 'you/sync/');
-    await syncNow(page);
-  }
-  await expect.poll(async () => (await stored(to)).events).toEqual((await stored(from)).events);
-  await expect(status(to)).toContainText('Synced');
-}
-
 test(
   'an import merges with what 3c1a735d has imported, edited and deleted',
   olderReleases,
-  async ({ page, browser }) => {
-    test.skip(lacksHistory(RELEASE), 'There is no history to build the release from.');
-    const [oldSite, github] = await Promise.all([serve({ root: siteOfCommit(RELEASE), base: '/' }), startFakeGitHub()]);
-    const oldPhone = await browser.newContext({ baseURL: oldSite.url });
-    try {
-      await oldPhone.clock.setFixedTime(firstMorning);
-      const old = await oldPhone.newPage();
-      const code = codeOf({ access: (await github.newStorage()).access, key: newKey() });
+  async ({ page, newDevice, code }) => {
+    const old = await newDevice(RELEASE);
+    await old.clock.setFixedTime(firstMorning);
 
-      await test.step('the old phone imports a sheet, edits one card and deletes another', async () => {
-        await preview(old, sheet(1));
-        await apply(old, 'Import 5 cards');
-        await edit(old, 'Lease?', 'My lock');
-        await openCard(old, 'WAL?');
-        await button(old, 'Delete').tap();
-        await old.getByText('Deleted 1 card.').first().waitFor();
-        for (const device of [old, page]) await join(device, code);
-        await exchange(old, page);
-      });
+    await test.step('the old phone imports a sheet, edits one card and deletes another', async () => {
+      await preview(old, sheet(1));
+      await apply(old, 'Import 5 cards');
+      await edit(old, 'Lease?', 'My lock');
+      await openCard(old, 'WAL?');
+      await button(old, 'Delete').tap();
+      await old.getByText('Deleted 1 card.').first().waitFor();
+      for (const device of [old, page]) await join(device, code);
+      await exchange(old, page);
+    });
 
-      await test.step('the same sheet on the laptop only repairs the gap, which the phone then shows too', async () => {
-        await preview(page, sheet(1));
-        await sayNewer(page);
-        await expect(result(page)).toHaveText(
-          'Found 5 cards: 1 changed, 2 unchanged, 1 that you have edited and 1 that you have deleted.',
-        );
-        await apply(page, 'Import 1 card');
-        await exchange(page, old);
-        await expect(await openCard(old, 'A bucket is […]')).toContainText('AWS::S3::Bucket');
-        await expect(await openCard(old, 'Lease?')).toContainText('My lock');
-        await expect(old.getByText('Which version do you want to keep?')).toBeHidden();
-      });
+    await test.step('the same sheet on the laptop only repairs the gap, which the phone then shows too', async () => {
+      await preview(page, sheet(1));
+      await sayNewer(page);
+      await expect(result(page)).toHaveText(
+        'Found 5 cards: 1 changed, 2 unchanged, 1 that you have edited and 1 that you have deleted.',
+      );
+      await apply(page, 'Import 1 card');
+      await exchange(page, old);
+      await expect(await openCard(old, 'A bucket is […]')).toContainText('AWS::S3::Bucket');
+      await expect(await openCard(old, 'Lease?')).toContainText('My lock');
+      await expect(old.getByText('Which version do you want to keep?')).toBeHidden();
+    });
 
-      await test.step('after a repeated import and an edit on the phone, the laptop asks only about the edit', async () => {
-        await preview(old, sheet(2));
-        await apply(old, 'Import 5 cards');
-        await edit(old, 'Term?', 'My epoch');
-        await exchange(old, page);
-        await preview(page, sheet(3));
-        await sayNewer(page);
-        await expect(result(page)).toHaveText(
-          'Found 5 cards: 2 changed, 2 unchanged and 1 changed both here and in the file.',
-        );
-        await expect(page.getByRole('group', { name: 'Term?' }).getByRole('radio', { name: /My epoch/ })).toBeChecked();
-        expect(await overflow(page)).toEqual([]);
-        await apply(page, 'Import 2 cards');
-        await exchange(page, old);
-        await expect(await openCard(old, 'Shard?')).toContainText('Slice 3');
-        await expect(await openCard(old, 'Term?')).toContainText('My epoch');
-      });
-    } finally {
-      await Promise.all([oldPhone.close(), oldSite.close(), github.stop()]);
-    }
+    await test.step('after a repeated import and an edit on the phone, the laptop asks only about the edit', async () => {
+      await preview(old, sheet(2));
+      await apply(old, 'Import 5 cards');
+      await edit(old, 'Term?', 'My epoch');
+      await exchange(old, page);
+      await preview(page, sheet(3));
+      await sayNewer(page);
+      await expect(result(page)).toHaveText(
+        'Found 5 cards: 2 changed, 2 unchanged and 1 changed both here and in the file.',
+      );
+      await expect(page.getByRole('group', { name: 'Term?' }).getByRole('radio', { name: /My epoch/ })).toBeChecked();
+      expect(await overflow(page)).toEqual([]);
+      await apply(page, 'Import 2 cards');
+      await exchange(page, old);
+      await expect(await openCard(old, 'Shard?')).toContainText('Slice 3');
+      await expect(await openCard(old, 'Term?')).toContainText('My epoch');
+    });
   },
 );

@@ -1,22 +1,18 @@
 /** Files that the real build of 37c2a1b7 has misread are imported again by this version, whose readers are mended. */
 import type { Page } from '@playwright/test';
-import { serve } from '#build/serve.mjs';
 import { DAY_MS } from '#scheduling/study-day.ts';
-import { codeOf, newKey } from '#services/sync/pairing-code.ts';
 import { ankiPackage, basic, FIRST_DAY } from '#tests/support/anki-packages.ts';
-import { lacksHistory, siteOfCommit } from '#tests/support/other-commits.ts';
-import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
-import { expect, firstMorning, open, test } from './support/app-test.ts';
+import { expect, firstMorning, open } from './support/app-test.ts';
+import { test } from './support/devices-test.ts';
 import { overflow } from './support/overflow.ts';
-import { stored } from './support/stored.ts';
-import { join, status, syncNow } from './support/syncing.ts';
+import { button } from './support/own-cards.ts';
+import { exchange, join } from './support/syncing.ts';
 import { olderReleases } from './support/release-tags.ts';
 
 const RELEASE = '37c2a1b7';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const result = (page: Page) => page.locator('main p:focus');
 const listed = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
 
@@ -46,70 +42,53 @@ async function apply(page: Page): Promise<void> {
   await button(page, 'Undo the import').waitFor();
 }
 
-async function exchange(from: Page, to: Page): Promise<void> {
-  for (const page of [from, to]) {
-    await open(page, 'you/sync/');
-    await syncNow(page);
-  }
-  await expect.poll(async () => (await stored(to)).events).toEqual((await stored(from)).events);
-  await expect(status(to)).toContainText('Synced');
-}
-
 test(
   'importing again mends the cards, keeps their schedules and edits, and lists what matches nothing',
   olderReleases,
-  async ({ page, browser }) => {
-    test.skip(lacksHistory(RELEASE), 'There is no history to build the release from.');
+  async ({ page, newDevice, code }) => {
     test.setTimeout(600_000);
-    const [oldSite, github] = await Promise.all([serve({ root: siteOfCommit(RELEASE), base: '/' }), startFakeGitHub()]);
-    const oldPhone = await browser.newContext({ baseURL: oldSite.url });
-    try {
-      await oldPhone.clock.setFixedTime(firstMorning);
-      const old = await oldPhone.newPage();
-      for (const [name, content] of Object.entries(files)) {
-        await choose(old, name, content);
-        if (name === 'ops.apkg') await old.getByRole('radio', { name: /^Yes, go on/ }).check();
-        await apply(old);
-      }
-      await open(old, 'cards/?from=mine');
-      await listed(old).getByRole('button', { name: 'onclick' }).tap();
-      await button(old, 'Edit').tap();
-      await old.getByRole('textbox', { name: 'Answer' }).fill('My answer');
-      await button(old, 'Save').tap();
-      await old.getByText('Your changes are saved.').first().waitFor();
-      const code = codeOf({ access: (await github.newStorage()).access, key: newKey() });
-      for (const device of [old, page]) await join(device, code);
-      await exchange(old, page);
+    const old = await newDevice(RELEASE);
+    await old.clock.setFixedTime(firstMorning);
+    for (const [name, content] of Object.entries(files)) {
+      await choose(old, name, content);
+      if (name === 'ops.apkg') await old.getByRole('radio', { name: /^Yes, go on/ }).check();
+      await apply(old);
+    }
+    await open(old, 'cards/?from=mine');
+    await listed(old).getByRole('button', { name: 'onclick' }).tap();
+    await button(old, 'Edit').tap();
+    await old.getByRole('textbox', { name: 'Answer' }).fill('My answer');
+    await button(old, 'Save').tap();
+    await old.getByText('Your changes are saved.').first().waitFor();
+    for (const device of [old, page]) await join(device, code);
+    await exchange(old, page);
 
-      await open(page, 'cards/?from=mine');
-      await expect(listed(page).filter({ hasText: /onclick|Lease\?\s*A lock/ })).toHaveCount(2);
-      for (const [name, content] of Object.entries(files).slice(0, -1)) {
-        await choose(page, name, content);
-        // Only a package has ids, so the other files need the learner's word.
-        if (name !== 'ops.apkg') await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
-        await expect(page.locator('main').getByText(/^Found/)).toHaveText('Found 1 card: 1 changed.');
-        await apply(page);
-      }
-      await choose(page, 'cpp.md', files['cpp.md']);
-      await expect(result(page)).toHaveText('Found 1 new card.');
-      await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
-      await page.getByText('No longer in the file').tap();
-      await expect(page.getByRole('list', { name: 'No longer in the file' }).getByRole('listitem')).toHaveCount(2);
-      await page.getByLabel('Style of the cards').selectOption({ label: 'Obsidian’s ::, ? and == (2 cards)' });
-      await expect(page.locator('main').getByText(/^Found/)).toContainText('Found 2 cards: 2 unchanged.');
-      expect(await overflow(page)).toEqual([]);
+    await open(page, 'cards/?from=mine');
+    await expect(listed(page).filter({ hasText: /onclick|Lease\?\s*A lock/ })).toHaveCount(2);
+    for (const [name, content] of Object.entries(files).slice(0, -1)) {
+      await choose(page, name, content);
+      // Only a package has ids, so the other files need the learner's word.
+      if (name !== 'ops.apkg') await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
+      await expect(page.locator('main').getByText(/^Found/)).toHaveText('Found 1 card: 1 changed.');
+      await apply(page);
+    }
+    await choose(page, 'cpp.md', files['cpp.md']);
+    await expect(result(page)).toHaveText('Found 1 new card.');
+    await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
+    await page.getByText('No longer in the file').tap();
+    await expect(page.getByRole('list', { name: 'No longer in the file' }).getByRole('listitem')).toHaveCount(2);
+    await page.getByLabel('Style of the cards').selectOption({ label: 'Obsidian’s ::, ? and == (2 cards)' });
+    await expect(page.locator('main').getByText(/^Found/)).toContainText('Found 2 cards: 2 unchanged.');
+    expect(await overflow(page)).toEqual([]);
 
-      await exchange(page, old);
-      for (const device of [page, old]) {
-        await open(device, 'cards/?from=mine');
-        await expect(listed(device)).toHaveCount(6);
-        await expect(listed(device).filter({ hasText: /onclick|Lease\?\s*A lock/ })).toHaveCount(0);
-        await expect(listed(device).filter({ hasText: 'Lease?' })).toContainText('in 6 weeks');
-        await listed(device).getByRole('button', { name: 'Paxos?' }).tap();
-        await expect(device.getByRole('dialog')).toContainText('My answer');
-      }
-    } finally {
-      await Promise.all([oldPhone.close(), oldSite.close(), github.stop()]);
+    await exchange(page, old);
+    for (const device of [page, old]) {
+      await open(device, 'cards/?from=mine');
+      await expect(listed(device)).toHaveCount(6);
+      await expect(listed(device).filter({ hasText: /onclick|Lease\?\s*A lock/ })).toHaveCount(0);
+      await expect(listed(device).filter({ hasText: 'Lease?' })).toContainText('in 6 weeks');
+      await listed(device).getByRole('button', { name: 'Paxos?' }).tap();
+      await expect(device.getByRole('dialog')).toContainText('My answer');
     }
   },
 );

@@ -1,22 +1,20 @@
 /** Somebody moves in from Anki with a package, beside a phone that still runs the real build of 3c1a735d. */
 import type { Page } from '@playwright/test';
-import { serve } from '#build/serve.mjs';
 import { DAY_MS } from '#scheduling/study-day.ts';
-import { codeOf, newKey } from '#services/sync/pairing-code.ts';
 import { ankiPackage, FIRST_DAY } from '#tests/support/anki-packages.ts';
 import { largeSheet } from '#tests/support/card-files.ts';
 import { pngOf } from '#tests/support/images.ts';
-import { lacksHistory, PLAIN_TEXT_RELEASE, siteOfCommit } from '#tests/support/other-commits.ts';
-import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
-import { expect, firstMorning, open, test } from './support/app-test.ts';
+import { PLAIN_TEXT_RELEASE } from '#tests/support/other-commits.ts';
+import { expect, firstMorning, open } from './support/app-test.ts';
+import { test } from './support/devices-test.ts';
 import { overflow } from './support/overflow.ts';
+import { button } from './support/own-cards.ts';
 import { stored } from './support/stored.ts';
-import { join, status, syncNow } from './support/syncing.ts';
+import { exchange, join } from './support/syncing.ts';
 import { olderReleases } from './support/release-tags.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const result = (page: Page) => page.locator('main p:focus');
 const listed = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
 
@@ -99,45 +97,26 @@ test('several Markdown files come with their picture, and a single line of prose
 test(
   'a card that 3c1a735d has imported as text is the same card in its package',
   olderReleases,
-  async ({ page, browser }) => {
-    test.skip(lacksHistory(PLAIN_TEXT_RELEASE), 'There is no history to build the release from.');
-    const [oldSite, github] = await Promise.all([
-      serve({ root: siteOfCommit(PLAIN_TEXT_RELEASE), base: '/' }),
-      startFakeGitHub(),
-    ]);
-    const oldPhone = await browser.newContext({ baseURL: oldSite.url });
-    try {
-      await oldPhone.clock.setFixedTime(firstMorning);
-      const old = await oldPhone.newPage();
-      const code = codeOf({ access: (await github.newStorage()).access, key: newKey() });
-      const exchange = async (from: Page, to: Page) => {
-        for (const device of [from, to]) {
-          await open(device, 'you/sync/');
-          await syncNow(device);
-        }
-        await expect.poll(async () => (await stored(to)).events).toEqual((await stored(from)).events);
-        await expect(status(to)).toContainText('Synced');
-      };
-      await choose(old, {
-        'ops.txt': Buffer.from('#separator:tab\n#html:true\nLease?\tA <b>lock</b><img src=lock.png>'),
-      });
-      await button(old, 'Import 1 card').tap();
-      await button(old, 'Undo the import').waitFor();
-      for (const device of [old, page]) await join(device, code);
-      await exchange(old, page);
+  async ({ page, newDevice, code }) => {
+    const old = await newDevice(PLAIN_TEXT_RELEASE);
+    await old.clock.setFixedTime(firstMorning);
+    await choose(old, {
+      'ops.txt': Buffer.from('#separator:tab\n#html:true\nLease?\tA <b>lock</b><img src=lock.png>'),
+    });
+    await button(old, 'Import 1 card').tap();
+    await button(old, 'Undo the import').waitFor();
+    for (const device of [old, page]) await join(device, code);
+    await exchange(old, page);
 
-      await choose(page, { 'collection.colpkg': deck });
-      await expect(result(page)).toHaveText('Found 2 cards: 1 new and 1 changed.');
-      await button(page, 'Import 2 cards').tap();
-      await expect(result(page)).toContainText('Took over the history of 1 card.');
-      // The old phone keeps the event that it does not know, and shows the Markdown as it is written.
-      await exchange(page, old);
-      await open(old, 'cards/?from=mine');
-      await expect(listed(old)).toHaveCount(2);
-      await listed(old).getByRole('button', { name: 'Lease?' }).tap();
-      await expect(old.getByRole('dialog')).toContainText('A **lock**');
-    } finally {
-      await Promise.all([oldPhone.close(), oldSite.close(), github.stop()]);
-    }
+    await choose(page, { 'collection.colpkg': deck });
+    await expect(result(page)).toHaveText('Found 2 cards: 1 new and 1 changed.');
+    await button(page, 'Import 2 cards').tap();
+    await expect(result(page)).toContainText('Took over the history of 1 card.');
+    // The old phone keeps the event that it does not know, and shows the Markdown as it is written.
+    await exchange(page, old);
+    await open(old, 'cards/?from=mine');
+    await expect(listed(old)).toHaveCount(2);
+    await listed(old).getByRole('button', { name: 'Lease?' }).tap();
+    await expect(old.getByRole('dialog')).toContainText('A **lock**');
   },
 );

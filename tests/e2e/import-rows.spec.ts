@@ -1,19 +1,16 @@
 /** An import is a row in Cards, from which it is reviewed, updated and removed. */
 import type { Page } from '@playwright/test';
-import { serve } from '#build/serve.mjs';
-import { codeOf, newKey } from '#services/sync/pairing-code.ts';
-import { lacksHistory, STEPS_RELEASE, siteOfCommit } from '#tests/support/other-commits.ts';
-import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
-import { expect, firstMorning, open, test } from './support/app-test.ts';
+import { STEPS_RELEASE } from '#tests/support/other-commits.ts';
+import { expect, firstMorning, open } from './support/app-test.ts';
+import { test } from './support/devices-test.ts';
 import { gradeCard } from './support/learner.ts';
 import { overflow } from './support/overflow.ts';
-import { stored } from './support/stored.ts';
-import { join, status, syncNow } from './support/syncing.ts';
+import { button } from './support/own-cards.ts';
+import { exchange, join } from './support/syncing.ts';
 import { olderReleases } from './support/release-tags.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const headline = (page: Page) => page.locator('main').getByText(/^Found/);
 const rows = (page: Page) => page.getByRole('list', { name: 'Imports' }).getByRole('listitem');
 const cards = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
@@ -92,25 +89,15 @@ test('the preview says that pictures on a website are only linked to', async ({ 
   await expect(page.locator('main')).toContainText('1 row has pictures on a website');
 });
 
-test('ac334263 syncs pairs and rows, and what it imports is found again', olderReleases, async ({ page, browser }) => {
-  test.skip(lacksHistory(STEPS_RELEASE), 'There is no history to build the release from.');
-  const [oldSite, github] = await Promise.all([serve({ root: siteOfCommit(STEPS_RELEASE) }), startFakeGitHub()]);
-  const oldPhone = await browser.newContext({ baseURL: oldSite.url });
-  const exchange = async (from: Page, to: Page) => {
-    for (const device of [from, to]) {
-      await open(device, 'you/sync/');
-      await syncNow(device);
-      await expect(status(device)).not.toContainText('damaged');
-    }
-    await expect.poll(async () => (await stored(to)).events).toEqual((await stored(from)).events);
-  };
-  try {
-    await oldPhone.clock.setFixedTime(firstMorning);
-    const old = await oldPhone.newPage();
+test(
+  'ac334263 syncs pairs and rows, and what it imports is found again',
+  olderReleases,
+  async ({ page, newDevice, code }) => {
+    const old = await newDevice(STEPS_RELEASE);
+    await old.clock.setFixedTime(firstMorning);
     const labelled = '# Raft\n## Terms\n- Q: What is\n  a term?\n  A: An epoch\n- Q: Who votes?\n  A: Every server';
     await importFile(old, 'locks.md', locks('lok'));
     await importFile(old, 'raft.md', labelled);
-    const code = codeOf({ access: (await github.newStorage()).access, key: newKey() });
     for (const device of [old, page]) await join(device, code);
     await exchange(old, page);
 
@@ -136,7 +123,5 @@ test('ac334263 syncs pairs and rows, and what it imports is found again', olderR
       await expect(cards(device).filter({ hasText: 'Why does a lock' })).toHaveCount(1);
     }
     await expect(rows(page)).toHaveCount(2);
-  } finally {
-    await Promise.all([oldPhone.close(), oldSite.close(), github.stop()]);
-  }
-});
+  },
+);

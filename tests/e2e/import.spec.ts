@@ -1,14 +1,15 @@
 /** Somebody imports their team's sheet and reviews it the next day, on a small phone without a network. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, installed, morningAfter, open, test } from './support/app-test.ts';
+import { expect, installed, morningAfter, open } from './support/app-test.ts';
+import { test } from './support/devices-test.ts';
 import { gradeCard, openCard } from './support/learner.ts';
 import { overflow } from './support/overflow.ts';
+import { button } from './support/own-cards.ts';
 import { stored } from './support/stored.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const result = (page: Page) => page.locator('main p:focus');
 const rows = (page: Page, name: string) => page.getByRole('list', { name }).getByRole('listitem');
 
@@ -35,8 +36,7 @@ const sheet = (cost: string) =>
 test('somebody imports a team’s sheet, reviews it the next day and passes it on, all offline', async ({
   page,
   context,
-  browser,
-  site,
+  newDevice,
 }) => {
   await open(page, 'cards/');
   await installed(page);
@@ -88,16 +88,11 @@ test('somebody imports a team’s sheet, reviews it the next day and passes it o
     for (const name of ['Select', 'All', 'Actions', 'Export for Anki']) await button(page, name).tap();
     const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Export 3 cards').tap()]);
     await expect(result(page)).toContainText('Saved 3 cards');
-    const colleague = await browser.newContext({ baseURL: site.url, hasTouch: true });
-    try {
-      const there = await colleague.newPage();
-      await open(there, 'cards/import/');
-      await choose(there, download.suggestedFilename(), readFileSync(await download.path()));
-      await expect(rows(there, 'Preview')).toContainText(['1200 €', '<b>everybody</b>', '-1 for each outage']);
-      await button(there, 'Import 3 cards').tap();
-      await expect(result(there)).toHaveText('Added 3 cards to your reviews.');
-    } finally {
-      await colleague.close();
-    }
+    const there = await newDevice();
+    await open(there, 'cards/import/');
+    await choose(there, download.suggestedFilename(), readFileSync(await download.path()));
+    await expect(rows(there, 'Preview')).toContainText(['1200 €', '<b>everybody</b>', '-1 for each outage']);
+    await button(there, 'Import 3 cards').tap();
+    await expect(result(there)).toHaveText('Added 3 cards to your reviews.');
   });
 });

@@ -4,11 +4,11 @@ import { expect, installed, morningAfter, open, test } from './support/app-test.
 import { deck } from './support/course.ts';
 import { focusedSide, gradeCard, openReview, showAnswer } from './support/learner.ts';
 import { overflow } from './support/overflow.ts';
+import { button } from './support/own-cards.ts';
 import { stored } from './support/stored.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const rows = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
 
 test('somebody with an interview tomorrow crams a module, adds cards and is asked them, all offline', async ({

@@ -1,13 +1,12 @@
 /** A run of the lab, played again with one change. */
-import type { Page } from '@playwright/test';
 import { expect, open, test } from './support/app-test.ts';
 import { expectAnnounced, expectFocusOn } from './support/heard.ts';
 import { labNode } from './support/lab.ts';
+import { button } from './support/own-cards.ts';
 
 const phone = { width: 360, height: 740 };
 test.use({ viewport: phone });
 
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const raft = 'lab/#protocol=raft&seed=1&rounds=50&loss=0&copies=0';
 
 test('a learner says which side new servers join, taps a moment, and sends the comparison to a colleague', async ({

@@ -3,11 +3,11 @@ import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from './support/app-test.ts';
 import { expectAnnounced, expectFocusOn } from './support/heard.ts';
 import { labNode } from './support/lab.ts';
+import { button } from './support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
 const dialogOf = (page: Page): Locator => page.locator('dialog[open]');
-const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 const messagesButton = (page: Page): Locator => page.locator('button', { hasText: /^Messages \(/ });
 const moment = (page: Page): Promise<string | null> => page.locator('[data-moment]').textContent();
 

@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { expect, installed, open, test } from './support/app-test.ts';
 import { labNode, tapNode } from './support/lab.ts';
+import { button } from './support/own-cards.ts';
 
 const phone = { width: 360, height: 740 };
 test.use({ viewport: phone });
@@ -12,7 +13,6 @@ const position = async (page: Page): Promise<readonly string[]> => [
   (await page.getByText(/^\S+ ms · move [\d,]+$/).textContent()) ?? '',
 ];
 const narration = (page: Page) => page.locator('[data-narration]');
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 test('a learner can harm a running cluster, take over, go back, and share the moment with a device that is offline', async ({
   page,

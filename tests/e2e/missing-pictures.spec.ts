@@ -2,11 +2,10 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { codeOf, newKey } from '#services/sync/pairing-code.ts';
 import { createProfileFolder, removeProfiles } from '#tests/support/browser-profile.ts';
 import { pngOf } from '#tests/support/images.ts';
-import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
-import { expect, open, test } from './support/app-test.ts';
+import { expect, open } from './support/app-test.ts';
+import { test } from './support/devices-test.ts';
 import { startKillable } from './support/killable-browser.ts';
 import { button, expectPicture, openCard, writeCardWithPicture } from './support/own-cards.ts';
 import { enterAccess, join, status, syncNow } from './support/syncing.ts';
@@ -57,42 +56,36 @@ const workNoted = (page: Page): Promise<void> =>
 
 test('an unpacked backup and an interrupted restore each say what is missing, and the ZIP file brings it', async ({
   page,
-  browser,
-  site,
+  newDevice,
 }) => {
   await writeCardWithPicture(page, 'Which log?', 'This one:', 4);
   const zip = await saveBackup(page);
   const [, text = []] = Object.entries(unzipSync(zip)).find(([name]) => name.endsWith('.jsonl')) ?? [];
-  const phones = await browser.newContext({ baseURL: site.url, serviceWorkers: 'block' });
-  try {
-    const phone = await phones.newPage();
-    const main = phone.locator('main');
-    await open(phone, 'you/settings/');
-    await choose(phone, { 'quorum.jsonl': Buffer.from(text) });
-    const missing = '1 picture is missing, because this file holds only text. Choose the backup’s ZIP file instead.';
-    await expect(phone.getByRole('dialog')).toContainText(missing);
-    await button(phone, 'Restore progress').tap();
-    await expect(main).toContainText(`Progress restored (1 answer or change). ${missing}`);
-    await saveBackup(phone);
-    await expect(main).toContainText('The backup lacks 1 picture');
-    await expect(main).toContainText('1 picture of your cards is not on this device.');
+  const phone = await newDevice();
+  const main = phone.locator('main');
+  await open(phone, 'you/settings/');
+  await choose(phone, { 'quorum.jsonl': Buffer.from(text) });
+  const missing = '1 picture is missing, because this file holds only text. Choose the backup’s ZIP file instead.';
+  await expect(phone.getByRole('dialog')).toContainText(missing);
+  await button(phone, 'Restore progress').tap();
+  await expect(main).toContainText(`Progress restored (1 answer or change). ${missing}`);
+  await saveBackup(phone);
+  await expect(main).toContainText('The backup lacks 1 picture');
+  await expect(main).toContainText('1 picture of your cards is not on this device.');
 
-    await choose(phone, { 'quorum.zip': zip });
-    await button(phone, 'Restore progress').waitFor();
-    await holdPictures(phone);
-    await button(phone, 'Restore progress').tap();
-    await workNoted(phone);
-    await open(phone, '');
-    await expect(main).toContainText('The restore of quorum.zip was interrupted, and 1 picture is still missing');
-    await phone.getByRole('link', { name: 'Restore again' }).tap();
-    await choose(phone, { 'quorum.zip': zip });
-    await button(phone, 'Restore progress').tap();
-    await expect(main).toContainText('Your progress was here already. Added 1 picture.');
-    await expect(main).not.toContainText(/interrupted|not on this device/);
-    await expectPicture(await openCard(phone, 'Which log?'), 4);
-  } finally {
-    await phones.close();
-  }
+  await choose(phone, { 'quorum.zip': zip });
+  await button(phone, 'Restore progress').waitFor();
+  await holdPictures(phone);
+  await button(phone, 'Restore progress').tap();
+  await workNoted(phone);
+  await open(phone, '');
+  await expect(main).toContainText('The restore of quorum.zip was interrupted, and 1 picture is still missing');
+  await phone.getByRole('link', { name: 'Restore again' }).tap();
+  await choose(phone, { 'quorum.zip': zip });
+  await button(phone, 'Restore progress').tap();
+  await expect(main).toContainText('Your progress was here already. Added 1 picture.');
+  await expect(main).not.toContainText(/interrupted|not on this device/);
+  await expectPicture(await openCard(phone, 'Which log?'), 4);
 });
 
 test('the start after a killed import says so, until the learner dismisses it', async ({ site }) => {
@@ -131,75 +124,63 @@ test('the start after a killed import says so, until the learner dismisses it', 
 
 test('behind a proxy with a limit, the picture that is too large is named and the other one is sent', async ({
   page,
+  github,
 }) => {
-  const github = await startFakeGitHub();
   // Like nginx, the proxy sends its refusal without the CORS headers of the server behind it.
   github.interfere = ({ headers }) =>
     Number(headers['content-length']) > 1_000_000
       ? { status: 413, headers: { 'access-control-allow-origin': '' } }
       : undefined;
-  try {
-    await open(page, 'cards/import/');
-    await choose(page, deckWith(pngOf(1, 950, 950), pngOf(2, 200, 200)));
-    await button(page, 'Import 2 cards').tap();
-    await button(page, 'Undo the import').waitFor();
-    await enterAccess(page, (await github.newStorage()).access);
-    await expect(status(page)).toContainText('Quorum will try again soon');
-    expect([...github.repositories.values()].flatMap((files) => [...files.keys()]).join()).toContain('.img');
-    await syncNow(page);
-    await expect(status(page)).toContainText('1 picture seems too large for your storage');
-    await expect(status(page)).toContainText('A picture of 0.9 MB on the card “Which log 0?”');
-  } finally {
-    await github.stop();
-  }
+  await open(page, 'cards/import/');
+  await choose(page, deckWith(pngOf(1, 950, 950), pngOf(2, 200, 200)));
+  await button(page, 'Import 2 cards').tap();
+  await button(page, 'Undo the import').waitFor();
+  await enterAccess(page, (await github.newStorage()).access);
+  await expect(status(page)).toContainText('Quorum will try again soon');
+  expect([...github.repositories.values()].flatMap((files) => [...files.keys()]).join()).toContain('.img');
+  await syncNow(page);
+  await expect(status(page)).toContainText('1 picture seems too large for your storage');
+  await expect(status(page)).toContainText('A picture of 0.9 MB on the card “Which log 0?”');
 });
 
-test('a picture whose upload is dropped twice is not blamed, and goes with the next sync', async ({ page }) => {
-  const github = await startFakeGitHub();
+test('a picture whose upload is dropped twice is not blamed, and goes with the next sync', async ({
+  page,
+  github,
+  code,
+}) => {
   github.interfere = ({ method, url, socket }) =>
     method === 'PUT' && url?.endsWith('.img') ? new Promise(() => void socket.destroy()) : undefined;
-  try {
-    await join(page, codeOf({ access: (await github.newStorage()).access, key: newKey() }));
-    await open(page, 'cards/import/');
-    await choose(page, deckWith(pngOf(1, 400, 400), pngOf(2, 420, 420)));
-    await button(page, 'Import 2 cards').tap();
-    await button(page, 'Undo the import').waitFor();
-    await open(page, 'you/sync/');
-    await expect(status(page)).toContainText('Quorum will try again soon');
-    await expect(status(page)).not.toContainText('too large');
-    github.interfere = () => undefined;
-    await page.evaluate(() => dispatchEvent(new Event('online')));
-    await expect(status(page)).toContainText('Sent 2 pictures.');
-  } finally {
-    await github.stop();
-  }
+  await join(page, code);
+  await open(page, 'cards/import/');
+  await choose(page, deckWith(pngOf(1, 400, 400), pngOf(2, 420, 420)));
+  await button(page, 'Import 2 cards').tap();
+  await button(page, 'Undo the import').waitFor();
+  await open(page, 'you/sync/');
+  await expect(status(page)).toContainText('Quorum will try again soon');
+  await expect(status(page)).not.toContainText('too large');
+  github.interfere = () => undefined;
+  await page.evaluate(() => dispatchEvent(new Event('online')));
+  await expect(status(page)).toContainText('Sent 2 pictures.');
 });
 
-test('a new answer is sent while the upload of a picture stalls', async ({ page }) => {
-  const github = await startFakeGitHub();
+test('a new answer is sent while the upload of a picture stalls', async ({ page, github, code }) => {
   const logWrites = () => github.requests.filter(({ method, url }) => method === 'PUT' && url.endsWith('.bin')).length;
   let stalls = 0;
   github.interfere = ({ url }) => (url?.endsWith('.img') ? new Promise(() => void stalls++) : undefined);
-  try {
-    await open(page, 'cards/import/');
-    await choose(page, deckWith(pngOf(1, 900, 900), pngOf(2)));
-    await button(page, 'Import 2 cards').tap();
-    await button(page, 'Undo the import').waitFor();
-    await open(page, 'you/sync/');
-    await page
-      .getByLabel('Or paste the code')
-      .fill(codeOf({ access: (await github.newStorage()).access, key: newKey() }));
-    await button(page, 'Join').tap();
-    await expect.poll(() => stalls).toBe(1);
-    const before = logWrites();
-    const tabs = page.getByRole('navigation', { name: 'Main' });
-    await tabs.getByRole('link', { name: 'You' }).tap();
-    await page.getByRole('link', { name: /^Settings/ }).tap();
-    await page.getByRole('radio', { name: 'Dark' }).check();
-    await tabs.getByRole('link', { name: 'Today', exact: true }).tap();
-    await expect.poll(logWrites).toBe(before + 1);
-    await expect.poll(() => stalls).toBe(2);
-  } finally {
-    await github.stop();
-  }
+  await open(page, 'cards/import/');
+  await choose(page, deckWith(pngOf(1, 900, 900), pngOf(2)));
+  await button(page, 'Import 2 cards').tap();
+  await button(page, 'Undo the import').waitFor();
+  await open(page, 'you/sync/');
+  await page.getByLabel('Or paste the code').fill(code);
+  await button(page, 'Join').tap();
+  await expect.poll(() => stalls).toBe(1);
+  const before = logWrites();
+  const tabs = page.getByRole('navigation', { name: 'Main' });
+  await tabs.getByRole('link', { name: 'You' }).tap();
+  await page.getByRole('link', { name: /^Settings/ }).tap();
+  await page.getByRole('radio', { name: 'Dark' }).check();
+  await tabs.getByRole('link', { name: 'Today', exact: true }).tap();
+  await expect.poll(logWrites).toBe(before + 1);
+  await expect.poll(() => stalls).toBe(2);
 });

@@ -1,8 +1,7 @@
 /** The app asks the browser to protect its storage whenever the log holds something, and shows no number on its icon. */
 import type { Page } from '@playwright/test';
-import { codeOf, newKey } from '#services/sync/pairing-code.ts';
-import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
-import { expect, morningAfter, open, test } from './support/app-test.ts';
+import { expect, morningAfter, open } from './support/app-test.ts';
+import { test } from './support/devices-test.ts';
 import { beginCard, button, saveCard } from './support/own-cards.ts';
 import { restoreStudiedWeeks } from './support/studied-weeks.ts';
 import { join } from './support/syncing.ts';
@@ -49,19 +48,14 @@ test('a restore asks for protection, and the settings say that it was granted', 
   await expect(page.getByText('The browser keeps your progress until you delete it.')).toBeVisible();
 });
 
-test('a device that joins asks for protection', async ({ page, browser, site }) => {
-  const [github, phone] = [await startFakeGitHub(), await browser.newPage({ baseURL: site.url })];
-  try {
-    const code = codeOf({ access: (await github.newStorage()).access, key: newKey() });
-    await beginCard(page, 'Lease?', 'A lock');
-    await saveCard(page);
-    await join(page, code);
-    const requests = await answerWith(phone, 'no');
-    await join(phone, code);
-    await expect.poll(requests).toBe(1);
-  } finally {
-    await Promise.all([phone.close(), github.stop()]);
-  }
+test('a device that joins asks for protection', async ({ page, newDevice, code }) => {
+  const phone = await newDevice();
+  await beginCard(page, 'Lease?', 'A lock');
+  await saveCard(page);
+  await join(page, code);
+  const requests = await answerWith(phone, 'no');
+  await join(phone, code);
+  await expect.poll(requests).toBe(1);
 });
 
 test('a prompt that was ignored returns only after a month', async ({ page }) => {

@@ -5,11 +5,11 @@ import { inboxes, machine, node, reachOf, tapMachine, tapMessage } from './suppo
 import { roundOf } from './support/course.ts';
 import { expectAnnounced } from './support/heard.ts';
 import { press } from './support/keyboard.ts';
+import { button } from './support/own-cards.ts';
 import { claimRightly, expectMoves, openRound, skipPractice } from './support/puzzle-player.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const dialog = (page: Page) => page.getByRole('dialog');
 
 test('a learner practises on the board, solves a round by touch, and proves that another one is impossible', async ({

@@ -5,10 +5,9 @@ import { machine } from './support/board.ts';
 import { roundOf } from './support/course.ts';
 import { claimRightly } from './support/puzzle-player.ts';
 import { test } from './support/looking-test.ts';
+import { button } from './support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
-
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
 async function openAt(page: Page, puzzle: string, round: string): Promise<void> {
   await open(page, `puzzles/${puzzle}/`);

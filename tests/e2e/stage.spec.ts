@@ -9,10 +9,10 @@ import { openStep } from './support/open-step.ts';
 import { skipPractice } from './support/puzzle-player.ts';
 import { verdictOf } from './support/steps.ts';
 import { test } from './support/looking-test.ts';
+import { button } from './support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const moves = (page: Page) => page.getByRole('group', { name: 'Possible moves' });
 const useLargestText = (page: Page) => page.evaluate(() => (document.documentElement.dataset['text'] = 'larger'));
 

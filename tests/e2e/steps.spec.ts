@@ -13,10 +13,9 @@ import { answerStep, awaitedIn, enterAnswer, flawsOfStep, stepIsReady, tryAgain,
 import { overflow, resize } from './support/overflow.ts';
 import { walk } from './support/walk.ts';
 import { test } from './support/looking-test.ts';
+import { button } from './support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
-
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 const picture = (page: Page) => page.locator('[data-step] :is([data-scene], [data-board])');
 const position = (page: Page, label: string) => page.locator('[data-position]').filter({ hasText: label }).first();

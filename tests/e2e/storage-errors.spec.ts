@@ -1,4 +1,5 @@
 /** If the storage is blocked, too new or full, the app says so and loses nothing. */
+import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expect, open, started, test } from './support/app-test.ts';
 import { counter, gradeButton, gradeCard, openCard, openReview, showAnswer } from './support/learner.ts';
@@ -126,9 +127,7 @@ async function saveBackup(page: Page): Promise<string> {
     page.getByRole('button', { name: 'Save a backup', exact: true }).click(),
   ]);
   expect(download.suggestedFilename()).toBe('quorum-2026-03-18.jsonl');
-  const chunks: Buffer[] = [];
-  for await (const chunk of await download.createReadStream()) chunks.push(Buffer.from(chunk));
-  return Buffer.concat(chunks).toString('utf8');
+  return readFile(await download.path(), 'utf8');
 }
 
 async function deleteEverything(page: Page): Promise<void> {

@@ -1,14 +1,12 @@
 /** The ending of a section, and its summary for somebody who has never opened the app. */
-import type { Page } from '@playwright/test';
 import { plainText } from '#content/markup.ts';
 import { expect, open, test } from './support/app-test.ts';
 import { moduleContent } from './support/course.ts';
 import { atStep } from './support/learner.ts';
+import { button } from './support/own-cards.ts';
 import { stored } from './support/stored.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
-
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
 test('a shared summary is there before the app, stores nothing, and leads into the lesson', async ({
   page,

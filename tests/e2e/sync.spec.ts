@@ -1,23 +1,13 @@
 /** Sync in a real browser, against the fake GitHub. `tests/long` tells its story with real servers. */
 import { readFileSync } from 'node:fs';
 import type { BrowserContext, Page } from '@playwright/test';
-import { codeOf, newKey } from '#services/sync/pairing-code.ts';
-import { type FakeGitHub, startFakeGitHub } from '#tests/support/sync/fake-github.ts';
-import { expect, installed, open, test as base } from './support/app-test.ts';
+import { type FakeGitHub } from '#tests/support/sync/fake-github.ts';
+import { expect, installed, open } from './support/app-test.ts';
+import { test } from './support/devices-test.ts';
 import { gradeCard, openReview } from './support/learner.ts';
 import { stored } from './support/stored.ts';
 import { storeStudiedWeeks, studiedBackup, studiedMorning } from './support/studied-weeks.ts';
 import { enterAccess, join, renameReview, shownCode, status, syncNow } from './support/syncing.ts';
-
-const test = base.extend<{ github: FakeGitHub; code: string }>({
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of what a fixture needs from here
-  github: async ({}, use) => {
-    const github = await startFakeGitHub();
-    await use(github);
-    await github.stop();
-  },
-  code: async ({ github }, use) => use(codeOf({ access: (await github.newStorage()).access, key: newKey() })),
-});
 
 /** Collects every request of pages and workers from now on. */
 function requestsOf(context: BrowserContext): readonly URL[] {

@@ -6,8 +6,8 @@ import { deck, moduleContent } from './support/course.ts';
 import { atStep, place, sectionIsOpen, turnPage } from './support/learner.ts';
 import { findStep, goToStep } from './support/open-step.ts';
 import { playOutage } from './support/outage.ts';
+import { button } from './support/own-cards.ts';
 
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const firstSection = () => moduleContent('5.1').sections[0]!;
 const visitsOn = (page: Page) =>
   page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('quorum.visit')));

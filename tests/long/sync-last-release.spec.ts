@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
 import { DAY_MS } from '#scheduling/study-day.ts';
-import { codeOf, newKey } from '#services/sync/pairing-code.ts';
 import { firstHalfPrompt } from '#services/study/split-sections.ts';
 import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
@@ -18,8 +17,9 @@ import {
 import { startGarage } from '#tests/support/sync/garage.ts';
 import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { reasonToSkip } from '#tests/support/sync/install-servers.ts';
-import { expect, open, test } from '../e2e/support/app-test.ts';
+import { expect, open } from '../e2e/support/app-test.ts';
 import { deeperSections } from '../e2e/support/course.ts';
+import { test } from '../e2e/support/devices-test.ts';
 import { answerAnyhow, atStep, gradeCard, openReview, sectionIsOpen, turnPage } from '../e2e/support/learner.ts';
 import { findStep, goToStep, sectionsInSteps } from '../e2e/support/open-step.ts';
 import {
@@ -33,7 +33,7 @@ import {
 } from '../e2e/support/own-cards.ts';
 import { stored } from '../e2e/support/stored.ts';
 import { chooseWeekly, restoreFinished, restoreStudiedWeeks, studiedMorning } from '../e2e/support/studied-weeks.ts';
-import { enterAccess, join, shownCode, status, syncNow } from '../e2e/support/syncing.ts';
+import { enterAccess, exchange, join, shownCode, status, syncNow } from '../e2e/support/syncing.ts';
 import { olderReleases } from '../e2e/support/release-tags.ts';
 
 test.use({ serviceWorkers: 'block' });
@@ -93,19 +93,17 @@ for (const [release, name] of [
   });
 }
 
-test('ac334263 takes a repair that it does not know for no round', olderReleases, async ({ page: laptop, browser }) => {
-  test.skip(lacksHistory(STEPS_RELEASE), `The history does not have ${STEPS_RELEASE}.`);
-  const [old, server] = await Promise.all([serve({ root: siteOfCommit(STEPS_RELEASE) }), startFakeGitHub()]);
-  const phones = await browser.newContext({ baseURL: old.url, serviceWorkers: 'block' });
-  try {
+test(
+  'ac334263 takes a repair that it does not know for no round',
+  olderReleases,
+  async ({ page: laptop, newDevice, code }) => {
+    const phone = await newDevice(STEPS_RELEASE);
     await open(laptop, 'puzzles/the-stand-in/');
     for (const name of ['Skip this', 'Story', 'Repair']) await button(laptop, name).tap();
     await laptop.getByRole('switch', { name: /^Reads wait/ }).check();
     await button(laptop, 'Let the search attack it').tap();
     const kinds = async (page: Page) => (await stored(page)).events.map(({ kind }) => kind);
     await expect.poll(() => kinds(laptop)).toContain('puzzleSolved');
-    const phone = await phones.newPage();
-    const code = codeOf({ access: (await server.newStorage()).access, key: newKey() });
     for (const page of [laptop, phone]) {
       await join(page, code);
       await syncNow(page);
@@ -116,10 +114,8 @@ test('ac334263 takes a repair that it does not know for no round', olderReleases
     await expect(phone.getByRole('link', { name: /The stand-in/ }).first()).toContainText('tried');
     await open(phone, 'puzzles/the-stand-in/');
     await expect(phone.getByText('1 of 3', { exact: true })).toBeVisible();
-  } finally {
-    await Promise.all([phones.close(), server.stop(), old.close()]);
-  }
-});
+  },
+);
 
 async function editAnswer(
   page: Page,
@@ -145,95 +141,73 @@ async function importRows(page: Page, count: number): Promise<void> {
 test(
   'a release without formatting and pictures takes neither from a card',
   olderReleases,
-  async ({ page: laptop, browser, site }) => {
-    test.skip(lacksHistory(PLAIN_TEXT_RELEASE), `The history does not have ${PLAIN_TEXT_RELEASE}.`);
-    const [old, server] = await Promise.all([serve({ root: siteOfCommit(PLAIN_TEXT_RELEASE) }), startFakeGitHub()]);
-    const phones = await browser.newContext({ baseURL: old.url, serviceWorkers: 'block' });
-    const tablets = await browser.newContext({ baseURL: site.url, serviceWorkers: 'block' });
-    try {
-      const [phone, tablet] = [await phones.newPage(), await tablets.newPage()];
-      const code = codeOf({ access: (await server.newStorage()).access, key: newKey() });
-      const syncAll = async (...pages: Page[]) => {
-        for (const page of pages) {
-          await open(page, 'you/sync/');
-          await syncNow(page);
-          await expect(status(page)).toContainText('Synced');
-          await expect(status(page)).not.toContainText(/damaged|newer version|another key/);
-        }
-      };
+  async ({ page: laptop, newDevice, code, site }) => {
+    const phone = await newDevice(PLAIN_TEXT_RELEASE);
+    const tablet = await newDevice();
+    const syncAll = async (...pages: Page[]) => {
+      for (const page of pages) {
+        await open(page, 'you/sync/');
+        await syncNow(page);
+        await expect(status(page)).toContainText('Synced');
+        await expect(status(page)).not.toContainText(/damaged|newer version|another key/);
+      }
+    };
 
-      await test.step('a plain card of that release keeps its look', async () => {
-        await importRows(phone, 3);
-        for (const page of [phone, laptop]) await join(page, code);
-        await syncAll(phone, laptop);
-        await expect(await openCard(laptop, '# of nodes?')).toContainText('a*b*c <br> $5 or $6');
-      });
+    await test.step('a plain card of that release keeps its look', async () => {
+      await importRows(phone, 3);
+      for (const page of [phone, laptop]) await join(page, code);
+      await syncAll(phone, laptop);
+      await expect(await openCard(laptop, '# of nodes?')).toContainText('a*b*c <br> $5 or $6');
+    });
 
-      await test.step('it syncs beside the pictures, and finds the same gaps in a formatted card', async () => {
-        await writeCardWithPicture(laptop, '**Raft** has {{c1::terms}} and `{{c2::votes}}`', 'Like this:', 1);
-        for (const question of ['Lease?', 'WAL?'])
-          await editAnswer(laptop, question, (answer) => `**${answer}**`, true);
-        await syncAll(laptop, phone);
-        await open(phone, 'cards/?from=mine');
-        await expect(phone.getByRole('list', { name: 'Cards' }).getByRole('button', { name: 'Raft' })).toHaveCount(2);
-      });
+    await test.step('it syncs beside the pictures, and finds the same gaps in a formatted card', async () => {
+      await writeCardWithPicture(laptop, '**Raft** has {{c1::terms}} and `{{c2::votes}}`', 'Like this:', 1);
+      for (const question of ['Lease?', 'WAL?']) await editAnswer(laptop, question, (answer) => `**${answer}**`, true);
+      await syncAll(laptop, phone);
+      await open(phone, 'cards/?from=mine');
+      await expect(phone.getByRole('list', { name: 'Cards' }).getByRole('button', { name: 'Raft' })).toHaveCount(2);
+    });
 
-      await test.step('its edit arrives, and its repeated import strips nothing', async () => {
-        await editAnswer(phone, 'Lease?', (answer) => `${answer} that expires`);
-        await syncAll(phone, laptop);
-        await importRows(phone, 2);
-        await syncAll(phone, laptop);
-        await join(tablet, code);
-        await syncAll(tablet);
-        for (const page of [laptop, tablet]) {
-          const lease = await openCard(page, 'Lease?');
-          await expect(lease.locator('strong', { hasText: 'A lock' })).toBeVisible();
-          await expect(lease).toContainText('that expires');
-          await expectPicture(await openCard(page, 'Raft'), 1);
-        }
-      });
-    } finally {
-      await Promise.all([phones.close(), tablets.close(), server.stop(), old.close()]);
-    }
+    await test.step('its edit arrives, and its repeated import strips nothing', async () => {
+      await editAnswer(phone, 'Lease?', (answer) => `${answer} that expires`);
+      await syncAll(phone, laptop);
+      await importRows(phone, 2);
+      await syncAll(phone, laptop);
+      await join(tablet, code);
+      await syncAll(tablet);
+      for (const page of [laptop, tablet]) {
+        const lease = await openCard(page, 'Lease?');
+        await expect(lease.locator('strong', { hasText: 'A lock' })).toBeVisible();
+        await expect(lease).toContainText('that expires');
+        await expectPicture(await openCard(page, 'Raft'), 1);
+      }
+    });
   },
 );
 
 test(
   'the first release with pictures follows bundles that grow, and none of its own is changed',
   olderReleases,
-  async ({ page: laptop, browser }) => {
-    test.skip(lacksHistory(PICTURE_RELEASE), `The history does not have ${PICTURE_RELEASE}.`);
-    const [old, server] = await Promise.all([serve({ root: siteOfCommit(PICTURE_RELEASE) }), startFakeGitHub()]);
-    const phones = await browser.newContext({ baseURL: old.url, serviceWorkers: 'block' });
-    try {
-      const phone = await phones.newPage();
-      const code = codeOf({ access: (await server.newStorage()).access, key: newKey() });
-      const bundles = () =>
-        [...server.repositories.values()].flatMap((files) => [...files].filter(([name]) => name.endsWith('.img')));
-      const send = async (from: Page, to: Page, question: string, seed: number) => {
-        await writeCardWithPicture(from, question, 'This one:', seed);
-        for (const page of [from, to]) {
-          await open(page, 'you/sync/');
-          await syncNow(page);
-          await expect(status(page)).toContainText('Synced');
-          await expect(status(page)).not.toContainText(/damaged|newer version|another key|larger than/);
-        }
-        await expectPicture(await openCard(to, question), seed);
-      };
-      for (const page of [phone, laptop]) await join(page, code);
-      await send(phone, laptop, 'Which term?', 1);
-      const [ofPhone] = bundles();
-      await send(laptop, phone, 'Which log?', 2);
-      await send(laptop, phone, 'Which vote?', 3);
-      expect(bundles()).toHaveLength(2);
-      const before = bundles();
-      await send(phone, laptop, 'Which lease?', 4);
-      expect(bundles()).toEqual([ofPhone, before[1], expect.anything()]);
-      expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
-      expect(server.requests.filter(({ method }) => method === 'DELETE')).toEqual([]);
-    } finally {
-      await Promise.all([phones.close(), server.stop(), old.close()]);
-    }
+  async ({ page: laptop, newDevice, code, github }) => {
+    const phone = await newDevice(PICTURE_RELEASE);
+    const bundles = () =>
+      [...github.repositories.values()].flatMap((files) => [...files].filter(([name]) => name.endsWith('.img')));
+    const send = async (from: Page, to: Page, question: string, seed: number) => {
+      await writeCardWithPicture(from, question, 'This one:', seed);
+      await exchange(from, to);
+      await expectPicture(await openCard(to, question), seed);
+    };
+    for (const page of [phone, laptop]) await join(page, code);
+    await send(phone, laptop, 'Which term?', 1);
+    const [ofPhone] = bundles();
+    await send(laptop, phone, 'Which log?', 2);
+    await send(laptop, phone, 'Which vote?', 3);
+    expect(bundles()).toHaveLength(2);
+    const before = bundles();
+    await send(phone, laptop, 'Which lease?', 4);
+    expect(bundles()).toEqual([ofPhone, before[1], expect.anything()]);
+    expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
+    expect(github.requests.filter(({ method }) => method === 'DELETE')).toEqual([]);
   },
 );
 
@@ -241,34 +215,26 @@ for (const release of [LAST_RELEASE, STEPS_RELEASE])
   test(
     `${release} exchanges pictures and all that its backup holds, and calls nothing damaged`,
     detailsFor(release),
-    async ({ page: laptop, browser }) => {
-      test.skip(lacksHistory(release), `The history does not have ${release}.`);
-      const [old, server] = await Promise.all([serve({ root: siteOfCommit(release) }), startFakeGitHub()]);
-      const phones = await browser.newContext({ baseURL: old.url, serviceWorkers: 'block' });
-      try {
-        const phone = await phones.newPage();
-        const code = codeOf({ access: (await server.newStorage()).access, key: newKey() });
-        await restoreBackup(phone, old.url, sample(`backup-${release}.jsonl`));
-        for (const page of [phone, laptop]) await join(page, code);
-        for (const [seed, [from, to]] of (
-          [
-            [phone, laptop],
-            [laptop, phone],
-          ] as const
-        ).entries()) {
-          await writeCardWithPicture(from, `Which term ${seed}?`, 'This one:', seed);
-          for (const page of [from, to]) {
-            await open(page, 'you/sync/');
-            await syncNow(page);
-            await expect(status(page)).toContainText('Synced');
-            await expect(status(page)).not.toContainText(/damaged|newer version|another key|larger than|cannot use/);
-          }
-          await expectPicture(await openCard(to, `Which term ${seed}?`), seed);
+    async ({ page: laptop, newDevice, code }) => {
+      const phone = await newDevice(release);
+      await restoreBackup(phone, '', sample(`backup-${release}.jsonl`));
+      for (const page of [phone, laptop]) await join(page, code);
+      for (const [seed, [from, to]] of (
+        [
+          [phone, laptop],
+          [laptop, phone],
+        ] as const
+      ).entries()) {
+        await writeCardWithPicture(from, `Which term ${seed}?`, 'This one:', seed);
+        for (const page of [from, to]) {
+          await open(page, 'you/sync/');
+          await syncNow(page);
+          await expect(status(page)).toContainText('Synced');
+          await expect(status(page)).not.toContainText(/damaged|newer version|another key|larger than|cannot use/);
         }
-        expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
-      } finally {
-        await Promise.all([phones.close(), server.stop(), old.close()]);
+        await expectPicture(await openCard(to, `Which term ${seed}?`), seed);
       }
+      expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
     },
   );
 
@@ -276,87 +242,71 @@ for (const release of [LAST_RELEASE, STEPS_RELEASE])
   test(
     `${release} follows a place at the cards, and passes on extra steps, places in a text and a finished first half`,
     detailsFor(release),
-    async ({ page: laptop, browser }) => {
-      test.skip(lacksHistory(release), `The history does not have ${release}.`);
-      const [old, server] = await Promise.all([serve({ root: siteOfCommit(release) }), startFakeGitHub()]);
-      const phones = await browser.newContext({ baseURL: old.url, serviceWorkers: 'block' });
-      try {
-        const phone = await phones.newPage();
-        const lastStored = () => expect.poll(async () => (await stored(laptop)).events.at(-1));
-        const { path, section } = findStep((_, at, { mainSteps, splitFrom }) => at === mainSteps && !splitFrom);
-        await open(laptop, path);
-        await sectionIsOpen(laptop);
-        await goToStep(laptop, section, section.mainSteps - 1);
-        await turnPage(laptop);
-        await lastStored().toMatchObject({ screen: section.cardsScreen });
-        await goToStep(laptop, section, section.mainSteps);
-        await laptop.keyboard.press('ArrowRight');
-        await lastStored().toMatchObject({ choice: 'seen' });
-        const text = deeperSections('5.1').find(({ steps }) => steps[0]?.isGuess)!;
-        await open(laptop, `learn/5.1/${text.id}/`);
-        await sectionIsOpen(laptop);
-        await answerAnyhow(laptop);
-        await turnPage(laptop);
-        await lastStored().toMatchObject({ step: text.steps[1]?.id });
-        const split = sectionsInSteps().find(({ splitFrom = section.id }) => splitFrom !== section.id);
-        if (split) {
-          await open(laptop, `learn/${split.module}/${split.splitFrom}/`);
-          await button(laptop, 'Skip section').tap();
-          const prompt = firstHalfPrompt(split.splitFrom ?? '');
-          await lastStored().toMatchObject({ prompt });
-        }
-        const code = codeOf({ access: (await server.newStorage()).access, key: newKey() });
-        for (const page of [laptop, phone]) await join(page, code);
-        await syncNow(phone);
-        await expect(status(phone)).toContainText('Synced');
-        await expect(status(phone)).not.toContainText(/damaged|newer version/);
-        expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
-
-        await open(phone, path);
-        await expect(phone.getByText(/^From memory · 1 of/)).toBeVisible();
-        await open(phone, `learn/5.1/${text.id}/`);
-        await atStep(phone, 2);
-      } finally {
-        await Promise.all([phones.close(), server.stop(), old.close()]);
+    async ({ page: laptop, newDevice, code }) => {
+      const phone = await newDevice(release);
+      const lastStored = () => expect.poll(async () => (await stored(laptop)).events.at(-1));
+      const { path, section } = findStep((_, at, { mainSteps, splitFrom }) => at === mainSteps && !splitFrom);
+      await open(laptop, path);
+      await sectionIsOpen(laptop);
+      await goToStep(laptop, section, section.mainSteps - 1);
+      await turnPage(laptop);
+      await lastStored().toMatchObject({ screen: section.cardsScreen });
+      await goToStep(laptop, section, section.mainSteps);
+      await laptop.keyboard.press('ArrowRight');
+      await lastStored().toMatchObject({ choice: 'seen' });
+      const text = deeperSections('5.1').find(({ steps }) => steps[0]?.isGuess)!;
+      await open(laptop, `learn/5.1/${text.id}/`);
+      await sectionIsOpen(laptop);
+      await answerAnyhow(laptop);
+      await turnPage(laptop);
+      await lastStored().toMatchObject({ step: text.steps[1]?.id });
+      const split = sectionsInSteps().find(({ splitFrom = section.id }) => splitFrom !== section.id);
+      if (split) {
+        await open(laptop, `learn/${split.module}/${split.splitFrom}/`);
+        await button(laptop, 'Skip section').tap();
+        const prompt = firstHalfPrompt(split.splitFrom ?? '');
+        await lastStored().toMatchObject({ prompt });
       }
+      for (const page of [laptop, phone]) await join(page, code);
+      await syncNow(phone);
+      await expect(status(phone)).toContainText('Synced');
+      await expect(status(phone)).not.toContainText(/damaged|newer version/);
+      expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
+
+      await open(phone, path);
+      await expect(phone.getByText(/^From memory · 1 of/)).toBeVisible();
+      await open(phone, `learn/5.1/${text.id}/`);
+      await atStep(phone, 2);
     },
   );
 
 test(
   'a release without weekly reviews goes on asking daily, and passes the choice on in its backup',
   olderReleases,
-  async ({ page: laptop, browser, site }) => {
-    test.skip(lacksHistory(PICTURE_RELEASE), `The history does not have ${PICTURE_RELEASE}.`);
-    const [old, server] = await Promise.all([serve({ root: siteOfCommit(PICTURE_RELEASE) }), startFakeGitHub()]);
-    const device = (baseURL: string) => browser.newContext({ baseURL, serviceWorkers: 'block' });
-    const [phones, tablets] = [await device(old.url), await device(site.url)];
-    try {
-      await restoreFinished(laptop, site.url);
-      await chooseWeekly(laptop, 'On Mondays');
-      const sunday = studiedMorning.getTime() + 4 * DAY_MS;
-      for (const context of [laptop.context(), phones, tablets]) await context.clock.setFixedTime(sunday);
-      const [phone, tablet] = [await phones.newPage(), await tablets.newPage()];
-      const code = codeOf({ access: (await server.newStorage()).access, key: newKey() });
-      for (const page of [laptop, phone]) await join(page, code);
-      await openReview(phone);
-      await gradeCard(phone, 'Good');
-      for (const page of [phone, laptop]) {
-        await open(page, 'you/sync/');
-        await syncNow(page);
-        await expect(status(page)).toContainText('Synced');
-        await expect(status(page)).not.toContainText(/damaged|newer version/);
-      }
-      expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
+  async ({ page: laptop, newDevice, code, site }) => {
+    const phone = await newDevice(PICTURE_RELEASE);
+    await restoreFinished(laptop, site.url);
+    await chooseWeekly(laptop, 'On Mondays');
+    const sunday = studiedMorning.getTime() + 4 * DAY_MS;
+    const tablet = await newDevice();
+    for (const page of [laptop, phone, tablet]) await page.clock.setFixedTime(sunday);
+    for (const page of [laptop, phone]) await join(page, code);
+    await openReview(phone);
+    await gradeCard(phone, 'Good');
+    for (const page of [phone, laptop]) {
+      await open(page, 'you/sync/');
+      await syncNow(page);
+      await expect(status(page)).toContainText('Synced');
+      await expect(status(page)).not.toContainText(/damaged|newer version/);
+    }
+    expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
 
-      await open(phone, 'you/settings/');
-      const [file] = await Promise.all([phone.waitForEvent('download'), button(phone, 'Save a backup').click()]);
-      await restoreBackup(tablet, site.url, readFileSync(await file.path(), 'utf8'));
-      for (const page of [laptop, tablet]) {
-        await open(page, '');
-        await expect(page.getByText('Your next review is on Monday 23 March')).toBeVisible();
-      }
-    } finally {
-      await Promise.all([phones.close(), tablets.close(), server.stop(), old.close()]);
+    await open(phone, 'you/settings/');
+    const [file] = await Promise.all([phone.waitForEvent('download'), button(phone, 'Save a backup').click()]);
+    await restoreBackup(tablet, site.url, readFileSync(await file.path(), 'utf8'));
+    for (const page of [laptop, tablet]) {
+      await open(page, '');
+      await expect(page.getByText('Your next review is on Monday 23 March')).toBeVisible();
     }
   },
 );

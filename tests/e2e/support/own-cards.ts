@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { pngOf } from '#tests/support/images.ts';
 import { open } from './app-test.ts';
 
-export const button = (page: Page | Locator, name: string) => page.getByRole('button', { name, exact: true });
+export const button = (page: Page | Locator, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 export const side = (page: Page, name: 'Question' | 'Answer') =>
   page.getByRole('textbox', { name: name === 'Answer' ? /^(Answer|Remark)/ : /^Question/ });
 export const pictureFile = (seed: number) => ({

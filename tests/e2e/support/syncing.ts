@@ -48,6 +48,17 @@ export async function syncNow(page: Page): Promise<void> {
   await expect(button).toBeEnabled();
 }
 
+/** Brings the log of one device to another, and checks that neither has a complaint about the other's files. */
+export async function exchange(from: Page, to: Page): Promise<void> {
+  for (const page of [from, to]) {
+    await open(page, 'you/sync/');
+    await syncNow(page);
+    await expect(status(page)).toContainText('Synced');
+    await expect(status(page)).not.toContainText(/damaged|newer version|another key|larger than/);
+  }
+  await expect.poll(async () => (await stored(to)).events).toEqual((await stored(from)).events);
+}
+
 /** Changes the name of the design review that the learner wrote in the three weeks, and waits until it is saved. */
 export async function renameReview(page: Page, text: string): Promise<void> {
   await open(page, 'questions/review/');
