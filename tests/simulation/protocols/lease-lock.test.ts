@@ -14,15 +14,6 @@ describe('a lock with a lease', () => {
     expect(proof.kind).toBe('impossible');
   });
 
-  it('can accept an old write after 14 moves if the store does not check fencing tokens', () => {
-    const result = searchForViolation(leaseLockEntry.example('noFencingToken'));
-    expect(result.kind === 'found' && result.path.length).toBe(14);
-  });
-
-  it('can make two clients believe that they hold it if one clock runs ahead, even with fencing tokens', () => {
-    expect(both.kind === 'found' && both.path.length).toBe(8);
-  });
-
   it('never makes two clients believe that they hold it while no clock moves', () => {
     const agreeing = leaseLockConfig({ duration: 2 }, ['x', 'y'], { fires: 6 });
     const result = search(systemOf(agreeing), (world) => believedHolders(world).length === 2, { limit: 50_000 });

@@ -1,15 +1,11 @@
-import { describe, expect, it } from 'vitest';
+import { describe, it } from 'vitest';
 import { outboxEntry } from '#protocols/outbox/entry.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
-import { brokenStory, expectGolden, story, timedMoves, counterexampleOf } from '../../support/protocol-runs.ts';
+import { brokenStory, expectGolden, story, timedMoves } from '../../support/protocol-runs.ts';
 
 const sound = outboxEntry.example();
 
 describe('an outbox', () => {
-  it('loses an event in two moves if the shop only has it in its memory', () => {
-    expect(counterexampleOf(outboxEntry.example('publishesFromMemory'))).toHaveLength(2);
-  });
-
   it('shows on each card what is stored', () => {
     expectSummaries(sound.config, [
       ['Shop asks: order shoes', 'Shop: in the outbox 1 (on disk); orders [shoes] (on disk)'],

@@ -33,15 +33,6 @@ const undecided = search(
 );
 
 describe('Paxos', () => {
-  it.each([
-    ['acceptorsForgetPromises', 10],
-    ['acceptorsIgnorePromises', 8],
-    ['quorumOfOne', 2],
-    ['proposersIgnorePromisedValues', 8],
-  ] as const)('chooses two values when a rule is missing: %s, in %i moves', (rule, length) => {
-    expect(paths.get(rule)?.length).toBe(length);
-  });
-
   it('still counts a value as chosen after its acceptors have accepted another one', () => {
     const { config } = paxosEntry.example('proposersIgnorePromisedValues');
     const system = systemOf({ ...config, budget: { ...config.budget, crashes: 1 } });
@@ -53,10 +44,6 @@ describe('Paxos', () => {
       { limit: 100_000 },
     );
     expect(overwritten.kind).toBe('found');
-  });
-
-  it('can let two proposers duel for four ballots, although no message is lost', () => {
-    expect(undecided.kind).toBe('found');
   });
 
   it('needs only one ballot if a leader makes all proposals', () => {

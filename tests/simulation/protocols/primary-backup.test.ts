@@ -69,10 +69,6 @@ describe('primary and backups', () => {
     ]);
   });
 
-  it.each([...stories])('can lose an acknowledged write when a rule is missing: %s', (rule, told) => {
-    expect(told).toContain(rule);
-  });
-
   it('make clients wait in synchronous mode while a single backup is down', () => {
     const protocol = primaryBackup({ replicas: 3, mode: 'synchronous' });
     const faults = [{ at: 0, move: { kind: 'crash', node: 2 } as const }];

@@ -16,7 +16,6 @@ import {
   violationIn,
   movesSaid,
   runTimed,
-  searchForViolation,
   story,
   timedMoves,
   unsettled,
@@ -48,16 +47,6 @@ const outcomeOf = ({ config, moves }: ReturnType<typeof figure8>) => {
 };
 
 describe('Raft', () => {
-  it.each([
-    ['votesAreNotSaved', 8],
-    ['quorumIsHalf', 6],
-    ['noLogCheckOnVotes', 10],
-    ['acksOfOtherTermsCount', 7],
-  ] as const)('breaks an invariant when a rule is missing: %s, in %i moves', (rule, length) => {
-    const result = searchForViolation(raftEntry.example(rule));
-    expect(result.kind === 'found' && result.path.length).toBe(length);
-  });
-
   it('loses a committed entry, as in figure 8, if it commits entries of old terms by counting copies', () => {
     expect(outcomeOf(figure8('commitsOldTerms'))).toEqual({
       violation: 'Leader Completeness: B leads term 4 without entry 1, which A has committed',

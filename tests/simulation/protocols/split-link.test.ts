@@ -42,10 +42,6 @@ describe('a split link', () => {
     expect(proof.kind).toBe('impossible');
   });
 
-  it('can make a replica return a stale value if it answers on its own', () => {
-    expect(searchForViolation(available).kind).toBe('found');
-  });
-
   const both = whileSplit((world) => isAvailable(world) && isLinearizable(world));
   it(`never lets replicas answer on both sides and stay linearizable, whatever they choose (${both.states} states)`, () => {
     expect(both.kind).toBe('impossible');

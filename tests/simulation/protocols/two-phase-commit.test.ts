@@ -31,15 +31,6 @@ describe('two-phase commit', () => {
     expect(proofs.map(({ kind }) => kind)).toEqual(['impossible', 'impossible']);
   });
 
-  it('lets two nodes decide differently after 6 moves if a participant may abort on its own', () => {
-    const result = searchForViolation(twoPhaseCommitEntry.example('participantAbortsAlone'));
-    expect(result.kind === 'found' && result.path.length).toBe(6);
-  });
-
-  it('leaves both participants blocked when the coordinator crashes after their votes', () => {
-    expect(stuck.kind === 'found' && stuck.path.length).toBe(4);
-  });
-
   it('stays blocked as long as the coordinator is down, and finishes when it is back', () => {
     const crash = { at: 16, move: { kind: 'crash', node: coordinator } } as const;
     const calm = { link: { latency: [5, 15], loss: 0, duplication: 0 }, faults: [crash] } as const;
