@@ -12,8 +12,9 @@ declare module 'vitest' {
 if (!inject('isPure')) resetModulesWithState();
 const restoreGlobals = rememberGlobals();
 
-// A screen keeps its state in the entry of the history, where the next test would find it and go on from there.
-afterEach(() => {
+afterEach(async () => {
+  if (typeof document !== 'undefined') (await import('@testing-library/preact')).cleanup();
+  // A screen keeps its state in the entry of the history, where the next test would find it and go on from there.
   if (typeof history !== 'undefined') history.replaceState(null, '', '/');
 });
 
@@ -24,11 +25,10 @@ afterAll(async () => {
   vi.unstubAllEnvs();
   // A module that has added a global has to run again for the next file that imports it.
   if (restoreGlobals()) vi.resetModules();
-  if (typeof document !== 'undefined') await clearPage();
+  if (typeof document !== 'undefined') clearPage();
 });
 
-async function clearPage(): Promise<void> {
-  (await import('@testing-library/preact')).cleanup();
+function clearPage(): void {
   localStorage.clear();
   sessionStorage.clear();
   document.head.replaceChildren();

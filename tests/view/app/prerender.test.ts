@@ -18,6 +18,29 @@ test('every path has a page with one h1, no style attribute and no personal data
   }
 });
 
+const personal = /<b>\d|November|role="switch"|type="range"|bytes/;
+
+test.each<[string, string, readonly string[], RegExp | null]>([
+  ['/check/9.1/', 'Check 9.1: Crossing', ['Start'], /Your attempts/],
+  ['/concepts/', 'Concepts', ['href="/concepts/bridge/"'], /\bnew\b|learning/],
+  ['/concepts/crossing/', 'Crossing', ['There is water between.'], /\d cards?\b|next review|North hears nothing/],
+  ['/questions/review/', 'Design review', [], /<textarea/],
+  ['/search/', 'Search', ['type="search"'], null],
+  ['/you/', 'You', ['The course has 1 section.', '/learn/9.1/two-harbours/'], personal],
+  ['/you/settings/', 'Settings', ['Your pace', 'Display and keyboard', 'Backup', 'On this device'], personal],
+])('%s has its title and its text, but nothing that depends on the learner', async (path, name, texts, absent) => {
+  const { html, title } = await render(path, fixtureContent());
+  expect(title).toBe(`${name} · Quorum`);
+  for (const text of texts) expect(html).toContain(text);
+  if (absent) expect(html).not.toMatch(absent);
+});
+
+test('the page of questions has all six of them', async () => {
+  const { html, title } = await render('/questions/', fixtureContent());
+  expect(title).toBe('Your system · Quorum');
+  expect(html.match(/<section[^>]* id="what-if-/g)).toHaveLength(6);
+});
+
 test('a path without a page cannot be rendered', async () => {
   await expect(render('/learn/8.8/', fixtureContent())).rejects.toThrow('/learn/8.8/ has no page: No such page');
 });

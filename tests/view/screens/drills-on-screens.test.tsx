@@ -1,9 +1,8 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { drillOf } from '#drills/drill-of.ts';
 import { drillHead, type Level } from '#assessment/drill-head.ts';
-import type { EventBody } from '#progress/event.ts';
 import { conceptScreen } from '#screens/concepts/concept-screen.tsx';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { drillScreen } from '#screens/practise/drill-screen.tsx';
@@ -19,6 +18,7 @@ import { rightTexts } from '#tests/study/drills/guessers.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { append, grade } from '#tests/support/studying.ts';
 
 const SEED = 4;
 const family = {
@@ -27,7 +27,6 @@ const family = {
   cards: ['reply-is-lost', 'ferry-needs-two', 'water-is-between'],
 } as const;
 let services: FakeServices;
-const append = (body: EventBody) => valueOf(services.progress.append([body], services.clock.now()));
 
 beforeEach(async () => {
   const content = fixtureContent((fixture) => {
@@ -35,9 +34,8 @@ beforeEach(async () => {
     fixture.items = fixture.items.filter(({ kind }) => kind === 'single');
   });
   services = { ...fakeServices(content), newSeed: () => SEED };
-  await append({ kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
 });
-afterEach(cleanup);
 
 const grades = async () =>
   (await valueOf(services.progress.events())).flatMap((event) => ('grade' in event ? [event.grade] : []));
@@ -87,7 +85,8 @@ test('a reload keeps the place in a set, and counts no answer twice', async () =
 });
 
 test('a family of drills goes on at the level where the learner left it', async () => {
-  for (const level of [1, 1, 2, 2]) await append({ kind: 'drillAnswered', family: family.id, level, isRight: true });
+  for (const level of [1, 1, 2, 2])
+    await append(services, { kind: 'drillAnswered', family: family.id, level, isRight: true });
   await renderScreen(drillScreen, { family: family.id }, services);
   expect(await screen.findByText(/^You go on at level 3 of 3/)).toBeTruthy();
   await press('Start');
@@ -99,9 +98,9 @@ test('the next review asks the missed questions themselves, and two about one ca
   const items = (await services.content.check('9.1'))?.items ?? [];
   const card = items[0]?.card ?? '';
   const missed = items.filter((item) => item.card === card).slice(0, 2);
-  await append(cardGraded(await valueOf(previewGrades(services, card, 1)), 'again', 'recall', 0));
+  await append(services, cardGraded(await valueOf(previewGrades(services, card, 1)), 'again', 'recall', 0));
   for (const { id } of missed)
-    await append({ kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
+    await append(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
   services.pass({ days: 1 });
   await renderScreen(reviewScreen, {}, services);
   for (const { prompt } of missed) {
@@ -119,9 +118,9 @@ test('a miss shows the fact that decides the answer, and the next review asks th
   services = { ...fakeServices(fixtureContent((fixture) => void addTwin(fixture))), newSeed: () => SEED };
   const [missed, twin] = ((await services.content.check('9.1'))?.items ?? []).filter((item) => item.twin);
   const { id, card } = missed!;
-  await append({ kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
-  await append(cardGraded(await valueOf(previewGrades(services, card, 1)), 'again', 'recall', 0));
-  await append({ kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
+  await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  await append(services, cardGraded(await valueOf(previewGrades(services, card, 1)), 'again', 'recall', 0));
+  await append(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
   services.pass({ days: 1 });
   await renderScreen(reviewScreen, {}, services);
   await screen.findByRole('heading', { name: twin!.prompt });
@@ -165,8 +164,7 @@ test('Mixed five offers a drill after a miss, and has drills among its questions
 
 /** The learner knew three cards four days ago, and now reviews the first of them. */
 async function reviewUntilDrill() {
-  for (const card of family.cards)
-    await append(cardGraded(await valueOf(previewGrades(services, card, 1)), 'good', 'review', 3000));
+  for (const card of family.cards) await grade(services, card, 'good');
   services.pass({ days: 4 });
   await renderScreen(reviewScreen, {}, services);
   await press('Show answer');
@@ -193,14 +191,13 @@ test('in a review, a drill grades its card as soon as it is answered, and undoin
 });
 
 test('missed drills all return, and their review gets no further one', async () => {
-  for (const card of family.cards)
-    await append(cardGraded(await valueOf(previewGrades(services, card, 1)), 'good', 'review', 3000));
+  for (const card of family.cards) await grade(services, card, 'good');
   services.pass({ days: 4 });
   expect(await loadCardDrills(services, await valueOf(todaysQueue(services)))).toHaveLength(1);
   const [card] = family.cards;
-  await append(cardGraded(await valueOf(previewGrades(services, card, 1)), 'again', 'recall', 0));
+  await append(services, cardGraded(await valueOf(previewGrades(services, card, 1)), 'again', 'recall', 0));
   for (const seed of [1, 2])
-    await append({
+    await append(services, {
       kind: 'questionAnswered',
       item: drillHead(family, 2, seed).id,
       module: '9.1',

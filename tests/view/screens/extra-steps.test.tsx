@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /** What extra steps bring, and where they are offered, outside their lesson. */
-import { act, cleanup, screen, waitFor } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { act, screen, waitFor } from '@testing-library/preact';
+import { beforeEach, expect, test } from 'vitest';
 import type { EventBody } from '#progress/event.ts';
 import { createConceptModel } from '#screens/concepts/concept-model.ts';
 import { learnScreen } from '#screens/learn/learn-screen.tsx';
@@ -31,7 +31,6 @@ beforeEach(() => {
     }),
   );
 });
-afterEach(cleanup);
 
 const append = (...bodies: readonly EventBody[]) =>
   act(async () => void (await valueOf(services.progress.append(bodies, services.clock.now()))));

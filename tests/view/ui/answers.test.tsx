@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/preact';
+import { fireEvent, render, screen, within } from '@testing-library/preact';
 import { useState } from 'preact/hooks';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { CheckboxList } from '#ui/answers/checkbox-list.tsx';
 import { ChoiceBlank, FilledBlank } from '#ui/answers/choice-blank.tsx';
 import { LiveRegion } from '#ui/layout/live-region.tsx';
@@ -9,8 +9,6 @@ import { MatchList } from '#ui/answers/match-list.tsx';
 import { NumberField } from '#ui/controls/number-field.tsx';
 import { OptionList } from '#ui/answers/option-list.tsx';
 import { OrderList } from '#ui/answers/order-list.tsx';
-
-afterEach(cleanup);
 
 const options = [
   { id: 'lost', text: 'It is lost', why: 'Nothing was lost.' },

@@ -2,19 +2,16 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isOwnCardId, keyOfOwnCard } from '#content/own-card-id.ts';
-import type { EventBody } from '#progress/event.ts';
 import { defaultSettings } from '#progress/settings.ts';
 import { isPresent, textsOf } from '#progress/writing.ts';
 import { daysToCatchUp } from '#progress/catching-up.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
-import type { Grade } from '#scheduling/memory.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import { filterCards, noFilter } from '#services/cards/card-filter.ts';
 import { undoImport } from '#services/cards/card-import.ts';
 import { readCardList } from '#services/cards/card-list.ts';
 import { keepsBeingMissed, statusOf } from '#services/cards/card-status.ts';
 import { readFilteredQueue } from '#services/cards/filtered-queue.ts';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { importedDueDays } from '#services/study/own-deck.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';
 import { validateEvent } from '#storage/event-schema.ts';
@@ -25,17 +22,14 @@ import { withManyCards } from '#tests/support/many-cards.ts';
 import { deleteCard, editCard, importCards, incoming } from '#tests/support/own-cards.ts';
 import { packageNow, readBytes } from '#tests/support/read-package.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { append, grade } from '#tests/support/studying.ts';
 
 const content = fixtureContent(withManyCards(30));
 const today = studyDayOf(packageNow);
 const dueIn = (days: number, ivl = 50): TestCard => ({ type: 2, due: today + days - FIRST_DAY, ivl, factor: 2500 });
 const importNotes = async (services: FakeServices, notes: readonly TestNote[], wins?: 'file') =>
   importCards(services, (await valueOf(readBytes(ankiPackage(notes)))).cards, wins);
-const append = (services: FakeServices, ...bodies: EventBody[]) =>
-  valueOf(services.progress.append(bodies, services.clock.now()));
 const queued = async (services: FakeServices) => (await valueOf(todaysQueue(services))).entries.map(({ card }) => card);
-const grade = async (services: FakeServices, card: string, given: Grade = 'good') =>
-  append(services, cardGraded(await valueOf(previewGrades(services, card, 1)), given, 'review', 3000));
 const texts = async (services: FakeServices) =>
   (await valueOf(services.progress.rows('ownCard'))).filter(isPresent).map(textsOf);
 

@@ -10,7 +10,6 @@ import { exportCards } from '#services/cards/card-export.ts';
 import { filterCards, noFilter } from '#services/cards/card-filter.ts';
 import { undoImport } from '#services/cards/card-import.ts';
 import { readCardList } from '#services/cards/card-list.ts';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { newVersion } from '#services/study/new-version.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -19,14 +18,11 @@ import { withManyCards } from '#tests/support/many-cards.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { importCards, incoming, numberedCards } from '#tests/support/own-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { append, grade } from '#tests/support/studying.ts';
 
 const content = fixtureContent(withManyCards(30));
 const read: EventBody = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' };
-const append = (services: FakeServices, bodies: readonly EventBody[]) =>
-  valueOf(services.progress.append(bodies, services.clock.now()));
 const queued = async (services: FakeServices) => (await valueOf(todaysQueue(services))).entries.map(({ card }) => card);
-const grade = async (services: FakeServices, card: string) =>
-  append(services, [cardGraded(await valueOf(previewGrades(services, card, 1)), 'good', 'review', 3000)]);
 const mine = async (services: FakeServices) =>
   filterCards(await valueOf(readCardList(services)), { ...noFilter, from: 'mine' }).flatMap(({ card }) =>
     'text' in card ? [card] : [],
@@ -96,7 +92,7 @@ test('the list of ids and the texts agree after any imports, undos and deletions
         const [first] = await mine(services);
         if (after === 'undo') await valueOf(undoImport(services, plan));
         if (after === 'delete' && first)
-          await append(services, textsWritten('ownCard', [deletionOf(first.writing)], newVersion(services)));
+          await append(services, ...textsWritten('ownCard', [deletionOf(first.writing)], newVersion(services)));
       }
       const { ownCards } = await valueOf(todaysQueue(services));
       expect(ownCards.toSorted()).toEqual((await mine(services)).map(({ id }) => id).toSorted());
@@ -116,7 +112,7 @@ test('if two devices edit a card, both texts are kept and the card stays in the 
     [laptop, 'laptop'],
   ] as const) {
     const edits = (await mine(device)).map(({ writing }) => editOf(writing.key, writing, { answer }));
-    await append(device, textsWritten('ownCard', edits, answer));
+    await append(device, ...textsWritten('ownCard', edits, answer));
   }
   await valueOf(phone.progress.merge(await valueOf(laptop.progress.events())));
   const [card] = await mine(phone);
@@ -134,7 +130,7 @@ test('the course and the own cards share the new cards of a day, also across two
   const services = fakeServices(content);
   await importCards(services, numberedCards(50));
   expect(share(await queued(services))).toEqual({ own: 10, course: 0 });
-  await append(services, [read]);
+  await append(services, read);
   expect(share(await queued(services))).toEqual({ own: 5, course: 5 });
   for (const id of (await queued(services)).filter(isOwnCardId).slice(0, 4)) await grade(services, id);
   expect(share(await queued(services))).toEqual({ own: 1, course: 5 });
@@ -143,7 +139,7 @@ test('the course and the own cards share the new cards of a day, also across two
 test('a card that is written by hand does not wait behind an import, and the queue reads no texts', async () => {
   const services = fakeServices(content);
   await importCards(services, numberedCards(50));
-  await append(services, textsWritten('ownCard', [editOf('hand', undefined, { prompt: 'Q', answer: 'A' })], 'one'));
+  await append(services, ...textsWritten('ownCard', [editOf('hand', undefined, { prompt: 'Q', answer: 'A' })], 'one'));
   const kinds: string[] = [];
   const { row, rows } = services.progress;
   const progress: FakeServices['progress'] = {
@@ -162,11 +158,12 @@ test.each([
 ])('"Ready by" tomorrow for %j hurries only the cards that it applies to', async (module, expected) => {
   const services = fakeServices(content);
   await importCards(services, numberedCards(50));
-  await append(services, [
+  await append(
+    services,
     read,
     { kind: 'settingChanged', name: 'readyBy', value: studyDayOf(services.clock.now()) + 1 },
     { kind: 'settingChanged', name: 'readyByModule', value: module },
-  ]);
+  );
   expect(share(await queued(services))).toEqual(expected);
 });
 

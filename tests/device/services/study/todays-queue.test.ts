@@ -4,20 +4,15 @@ import { expect, test } from 'vitest';
 import { contentFromDisk } from '#build/content-from-disk.ts';
 import type { EventBody } from '#progress/event.ts';
 import { measuredCards } from '#scheduling/concept-memory.ts';
-import type { Grade } from '#scheduling/memory.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { append, grade } from '#tests/support/studying.ts';
 
 const sectionRead: EventBody = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' };
-const append = (services: FakeServices, ...bodies: EventBody[]) =>
-  valueOf(services.progress.append(bodies, services.clock.now()));
-const grade = async (services: FakeServices, card: string, given: Grade = 'good') =>
-  append(services, cardGraded(await valueOf(previewGrades(services, card, 1)), given, 'review', 3000));
 const asked = async (services: FakeServices) => (await valueOf(todaysQueue(services))).entries.map(({ card }) => card);
 const many = (count: number) => fakeServices(fixtureContent(withManyCards(count)));
 

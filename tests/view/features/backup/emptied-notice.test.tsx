@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/preact';
-import { afterEach, expect, test, vi } from 'vitest';
+import { fireEvent, render, screen, waitFor } from '@testing-library/preact';
+import { expect, test, vi } from 'vitest';
 import type { EventBody } from '#progress/event.ts';
 import { EmptiedNotice } from '#features/backup/emptied-notice.tsx';
 import { createBackupService } from '#services/backup/log-backup.ts';
@@ -8,8 +8,6 @@ import { ServicesContext } from '#services/services.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { backupOfOtherDevice } from '#tests/support/other-device.ts';
 import { valueOf } from '#tests/support/stores.ts';
-
-afterEach(cleanup);
 
 /** Shows the notice on a device whose storage was emptied. */
 function show(services = fakeServices()) {

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { arrangeParts } from '#assessment/arrange-parts.ts';
 import { mark } from '#assessment/mark.ts';
 import type { Grid, Item } from '#content/item.ts';
@@ -9,8 +9,6 @@ import { type AnswerDraft, draftOf, emptyDraft } from '#features/item/draft.ts';
 import { samples } from '#tests/study/assessment/sample-items.ts';
 import { rightTexts } from '#tests/study/drills/guessers.ts';
 import { responseTo } from '#tests/support/responses.ts';
-
-afterEach(cleanup);
 
 const grid: Grid = {
   caption: 'Their logs',

@@ -1,14 +1,12 @@
 // @vitest-environment happy-dom
-import { cleanup, render } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { render } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import { arrangeParts } from '#assessment/arrange-parts.ts';
 import type { Item } from '#content/item.ts';
 import { draftOf, emptyDraft } from '#features/item/draft.ts';
 import { drawnKindOf } from '#features/item/kinds.ts';
 import { samples } from '#tests/study/assessment/sample-items.ts';
 import { responseTo } from '#tests/support/responses.ts';
-
-afterEach(cleanup);
 
 /** The text on the screen, either before the answer or after a wrong one. */
 function textOf(item: Item, isAnswered: boolean): string {

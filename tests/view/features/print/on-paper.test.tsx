@@ -1,14 +1,12 @@
 // @vitest-environment happy-dom
-import { act, cleanup, render, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { act, render, screen, waitFor, within } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import { moduleScreen } from '#screens/module/module-screen.tsx';
 import { OnPaper } from '#features/print/on-paper.tsx';
 import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
 import { youScreen } from '#screens/you/you-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { valueOf } from '#tests/support/stores.ts';
-
-afterEach(cleanup);
 
 /** Waits until the code for printing is loaded. */
 const settled = () => act(async () => {});

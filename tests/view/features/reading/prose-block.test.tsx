@@ -1,9 +1,7 @@
 // @vitest-environment happy-dom
-import { cleanup, render } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { render } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import { ProseBlock } from '#features/reading/prose-block.tsx';
-
-afterEach(cleanup);
 
 const crowded = ['Short', 'A dead node is noticed within a second or two', 'A slow node is often taken for a dead one'];
 

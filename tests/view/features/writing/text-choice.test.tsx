@@ -1,13 +1,11 @@
 // @vitest-environment happy-dom
-import { cleanup, render, screen, waitFor } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { render, screen, waitFor } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import { TextChoice } from '#features/writing/text-choice.tsx';
 import { applyEdit } from '#progress/writing-edits.ts';
 import { blankWriting } from '#progress/writing.ts';
 import { ServicesContext } from '#services/services.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
-
-afterEach(cleanup);
 
 test.each([
   ['wording', 'answer', 2499, true],

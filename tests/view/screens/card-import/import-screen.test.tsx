@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, within } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { failed } from '#base/result.ts';
 import { importScreen } from '#screens/card-import/import-screen.tsx';
 import { exportCards } from '#services/cards/card-export.ts';
@@ -14,7 +14,6 @@ import { valueOf } from '#tests/support/stores.ts';
 const content = fixtureContent(withManyCards(3));
 let services: FakeServices;
 beforeEach(() => void (services = fakeServices(content)));
-afterEach(cleanup);
 
 const press = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
 /** The live region repeats a headline that has changed. */

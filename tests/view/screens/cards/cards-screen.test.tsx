@@ -1,15 +1,12 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
-import type { EventBody } from '#progress/event.ts';
 import { answerCram, startCram } from '#scheduling/cram.ts';
-import type { Grade } from '#scheduling/memory.ts';
 import { cardsScreen } from '#screens/cards/cards-screen.tsx';
 import { cramScreen } from '#screens/cards/cram-screen.tsx';
 import { reviewScreen } from '#screens/review/review-screen.tsx';
 import { keepText } from '#services/device/kept-text.ts';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';
 import { deepen } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -17,6 +14,7 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { importCards, incoming, numberedCards } from '#tests/support/own-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { append, grade } from '#tests/support/studying.ts';
 
 const content = fixtureContent(withManyCards(3));
 let services: FakeServices;
@@ -25,11 +23,7 @@ beforeEach(() => {
   sessionStorage.clear();
   localStorage.clear();
 });
-afterEach(cleanup);
 
-const append = (...bodies: EventBody[]) => valueOf(services.progress.append(bodies, services.clock.now()));
-const grade = async (card: string, given: Grade) =>
-  append(cardGraded(await valueOf(previewGrades(services, card, 1)), given, 'review', 3000));
 const open = (path: string) => {
   cleanup();
   history.replaceState(null, '', path);
@@ -59,11 +53,11 @@ test('the list draws only its first cards, and finds the others by their words, 
 });
 
 test('the filters find often missed cards and exactly the cards of today’s review', async () => {
-  await append({ kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
-  await grade('watch-1', 'easy');
+  await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  await grade(services, 'watch-1', 'easy');
   for (const _day of [1, 2]) {
-    await grade('watch-2', 'again');
-    await grade('watch-2', 'again');
+    await grade(services, 'watch-2', 'again');
+    await grade(services, 'watch-2', 'again');
     services.pass({ days: 1 });
   }
   await open('/cards/?show=missed');
@@ -120,11 +114,11 @@ test('a tag is reviewed by itself, with its own share of new cards and with grad
   onTestFinished,
 }) => {
   onTestFinished(() => history.replaceState(null, '', '/'));
-  await append({ kind: 'settingChanged', name: 'newCardsPerDay', value: 2 });
+  await append(services, { kind: 'settingChanged', name: 'newCardsPerDay', value: 2 });
   const deck = (tag: string) => [1, 2, 3].map((n) => incoming({ prompt: `${tag} ${n}?`, answer: 'Yes', tags: [tag] }));
   await importCards(services, [...deck('k8s'), ...deck('japanese::n5')]);
   const usual = (await valueOf(todaysQueue(services))).entries;
-  for (const { card } of usual) await grade(card, 'again');
+  for (const { card } of usual) await grade(services, card, 'again');
   services.pass({ days: 1 });
   await open('/cards/?tag=japanese');
   const link = await screen.findByRole('link', { name: 'Review 2 cards' });
@@ -185,7 +179,7 @@ test('an edited card is marked, and the original can be brought back', async () 
 
 test('many cards are put away, reset or deleted at once, and deleting can be undone at once or later', async () => {
   await importCards(services, numberedCards(2));
-  await grade('watch-1', 'good');
+  await grade(services, 'watch-1', 'good');
   const act = async (name: string) => {
     for (const step of ['Select', 'All', 'Actions', name]) await press(step);
   };
@@ -219,8 +213,8 @@ test('a report from a card has its id and revision filled in', async () => {
 });
 
 test('cramming asks unseen cards too, repeats a miss until it sticks, and writes nothing to the log', async () => {
-  await grade('watch-1', 'easy');
-  await append({ kind: 'cardSuspended', card: 'watch-3' });
+  await grade(services, 'watch-1', 'easy');
+  await append(services, { kind: 'cardSuspended', card: 'watch-3' });
   const before = await valueOf(services.progress.events());
   await open('/cards/cram/?module=9.1');
   const asked: string[] = [];

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import type { Item } from '#content/item.ts';
 import { checkScreen } from '#screens/check/check-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -14,7 +14,6 @@ beforeEach(() => {
   history.replaceState(null, '', '/check/9.1/');
   shortcutsEnabled.value = true;
 });
-afterEach(cleanup);
 
 const onlyKind = (kind: Item['kind']) =>
   fixtureContent((fixture) => void (fixture.items = fixture.items.filter((item) => item.kind === kind)));

@@ -1,22 +1,17 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
+import { fireEvent, screen, waitFor } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import { conceptScreen } from '#screens/concepts/concept-screen.tsx';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { soundRecord } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
-
-afterEach(cleanup);
+import { append, grade } from '#tests/support/studying.ts';
 
 const show = async (services: FakeServices = fakeServices(), concept = 'crossing') => {
   await renderScreen(conceptScreen, { concept }, services);
   return services;
 };
-const append = (services: FakeServices, ...bodies: EventBody[]) =>
-  services.progress.append(bodies, services.clock.now());
 const kinds = async (services: FakeServices) => (await valueOf(services.progress.events())).map(({ kind }) => kind);
 const press = async (name: string) => {
   await waitFor(() => expect(screen.getByRole('button', { name }).getAttribute('aria-disabled')).toBeNull());
@@ -130,7 +125,7 @@ test('after the first grade, the page shows how long the memory lasts and how it
   const services = await show();
   await screen.findByText(/^Your forgetting curve will appear/);
   const card = (await services.content.deck()).cards.find(({ concept }) => concept === 'crossing');
-  await append(services, cardGraded(await valueOf(previewGrades(services, card?.id ?? '', 1)), 'good', 'review', 0));
+  await grade(services, card?.id ?? '', 'good');
   await screen.findByText(/about 100 % today\. Without a review, it would be 81 % in 7 days/);
   expect(screen.getByRole('link', { name: /^Your memory/ }).textContent).toContain('a few hours');
 });
@@ -140,8 +135,7 @@ test('the page says that cards which are still to start shorten the memory, unti
   const cards = (await services.content.deck()).cards.filter(
     ({ concept, isDeeper }) => concept === 'crossing' && !isDeeper,
   );
-  const start = async (id: string) =>
-    append(services, cardGraded(await valueOf(previewGrades(services, id, 1)), 'good', 'review', 0));
+  const start = async (id: string) => grade(services, id, 'good');
   await start(cards[0]!.id);
   await screen.findByText(
     new RegExp(`lasts a few hours. That figure also counts ${cards.length - 1} cards? that you have not started`),

@@ -1,12 +1,11 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
+import { beforeEach, expect, test } from 'vitest';
 import { conceptsScreen } from '#screens/concepts/concepts-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 
 beforeEach(() => void (shortcutsEnabled.value = true));
-afterEach(cleanup);
 
 const show = (services = fakeServices()) => renderScreen(conceptsScreen, {}, services);
 const field = () => screen.getByRole('searchbox', { name: 'Find a concept' });

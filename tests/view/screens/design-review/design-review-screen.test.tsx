@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, expect, test, vi } from 'vitest';
+import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
+import { expect, test, vi } from 'vitest';
 import { failed } from '#base/result.ts';
 import { editOf, textsWritten } from '#progress/writing-edits.ts';
 import { isPresent, textsOf } from '#progress/writing.ts';
@@ -8,11 +8,6 @@ import { designReviewScreen } from '#screens/design-review/design-review-screen.
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
-
-afterEach(() => {
-  cleanup();
-  history.replaceState(null, '', '/');
-});
 
 const show = async (services: FakeServices = fakeServices()) => {
   const { unmount } = await renderScreen(designReviewScreen, {}, services);

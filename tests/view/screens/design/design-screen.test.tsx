@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { fireEvent, screen, waitFor } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import { compiledContent } from '#build/compiled-content.ts';
 import type { DesignPages } from '#content/compiled.ts';
 import { designScreen } from '#screens/design/design-screen.tsx';
@@ -8,11 +8,6 @@ import { designReviewMarkdown } from '#services/design-review/review-markdown.ts
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
-
-afterEach(() => {
-  cleanup();
-  history.replaceState(null, '', '/');
-});
 
 const pages = JSON.parse(
   compiledContent(process.cwd()).files.find(({ name }) => name === 'optional/designs')?.json ?? '',

@@ -1,14 +1,13 @@
 /** The same settings and the same interventions at the same positions always give the same run. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { WhatIf } from '#content/what-if.ts';
 import type { LabModel } from '#screens/lab/lab-model.ts';
 import { nodeMoves, splitting } from '#lab/lab-moves.ts';
 import { createLabRun } from '#lab/lab-run.ts';
 import { firstSettings, type LabSettings } from '#lab/settings.ts';
 import { moves } from '#simulator/moves.ts';
 import { isCut } from '#simulator/world.ts';
-import { modelOf, openedElsewhere, positionOf, progressOf, setUpOf } from './open-lab.ts';
+import { modelOf, openedElsewhere, positionOf, progressOf, setUpOf, whatIf } from './open-lab.ts';
 
 const always = () => true;
 const never = () => false;
@@ -273,38 +272,18 @@ test('if no other run goes wrong the lab says so, but not if the reader has move
 });
 
 test('a link names the question, and a reader who interferes with the answer takes the run over', async () => {
-  const whatIf: WhatIf = {
-    id: 'crash',
-    protocol: 'raft',
-    name: 'Crash one',
-    ask: 'Does it go on?',
-    options: [
-      { id: 'yes', text: 'Yes' },
-      { id: 'no', text: 'No' },
-    ],
-    answer: 'yes',
-    why: 'Two are a majority.',
-    system: { size: 3, rounds: 9 },
-    seed: 2,
-    from: 300,
-    until: 900,
-    faults: [
-      { at: 400, move: 'Crash B' },
-      { at: 500, move: 'Cut the link between A and C' },
-    ],
-    shows: { is: 2, of: 'up' },
-  };
+  const question = { ...whatIf, faults: [...whatIf.faults, { at: 500, move: 'Cut the link between A and C' }] };
   const model = await modelOf(firstSettings);
-  model.ask(whatIf);
+  model.ask(question);
   expect(runOf(model).now()).toBe(300);
   expect(model.isPlaying.value).toBe(false);
   // Without a guess there is no answer, however far the reader lets the cluster run.
   model.play();
   for (let frames = 0; frames < 2000; frames++) model.frame(50, never);
-  expect(model.asked.value).toEqual({ whatIf, guess: null, isAnswered: false });
+  expect(model.asked.value).toEqual({ whatIf: question, guess: null, isAnswered: false });
   model.guess('no', true);
   playToTheEnd(model);
-  expect(model.asked.value).toEqual({ whatIf, guess: 'no', isAnswered: true });
+  expect(model.asked.value).toEqual({ whatIf: question, guess: 'no', isAnswered: true });
   expect(runOf(model).now()).toBe(900);
   expect(model.settingsHere()).toMatchObject({ ask: whatIf.id });
   model.guess('yes', true);

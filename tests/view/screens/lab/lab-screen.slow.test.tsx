@@ -1,13 +1,13 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
-import type { WhatIf } from '#content/what-if.ts';
 import { labScreen } from '#screens/lab/lab-screen.tsx';
 import { settingsIn } from '#screens/lab/settings-link.ts';
 import { firstSettings } from '#lab/settings.ts';
 import { arriveAt } from '#tests/support/arrive-at.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { whatIf } from './open-lab.ts';
 
 afterEach(() => {
   cleanup();
@@ -32,25 +32,6 @@ function ask(name: string): void {
   fireEvent.click(button('What if?'));
   fireEvent.click(button(name));
 }
-
-const whatIf: WhatIf = {
-  id: 'crash-the-leader',
-  protocol: 'raft',
-  name: 'Crash one of three',
-  ask: 'B crashes. Does the cluster still work?',
-  options: [
-    { id: 'yes', text: 'It goes on' },
-    { id: 'no', text: 'It stops' },
-  ],
-  answer: 'yes',
-  why: 'Two of three are a majority.',
-  system: { size: 3, rounds: 9 },
-  seed: 2,
-  from: 300,
-  until: 900,
-  faults: [{ at: 400, move: 'Crash B' }],
-  shows: { is: 2, of: 'up' },
-};
 
 async function open(link = '', question = whatIf) {
   arriveAt(link);

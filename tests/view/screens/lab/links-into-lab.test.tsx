@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /** Figures and puzzles have links that open their run in the lab. */
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { labLink, labLinkOfPuzzle } from '#figures/player/lab-link.ts';
 import { simulate } from '#figures/runs/simulate.ts';
 import { catalog } from '#protocols/catalog.ts';
@@ -9,8 +9,6 @@ import { labScreen } from '#screens/lab/lab-screen.tsx';
 import { settingsIn } from '#screens/lab/settings-link.ts';
 import { arriveAt } from '#tests/support/arrive-at.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
-
-afterEach(cleanup);
 
 async function open(link: string) {
   arriveAt(link);

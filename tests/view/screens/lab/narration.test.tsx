@@ -1,12 +1,10 @@
 // @vitest-environment happy-dom
-import { act, cleanup, render, screen } from '@testing-library/preact';
+import { act, render, screen } from '@testing-library/preact';
 import { createRef } from 'preact';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { Narration, narrationOf } from '#screens/lab/narration.tsx';
 import { LiveRegion } from '#ui/layout/live-region.tsx';
 import { modelOf, progressOf } from './open-lab.ts';
-
-afterEach(cleanup);
 
 test('a broken rule is read out with its event, also while the run plays on', async () => {
   const faults = { rounds: 3, loss: 0.1, duplication: 0.1 };

@@ -1,4 +1,5 @@
 /** Opens the lab without a screen, on this device and on another one. */
+import type { WhatIf } from '#content/what-if.ts';
 import { catalog } from '#protocols/catalog.ts';
 import { createLabModel, type LabModel } from '#screens/lab/lab-model.ts';
 import type { RunProgress } from '#screens/lab/lab-state.ts';
@@ -34,3 +35,22 @@ export function progressOf(model: LabModel): RunProgress {
 
 /** Everything that two runs must have in common to be at the same position. */
 export const positionOf = (run: LabRun): string => canonicalJson({ world: run.world(), past: run.past() });
+
+export const whatIf: WhatIf = {
+  id: 'crash-the-leader',
+  protocol: 'raft',
+  name: 'Crash one of three',
+  ask: 'B crashes. Does the cluster still work?',
+  options: [
+    { id: 'yes', text: 'It goes on' },
+    { id: 'no', text: 'It stops' },
+  ],
+  answer: 'yes',
+  why: 'Two of three are a majority.',
+  system: { size: 3, rounds: 9 },
+  seed: 2,
+  from: 300,
+  until: 900,
+  faults: [{ at: 400, move: 'Crash B' }],
+  shows: { is: 2, of: 'up' },
+};

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
-import { act, cleanup, screen, waitFor } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { act, screen, waitFor } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import type { EventBody } from '#progress/event.ts';
 import { learnScreen } from '#screens/learn/learn-screen.tsx';
 import { ContentUnavailable } from '#services/content/content-service.ts';
@@ -8,8 +8,6 @@ import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
-
-afterEach(cleanup);
 
 const append = (services: FakeServices, ...bodies: EventBody[]) =>
   act(async () => void (await valueOf(services.progress.append(bodies, services.clock.now()))));

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /** What the widget of every action has to do, tried on its sample. */
 import { act, cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Reader } from '#authoring/action-for-authors.ts';
 import { actionOf } from '#authoring/actions.ts';
 import { rulesOf } from '#content/actions.ts';
@@ -18,8 +18,6 @@ import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { answerTo } from '#tests/support/step-answers.ts';
 import { valueOf } from '#tests/support/stores.ts';
-
-afterEach(cleanup);
 
 const exits = { onNext: () => {}, onOnePage: () => {}, onBack: undefined, onSkipSection: undefined };
 const inGroup = async (name: string) => within(await screen.findByRole('group', { name }));

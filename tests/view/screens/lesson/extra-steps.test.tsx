@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, render, screen, waitFor } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { PrintedSection } from '#features/print/printed-reading.tsx';
 import type { Fixture } from '#tests/authoring/fixture.ts';
 import { withSummary } from '#tests/authoring/steps-fixture.ts';
@@ -30,7 +30,6 @@ let services: FakeServices;
 beforeEach(() => {
   services = fakeServices(content);
 });
-afterEach(cleanup);
 
 const atExtra = (number: number) => screen.findByRole('img', { name: `Extra step ${number} of 4` });
 

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import type { ModelsBlock } from '#content/models.ts';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { gradeOf } from '#screens/lesson/lesson-answers.ts';
@@ -20,7 +20,6 @@ beforeEach(() => {
   shortcutsEnabled.value = true;
   history.replaceState(null, '', address);
 });
-afterEach(cleanup);
 
 const show = () => renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, services);
 const reopen = async (hash = '') => {

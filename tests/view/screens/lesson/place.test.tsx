@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /** An answer, Show answer and Next save the place, and nothing else does. */
 import { cleanup, screen } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { createLessonModel } from '#screens/lesson/lesson-model.ts';
 import { savedPlace } from '#screens/lesson/lesson-places.ts';
 import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
@@ -21,7 +21,6 @@ let services: FakeServices;
 beforeEach(() => {
   services = fakeServices(content);
 });
-afterEach(cleanup);
 
 const hasLog = (...entries: readonly string[]) => expect.poll(() => logOf(services)).toEqual(entries);
 

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import type { RecordedRun } from '#content/record.ts';
 import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
 import { ContentUnavailable } from '#services/content/content-service.ts';
@@ -10,7 +10,6 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
 
 beforeEach(() => history.replaceState(null, '', '/learn/9.1/two-harbours/#long-way'));
-afterEach(cleanup);
 
 const prompt = 'Does the old leader take the write?';
 const ask = {

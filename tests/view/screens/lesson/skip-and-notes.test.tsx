@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { notesIn } from '#features/notes/note.ts';
 import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
 import { searchScreen } from '#screens/search/search-screen.tsx';
@@ -12,7 +12,6 @@ let services: FakeServices;
 beforeEach(() => {
   services = fakeServices();
 });
-afterEach(cleanup);
 
 async function read(hash = '') {
   cleanup();

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
-import { cleanup, screen } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { screen } from '@testing-library/preact';
+import { beforeEach, expect, test } from 'vitest';
 import type { Note } from '#features/notes/note.ts';
 import { loadParagraph } from '#features/reading/load-paragraph.ts';
 import { moduleState } from '#progress/module-state.ts';
@@ -26,7 +26,6 @@ let services: FakeServices;
 beforeEach(() => {
   services = fakeServices(content);
 });
-afterEach(cleanup);
 
 const sectionsRead = async () =>
   moduleState(module.summary, await valueOf(services.progress.rows('section')), [], new Set()).done;

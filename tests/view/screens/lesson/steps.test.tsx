@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { notesIn } from '#features/notes/note.ts';
 import { PrintedSection } from '#features/print/printed-reading.tsx';
 import { loadParagraph } from '#features/reading/load-paragraph.ts';
@@ -24,7 +24,6 @@ beforeEach(() => {
   services = fakeServices(content);
   shortcutsEnabled.value = true;
 });
-afterEach(cleanup);
 
 /** Waits until the log has been read, which is when the step or the page takes the focus. */
 async function open(hash = '', to: FakeServices = services): Promise<void> {

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { signal } from '@preact/signals';
 import { cleanup, render, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { PrintedSection } from '#features/print/printed-reading.tsx';
 import { checkScreen } from '#screens/check/check-screen.tsx';
 import { createLessonModel } from '#screens/lesson/lesson-model.ts';
@@ -35,7 +35,6 @@ let services: FakeServices;
 beforeEach(() => {
   services = fakeServices(content);
 });
-afterEach(cleanup);
 
 const events = () => valueOf(services.progress.events());
 const logged = async () =>

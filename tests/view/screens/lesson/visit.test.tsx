@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { createLessonModel } from '#screens/lesson/lesson-model.ts';
 import { deepen } from '#tests/authoring/fixture.ts';
 import { withSummary } from '#tests/authoring/steps-fixture.ts';
@@ -15,7 +15,6 @@ let services: FakeServices;
 beforeEach(() => {
   services = fakeServices(content);
 });
-afterEach(cleanup);
 
 /** Opens the section anew without a screen. */
 async function opened(from = content) {

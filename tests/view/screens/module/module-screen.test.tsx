@@ -1,13 +1,11 @@
 // @vitest-environment happy-dom
-import { act, cleanup, screen } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { act, screen } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import type { EventBody } from '#progress/event.ts';
 import { moduleScreen } from '#screens/module/module-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
-
-afterEach(cleanup);
 
 const show = async (services: FakeServices = fakeServices()) => {
   await renderScreen(moduleScreen, { module: '9.1' }, services);

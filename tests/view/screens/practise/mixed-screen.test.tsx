@@ -1,14 +1,12 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { mixedScreen } from '#screens/practise/mixed-screen.tsx';
 import { ContentUnavailable } from '#services/content/content-service.ts';
 import { deepen } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
-
-afterEach(cleanup);
 
 /** The learner has read these sections of the fixture. */
 async function whoHasRead(...sections: readonly string[]): Promise<FakeServices> {

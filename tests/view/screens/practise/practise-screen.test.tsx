@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
-import { act, cleanup, screen } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { act, screen } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import { checksScreen } from '#screens/practise/checks-screen.tsx';
 import { practiseScreen } from '#screens/practise/practise-screen.tsx';
 import { ContentUnavailable } from '#services/content/content-service.ts';
@@ -9,8 +9,6 @@ import { soundFamily } from '#tests/authoring/fixture.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { contentWithPuzzle } from '#tests/support/fixture-puzzle.ts';
 import { valueOf } from '#tests/support/stores.ts';
-
-afterEach(cleanup);
 
 const addresses = () => screen.getAllByRole('link').map((link) => link.getAttribute('href'));
 

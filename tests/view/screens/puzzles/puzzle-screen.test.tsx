@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import type { Repair } from '#content/puzzle.ts';
 import { loadGame } from '#puzzles/load-game.ts';
@@ -24,7 +24,6 @@ beforeEach(() => {
   Element.prototype.scrollIntoView = () => {};
   openWith(fixturePuzzle);
 });
-afterEach(cleanup);
 
 const show = () => renderScreen(puzzleScreen, { puzzle: 'silent-shop' }, services);
 const button = (name: string | RegExp) => screen.getByRole('button', { name });

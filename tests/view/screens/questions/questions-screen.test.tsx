@@ -1,11 +1,9 @@
 // @vitest-environment happy-dom
 import { cleanup, screen, within } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { questionsScreen } from '#screens/questions/questions-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-
-afterEach(cleanup);
 
 const show = (content = fixtureContent()) => renderScreen(questionsScreen, {}, fakeServices(content));
 const card = () => screen.getByRole('region', { name: 'what-if-fog?' });

@@ -1,12 +1,10 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, screen } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { fireEvent, screen } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import { recordsScreen } from '#screens/recorded-runs/records-screen.tsx';
 import { soundRecord, soundRecordOfMessages } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-
-afterEach(cleanup);
 
 const content = fixtureContent(({ records, concepts }) => {
   records.push(

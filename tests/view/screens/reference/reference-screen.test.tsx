@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, within } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { conceptScreen } from '#screens/concepts/concept-screen.tsx';
 import { labScreen } from '#screens/lab/lab-screen.tsx';
 import { referenceScreen } from '#screens/reference/reference-screen.tsx';
@@ -10,7 +10,6 @@ import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
 beforeEach(() => arriveAt(''));
-afterEach(cleanup);
 
 const content = fixtureContent(({ referencePages }) => {
   const other = { protocol: 'version-vectors', name: 'Version vectors', concepts: ['bridge'] };

@@ -1,31 +1,25 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
-import type { Grade } from '#scheduling/memory.ts';
+import { beforeEach, expect, test } from 'vitest';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { hourWords, keptReminderHour } from '#features/reminder/reminder-hour.ts';
 import { reviewScreen } from '#screens/review/review-screen.tsx';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import type { Fixture } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { append, grade } from '#tests/support/studying.ts';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 
 let services: FakeServices;
 beforeEach(() => {
   shortcutsEnabled.value = true;
 });
-afterEach(cleanup);
 
-const append = (...bodies: EventBody[]) => valueOf(services.progress.append(bodies, services.clock.now()));
-const grade = async (card: string, given: Grade) =>
-  append(cardGraded(await valueOf(previewGrades(services, card, 1)), given, 'review', 3000));
 const begin = async (change: (fixture: Fixture) => void = withManyCards(5)) => {
   services = fakeServices(fixtureContent(change));
-  await append({ kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
 };
 const show = () => renderScreen(reviewScreen, {}, services);
 const press = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
@@ -202,7 +196,7 @@ test('a learner who has not read any section is told that nothing is due', async
 
 test('a learner who comes back after today’s review is told that it is done', async () => {
   await begin(withManyCards(1));
-  await grade('watch-1', 'again');
+  await grade(services, 'watch-1', 'again');
   await show();
   expect(await screen.findByRole('heading', { name: 'Done for today' })).toBeTruthy();
   expect(screen.getByText('Your next review is tomorrow.')).toBeTruthy();
@@ -210,7 +204,7 @@ test('a learner who comes back after today’s review is told that it is done', 
 
 test('after the review, the learner can cram the cards that are not due yet', async () => {
   await begin(withManyCards(1));
-  await grade('watch-1', 'easy');
+  await grade(services, 'watch-1', 'easy');
   await show();
   const link = await screen.findByRole('link', { name: /Practise ahead/ });
   expect(link.getAttribute('href')).toBe('/cards/cram/?show=started');
@@ -257,7 +251,7 @@ test('a notice says that a card was put off or put away, and its Undo button bri
 
 test('at the first card there is nothing to undo, even if the learner has just answered one in a lesson', async () => {
   await begin();
-  await grade('watch-1', 'good');
+  await grade(services, 'watch-1', 'good');
   await show();
   await card();
   press('Undo');
@@ -295,7 +289,7 @@ test('a card with a new major revision starts again, and the page says why', asy
       each.id === 'watch-2' ? { ...each, rev: '2.0', revReason: 'The watch was longer.' } : each,
     );
   });
-  await grade('watch-2', 'easy');
+  await grade(services, 'watch-2', 'easy');
   await show();
   expect(await question()).toBe('watch-1');
   expect(screen.queryByText(/starts over/)).toBeNull();

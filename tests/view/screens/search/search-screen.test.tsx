@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import type { SearchEntry } from '#content/compiled.ts';
 import { searchScreen } from '#screens/search/search-screen.tsx';
 import { ContentUnavailable, type ContentService } from '#services/content/content-service.ts';
@@ -9,7 +9,6 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 
 const at = (url: string) => history.replaceState(null, '', url);
 beforeEach(() => at('/search/'));
-afterEach(cleanup);
 
 const show = (content: ContentService = fixtureContent()) => renderScreen(searchScreen, {}, fakeServices(content));
 const field = () => screen.getByRole<HTMLInputElement>('searchbox');

@@ -1,13 +1,11 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { settingsScreen } from '#screens/settings/settings-screen.tsx';
 import { readSettings } from '#services/study/settings.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
-
-afterEach(cleanup);
 
 /** Opens the settings on 22 November 2026, with 200 new cards. */
 async function open(services = fakeServices(fixtureContent(withManyCards(200)))) {

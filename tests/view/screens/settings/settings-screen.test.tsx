@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, test, onTestFinished, vi } from 'vitest';
 import type { EventBody, ProgressEvent } from '#progress/event.ts';
 import { settingsScreen } from '#screens/settings/settings-screen.tsx';
 import { defaultSettings } from '#progress/settings.ts';
@@ -16,7 +16,6 @@ beforeEach(() => {
   services = fakeServices();
   shortcutsEnabled.value = true;
 });
-afterEach(cleanup);
 
 const open = async (changes: Partial<Services> = {}) => {
   await renderScreen(settingsScreen, {}, { ...services, ...changes });

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /** The dialogs that make a device forget its code. */
-import { cleanup, fireEvent, screen, within } from '@testing-library/preact';
-import { afterEach, expect, test, vi } from 'vitest';
+import { fireEvent, screen, within } from '@testing-library/preact';
+import { expect, test, vi } from 'vitest';
 import { failed } from '#base/result.ts';
 import { settingsScreen } from '#screens/settings/settings-screen.tsx';
 import { syncScreen } from '#screens/sync/sync-screen.tsx';
@@ -13,7 +13,6 @@ import { memoryRemote } from '#tests/support/sync/memory-remote.ts';
 import { keyOf } from '#tests/support/sync/syncing-device.ts';
 
 vi.stubGlobal('isSecureContext', true);
-afterEach(cleanup);
 
 const access = { kind: 'github', api: 'https://api.github.com', repository: 'you/progress', token: 'good' } as const;
 const pairing = { key: keyOf(1), access };

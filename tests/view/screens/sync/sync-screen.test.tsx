@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
-import { afterEach, expect, test, vi } from 'vitest';
+import { fireEvent, screen, waitFor } from '@testing-library/preact';
+import { expect, test, vi } from 'vitest';
 import { failed } from '#base/result.ts';
 import { imageMarkdown } from '#content/card-images.ts';
 import { DAY_MS } from '#scheduling/study-day.ts';
@@ -18,7 +18,6 @@ import { memoryRemote } from '#tests/support/sync/memory-remote.ts';
 import { keyOf } from '#tests/support/sync/syncing-device.ts';
 
 vi.stubGlobal('isSecureContext', true);
-afterEach(cleanup);
 
 const access = { kind: 'github', api: 'https://api.github.com', repository: 'you/progress', token: 'good' } as const;
 const pairing: Pairing = { key: keyOf(1), access };

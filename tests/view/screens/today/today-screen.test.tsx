@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { assert } from '#base/assert.ts';
 import type { EventBody } from '#progress/event.ts';
 import { outageFinished } from '#progress/outages.ts';
@@ -21,7 +21,6 @@ beforeEach(() => {
   services = fakeServices();
   localStorage.clear();
 });
-afterEach(cleanup);
 
 const show = (shown: Services = services) => renderScreen(todayScreen, {}, shown);
 const append = (...bodies: EventBody[]) =>

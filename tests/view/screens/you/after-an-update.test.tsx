@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { fireEvent, render, screen, waitFor } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import { EarlierWording } from '#features/cards/earlier-wording.tsx';
 import type { EventBody, LogEvent } from '#progress/event.ts';
 import { editOf, textsWritten } from '#progress/writing-edits.ts';
@@ -10,8 +10,6 @@ import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { cardRow, eventAfter, gradeOf } from '#tests/support/histories.ts';
 import { valueOf } from '#tests/support/stores.ts';
-
-afterEach(cleanup);
 
 const at = Date.UTC(2026, 2, 1, 12);
 const reworded = (card: string): EventBody => ({ kind: 'cardReworded', card, prompt: 'My question?', answer: 'Mine.' });

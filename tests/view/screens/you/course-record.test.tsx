@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
-import { cleanup, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { screen, waitFor, within } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import { routes } from '#app/routes.ts';
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import type { EventBody } from '#progress/event.ts';
@@ -9,18 +9,14 @@ import type { CheckRow, SectionRow } from '#progress/rows.ts';
 import { courseRecordScreen } from '#screens/you/course-record-screen.tsx';
 import { readingWords } from '#screens/you/you-words.ts';
 import { unreadSections } from '#screens/you/unread-sections.ts';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { deepen, issuesAfter, paths, type Fixture } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
-
-afterEach(cleanup);
+import { append, grade } from '#tests/support/studying.ts';
 
 const pass: EventBody = { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 9, of: 10, passed: true };
 const read = (section: string): EventBody => ({ kind: 'sectionRead', section, module: '9.1' });
-const append = (services: FakeServices, ...events: EventBody[]) =>
-  valueOf(services.progress.append(events, services.clock.now()));
 
 async function showAfter(events: EventBody[], change: (fixture: Fixture) => void = deepen): Promise<FakeServices> {
   const services = fakeServices(fixtureContent(change));
@@ -51,7 +47,7 @@ test('the concepts are shown as they stand now, and whoever has read everything 
   const services = await showAfter([read('two-harbours'), read('in-the-fog'), pass]);
   expect(await linksUnder('Keep it fresh')).toEqual(['/practise/']);
   expect(screen.getByText('You have read the whole core and passed every check.')).toBeTruthy();
-  await append(services, cardGraded(await valueOf(previewGrades(services, 'ferry-needs-two', 1)), 'easy', 'review', 0));
+  await grade(services, 'ferry-needs-two', 'easy');
   expect(await screen.findByRole('link', { name: /^Crossing \d+ days?$/ })).toBeTruthy();
 });
 

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, render, screen, within } from '@testing-library/preact';
 import * as fc from 'fast-check';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { majorOf } from '#content/revision.ts';
 import type { EventBody } from '#progress/event.ts';
 import { moduleState } from '#progress/module-state.ts';
@@ -14,16 +14,13 @@ import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { root } from '#tests/support/built-site.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { valueOf } from '#tests/support/stores.ts';
+import { append } from '#tests/support/studying.ts';
 import { readCourse } from '#tools/screenshots/studied-weeks.ts';
-
-afterEach(cleanup);
 
 const { content } = await readCourse(root);
 const [track, deck] = await Promise.all([content.track(), content.deck()]);
 const { modules } = track;
 const places = modules.flatMap(({ id, sections }) => sections.map((section) => ({ module: id, section: section.id })));
-const append = (services: FakeServices, ...bodies: EventBody[]) =>
-  valueOf(services.progress.append(bodies, services.clock.now()));
 const passOf = (module: string): EventBody => ({
   ...{ kind: 'checkFinished', attempt: module, module },
   ...{ right: 9, of: 10, passed: true },

@@ -1,33 +1,29 @@
 // @vitest-environment happy-dom
-import { cleanup, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { screen, waitFor, within } from '@testing-library/preact';
+import { beforeEach, expect, test } from 'vitest';
 import { ownCardsIn } from '#services/study/own-deck.ts';
 import type { EventBody } from '#progress/event.ts';
-import type { Grade } from '#scheduling/memory.ts';
 import { youScreen } from '#screens/you/you-screen.tsx';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { importCards, numberedCards } from '#tests/support/own-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { append, grade } from '#tests/support/studying.ts';
 
 let services: FakeServices;
 beforeEach(() => {
   services = fakeServices();
 });
-afterEach(cleanup);
 
 const open = async () => {
   await renderScreen(youScreen, {}, services);
   await screen.findByRole('link', { name: /^Course record/ });
 };
-const append = (...bodies: EventBody[]) => valueOf(services.progress.append(bodies, services.clock.now()));
 const part = (name: string) => within(screen.getByRole('heading', { name }).closest('details, section') as HTMLElement);
 const linkIn = (name: string) => within(screen.getByRole('list', { name })).getByRole('link');
 const lead = () => screen.getAllByRole('heading', { level: 2 })[0]?.parentElement?.textContent;
 
-const grade = async (card: string, given: Grade = 'good') =>
-  append(cardGraded(await valueOf(previewGrades(services, card, 1)), given, 'review', 4000));
 const place = { section: 'two-harbours', module: '9.1' };
 const read: EventBody = { kind: 'sectionRead', ...place };
 const skipped: EventBody = { kind: 'sectionMarked', ...place, isKnown: true };
@@ -38,7 +34,7 @@ const finished = (right: number): EventBody => ({
 
 async function answerWrongly(card: string, confidence: 'sure' | 'think') {
   const outcome = cardGraded(await valueOf(previewGrades(services, card, 1)), 'again', 'review', 0);
-  await append({
+  await append(services, {
     ...{ kind: 'checkAnswered', attempt: 'a1', module: '9.1', item: card, objective: 'cross-in-fog' },
     ...{ response: { kind: 'single', chosen: 'ahead' }, isRight: false, score: 0, confidence, card, major: 1, outcome },
   });
@@ -58,7 +54,7 @@ test.each([
   ['skipped', [skipped], 'Next: the check 1 skipped'],
   ['read before a failed check', [read, finished(6)], 'Next: the check Check: best so far, 6 of 10'],
 ])('a section that was %s counts, colours its concept and leads on to the check', async (_how, events, note) => {
-  await append(...events);
+  await append(services, ...events);
   await open();
   expect(lead()).toBe('You have done 1 of 1 section.1 check remains.');
   expect(
@@ -71,22 +67,22 @@ test.each([
 });
 
 test('once the course is passed, it folds into one row, and the memory leads', async () => {
-  await append(finished(9));
+  await append(services, finished(9));
   await open();
   expect(screen.queryByRole('list', { name: 'Modules' })).toBeNull();
   expect(screen.getByRole('link', { name: /^Course record\sfinished$/ }).getAttribute('href')).toBe('/you/record/');
   expect(lead()).toMatch(/^You have passed every check\./);
   for (const days of [0, 10]) {
     services.pass({ days });
-    for (const { id } of (await services.content.deck()).cards) await grade(id, 'easy');
+    for (const { id } of (await services.content.deck()).cards) await grade(services, id, 'easy');
   }
   await waitFor(() => expect(lead()).toMatch(/^You would remember every key concept for months\./));
   expect(linkIn('The key concepts').textContent).toMatch(/^Crossing \d months$/);
 });
 
 test('after a long break, the headline agrees with the map', async () => {
-  await append(finished(9));
-  await grade('ferry-needs-two', 'easy');
+  await append(services, finished(9));
+  await grade(services, 'ferry-needs-two', 'easy');
   services.pass({ days: 60 });
   await open();
   expect(lead()).toMatch(/^Much of what you have learned is fading/);
@@ -94,17 +90,17 @@ test('after a long break, the headline agrees with the map', async () => {
 });
 
 test('a card that is missed on a second day is worth another look, until a day on which it is recalled', async () => {
-  await grade('ferry-needs-two', 'again');
+  await grade(services, 'ferry-needs-two', 'again');
   await open();
   expect(screen.queryByText('Worth another look')).toBeNull();
   services.pass({ days: 1 });
-  await grade('ferry-needs-two', 'again');
-  await grade('ferry-needs-two', 'good');
+  await grade(services, 'ferry-needs-two', 'again');
+  await grade(services, 'ferry-needs-two', 'good');
   const look = await screen.findByRole('link', { name: /You missed it on 2 days\.$/ });
   const card = (await services.content.deck()).cards.find(({ id }) => id === 'ferry-needs-two');
   expect(look.getAttribute('href')).toBe(`/learn/9.1/${card?.paragraph.replace('#', '/#')}`);
   services.pass({ days: 1 });
-  await grade('ferry-needs-two');
+  await grade(services, 'ferry-needs-two');
   await waitFor(() => expect(screen.queryByText('Worth another look')).toBeNull());
 });
 
@@ -114,9 +110,9 @@ test('an answer that was wrong while sure is named at once, stays after another 
   await open();
   expect(part('Worth another look').getByRole('link').textContent).toMatch(/You were sure, and wrong\.$/);
   services.pass({ days: 1 });
-  await grade('ferry-needs-two', 'again');
+  await grade(services, 'ferry-needs-two', 'again');
   await screen.findByText('You missed it on 2 days.');
-  await append({ kind: 'cardSuspended', card: 'ferry-needs-two' });
+  await append(services, { kind: 'cardSuspended', card: 'ferry-needs-two' });
   await waitFor(() => expect(screen.queryByText('Worth another look')).toBeNull());
 });
 
@@ -129,7 +125,7 @@ test('at most three ideas are named, each step once, the sure ones first, and a 
   services = fakeServices({ ...content, deck: async () => ({ ...deck, cards }) });
   for (const days of [0, 1]) {
     services.pass({ days });
-    for (const { id } of cards.slice(0, -1)) await grade(id, 'again');
+    for (const { id } of cards.slice(0, -1)) await grade(services, id, 'again');
   }
   await answerWrongly('d1', 'sure');
   await open();
@@ -147,43 +143,43 @@ test('at most three ideas are named, each step once, the sure ones first, and a 
 test('a learner with only their own cards sees how many are begun and remembered', async () => {
   await importCards(services, numberedCards(4));
   const [card = ''] = ownCardsIn(await valueOf(services.progress.row('ownDeck', 'all')));
-  await grade(card);
+  await grade(services, card);
   services.pass({ days: 3 });
-  await grade(card);
+  await grade(services, card);
   await open();
   expect(lead()).toMatch(/^You have begun 1 of your 4 cards\.You now remember 1 card for longer than a week\./);
   expect(screen.queryByRole('list', { name: /^(Modules|The key concepts)$/ })).toBeNull();
 });
 
 test('the reviews say when a card returns, unless it was put away', async () => {
-  await grade('ferry-needs-two');
+  await grade(services, 'ferry-needs-two');
   await open();
   part('Your reviews').getByText(/^1 (tomorrow|in \d days)$/);
-  await append({ kind: 'cardSuspended', card: 'ferry-needs-two' });
+  await append(services, { kind: 'cardSuspended', card: 'ferry-needs-two' });
   await waitFor(() => expect(screen.queryByText('Your reviews')).toBeNull());
 });
 
 test('the new cards of today count as cards of today', async () => {
-  await append(read);
+  await append(services, read);
   await open();
   expect(part('Your reviews').getByText('3 today')).toBeTruthy();
 });
 
 test('from the second day on, the learner sees how much longer cards are remembered', async () => {
-  await grade('ferry-needs-two');
-  await grade('reply-is-lost');
+  await grade(services, 'ferry-needs-two');
+  await grade(services, 'reply-is-lost');
   services.pass({ days: 1 });
-  await grade('ferry-needs-two');
+  await grade(services, 'ferry-needs-two');
   await open();
   expect(screen.getByText('You now remember 1 card for longer than a week. Yesterday, there were none.')).toBeTruthy();
   expect(linkIn('The key concepts').textContent).toBe('Crossing 2 days');
 });
 
 test('after some weeks, a line shows how the remembered cards have grown', async () => {
-  await grade('ferry-needs-two');
+  await grade(services, 'ferry-needs-two');
   for (const card of ['ferry-needs-two', 'reply-is-lost', 'reply-is-lost']) {
     services.pass({ days: 7 });
-    await grade(card);
+    await grade(services, card);
   }
   await open();
   const line = screen.getByRole('img', { name: 'From 0 on 22 November to 2 today' });

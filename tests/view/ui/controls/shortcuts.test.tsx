@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { fireEvent, render, screen, waitFor } from '@testing-library/preact';
+import { beforeEach, expect, test } from 'vitest';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 
@@ -9,7 +9,6 @@ beforeEach(() => {
   pressed.length = 0;
   shortcutsEnabled.value = true;
 });
-afterEach(cleanup);
 
 function Keys({ prefix = '' }: { readonly prefix?: string }) {
   const press = (name: string) => () => void pressed.push(prefix + name);

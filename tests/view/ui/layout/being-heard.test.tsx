@@ -1,13 +1,11 @@
 // @vitest-environment happy-dom
-import { act, cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
+import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
 import type { ComponentChildren } from 'preact';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { moveFocus, useFocus } from '#ui/layout/focus.ts';
 import { announce, LiveRegion } from '#ui/layout/live-region.tsx';
-
-afterEach(cleanup);
 
 const page = (content: ComponentChildren) => (
   <>

@@ -1,10 +1,8 @@
 // @vitest-environment happy-dom
-import { cleanup, render, screen } from '@testing-library/preact';
+import { render, screen } from '@testing-library/preact';
 import type { ComponentType } from 'preact';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { Deferred } from '#ui/layout/deferred.tsx';
-
-afterEach(cleanup);
 
 interface Words {
   readonly words: string;

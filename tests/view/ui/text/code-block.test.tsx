@@ -1,9 +1,7 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { fireEvent, render, screen } from '@testing-library/preact';
+import { describe, expect, test, vi } from 'vitest';
 import { CodeBlock, commentIn } from '#ui/text/code-block.tsx';
-
-afterEach(cleanup);
 
 describe('a comment', () => {
   test.each([

@@ -1,13 +1,11 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { MarkupNode } from '#content/markup.ts';
 import { hiddenBlank, Markup } from '#ui/text/markup.tsx';
 import { MarkupContext, type MarkupReferences } from '#ui/text/markup-context.ts';
 import { SourceList } from '#ui/text/source-list.tsx';
 import { Term } from '#ui/text/term.tsx';
-
-afterEach(cleanup);
 
 const references: MarkupReferences = {
   concept: (id, words) =>

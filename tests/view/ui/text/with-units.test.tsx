@@ -1,10 +1,8 @@
 // @vitest-environment happy-dom
-import { cleanup, render } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { render } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import { Prose } from '#figures/prose.tsx';
 import { CellGrid } from '#ui/answers/cell-grid.tsx';
-
-afterEach(cleanup);
 
 const unbroken = (container: Element) => [...container.querySelectorAll('.unbroken')].map((each) => each.textContent);
 

@@ -1,11 +1,9 @@
 // @vitest-environment happy-dom
-import { cleanup, render, screen } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { render, screen } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import { emptyDraft } from '#features/item/draft.ts';
 import { drawnNumeric } from '#features/item/kinds/numeric.tsx';
 import { samples } from '#tests/study/assessment/sample-items.ts';
-
-afterEach(cleanup);
 
 const item = {
   ...samples.numeric,
