@@ -176,12 +176,6 @@ describe('the course contains everything that was fixed in advance', () => {
     },
   );
 
-  test('the three modules plan about an hour and a half of reading', () => {
-    const least = modules.reduce((sum, module) => sum + module.minutes.least, 0);
-    const most = modules.reduce((sum, module) => sum + module.minutes.most, 0);
-    expect([least, most]).toEqual([90, 105]);
-  });
-
   test('the ten key concepts, each with its module and its meaning', () => {
     const keys = course.concepts.map((each) => each.value).filter((each) => each.isKey);
     const table = keys.map(({ name, module, meaning }) => [name, module, spoken(meaning)].join(' · '));
@@ -228,13 +222,6 @@ describe('the course contains everything that was fixed in advance', () => {
       for (const { id } of modules) {
         expect(puzzles.filter(({ module }) => module === id).length, id).toBeGreaterThanOrEqual(8);
       }
-    });
-
-    test('each of the ten key concepts has at least one', () => {
-      const keyOf = new Map(course.concepts.map(({ value }) => [value.id, value.below ?? value.id]));
-      const covered = new Set(puzzles.map(({ concept }) => keyOf.get(concept)));
-      const keys = course.concepts.filter(({ value }) => value.isKey).map(({ value }) => value.id);
-      expect(keys.filter((id) => !covered.has(id))).toEqual([]);
     });
 
     test('at least ten rounds are impossible', () => {

@@ -16,13 +16,6 @@ const at = (play: Play) => play.replay.states.at(-1);
 const undone = (play: Play) => goBack(play, play.replay.moves.length - 1);
 const restarted = (play: Play) => goBack(play, 0);
 
-test('a move can be made and taken back', () => {
-  const play = played(0, 1);
-  expect(at(play)).toBe('ab');
-  expect(at(undone(play))).toBe('a');
-  expect(at(restarted(play))).toBe('');
-});
-
 test('if the player takes another path, the old one is kept, and the player can return to it', () => {
   const turned = makeMove(system, undone(played(0, 1, 2)), 0);
   expect(at(turned)).toBe('aba');

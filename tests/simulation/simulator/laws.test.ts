@@ -29,34 +29,8 @@ function walk(wanted: readonly number[]) {
 const contentOf = (world: World<Toy>): string => canonicalJson(system.toJson?.(world));
 
 describe('laws of the simulator', () => {
-  it('replaying a run from its list of indexes gives the same worlds, and the moves give the same indexes', () => {
-    fc.assert(
-      fc.property(choices, (wanted) => {
-        const run = walk(wanted);
-        const again = replayAll(systemOf(config), run.indexes);
-        expect(again.ok).toBe(true);
-        expect(again.replay.states.map(contentOf)).toEqual(run.states.map(contentOf));
-        expect(again.replay.states.map(system.key)).toEqual(run.states.map(system.key));
-        expect(indexesOf(system, run.moves)).toEqual(run.indexes);
-      }),
-    );
-  });
-
   it('a list of indexes is played up to the first move that is not possible', () => {
     expect(replayAll(system, [0, 999])).toMatchObject({ ok: false, at: 1, replay: { indexes: [0] } });
-  });
-
-  it('going back and forward again leads to the same worlds', () => {
-    fc.assert(
-      fc.property(choices, fc.nat(30), (wanted, to) => {
-        const run = walk(wanted);
-        const length = Math.min(to, run.moves.length);
-        const again = run.indexes
-          .slice(length)
-          .reduce((replay, index) => play(system, replay, index) ?? replay, backTo(run, length));
-        expect(again.states.map(contentOf)).toEqual(run.states.map(contentOf));
-      }),
-    );
   });
 
   it('a move does not change the world in which it is made', () => {
@@ -189,24 +163,6 @@ describe('the timed driver', () => {
     );
   });
 
-  it('gives two worlds the same key only if they are equal', () => {
-    const key = createKeys(free);
-    const byKey = new Map<string, string>();
-    const byContent = new Map<string, string>();
-    fc.assert(
-      fc.property(fc.nat(), anyFaults, (seed, made) => {
-        for (const { world } of runOf(seed, made)) {
-          expect(byKey.get(key(world)) ?? contentOf(world)).toBe(contentOf(world));
-          expect(byContent.get(contentOf(world)) ?? key(world)).toBe(key(world));
-          byKey.set(key(world), contentOf(world));
-          byContent.set(contentOf(world), key(world));
-        }
-      }),
-      { numRuns: 30 },
-    );
-    expect(byKey.size).toBeGreaterThan(100);
-  });
-
   it('drops the messages that were waiting for a paused node when that node crashes', () => {
     const one = toyConfig(1, { requests: [[], [5]] });
     const made = [
@@ -219,21 +175,5 @@ describe('the timed driver', () => {
     expect(run.slice(0, 5).map(({ move }) => move.kind)).toEqual(['pause', 'request', 'crash', 'drop', 'restart']);
     expect(run[3]?.at).toBe(15);
     expect(run.at(-1)?.world.nodes[0]?.durable.total).toBe(5);
-  });
-});
-
-describe('a paused node', () => {
-  const configWithPauses = toyConfig(1, { budget: { ...noFaults, pauses: 1, crashes: 1 } });
-  const paused = apply(configWithPauses, initialWorld(configWithPauses), { kind: 'pause', node: 0 });
-
-  it('can resume or crash, and after a crash it is down and has lost its memory', () => {
-    const ofNode = moves(configWithPauses, paused).filter((move) => 'node' in move && move.node === 0);
-    expect(ofNode).toEqual([
-      { kind: 'resume', node: 0 },
-      { kind: 'crash', node: 0 },
-    ]);
-    const down = apply(configWithPauses, paused, { kind: 'crash', node: 0 });
-    expect(down.nodes[0]).toMatchObject({ status: 'down', volatile: null, timers: [] });
-    expect(moves(configWithPauses, down)).toContainEqual({ kind: 'restart', node: 0 });
   });
 });

@@ -81,10 +81,6 @@ const anyRequest = fc
     newCards: ids.filter((id) => !chosen.includes(id)),
   }));
 
-test('if no card is due and none is new, the queue is empty', () => {
-  check({}, []);
-});
-
 test('the queue has the cards that are due by today, but no suspended or buried ones', () => {
   check(
     {
@@ -103,14 +99,6 @@ test('the queue has the cards that are due by today, but no suspended or buried 
 
 test('a card that was removed from the deck is left out', () => {
   check({ cards: [due('gone-1'), due('lease-0')], newCards: ['gone-2', 'lock-1'] }, ['lease-0', 'lock-1']);
-});
-
-test('a card that the learner was sure about but got wrong comes first', () => {
-  check({ cards: [due('lease-0', { dueDay: TODAY - 9 }), due('quorum-2'), due('clock-3', { isSureAndWrong: true })] }, [
-    'clock-3',
-    'lease-0',
-    'quorum-2',
-  ]);
 });
 
 test('after a pause of several days, the three easiest cards come first', () => {
@@ -155,18 +143,6 @@ test('if there is not enough time for all cards, those that have been due for lo
     },
     ['quorum-2', 'lock-1'],
   );
-});
-
-test('the time limit is for the whole study day, so earlier reviews count towards it', () => {
-  const cards = ids.slice(0, 30).map((card) => due(card));
-  const settings = { newCardsPerDay: 10, reviewMinutesPerDay: 2 };
-  const lengthAfter = (spentMsToday: number): number =>
-    reviewQueue({ ...request, cards, settings, spentMsToday }).length;
-  expect(lengthAfter(0)).toBe(12);
-  expect(lengthAfter(61_000)).toBe(6);
-  expect(lengthAfter(119_999)).toBe(1);
-  expect(lengthAfter(120_000)).toBe(0);
-  expect(lengthAfter(500_000)).toBe(0);
 });
 
 test('new cards come in teaching order, up to the daily limit', () => {

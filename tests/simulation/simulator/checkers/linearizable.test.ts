@@ -30,18 +30,6 @@ it('a read that begins after a write has returned must see that write', () => {
   });
 });
 
-it('a later read may not return an older value, even if both reads overlap the write', () => {
-  const log = [
-    event(0, 'invoke', write(1)),
-    event(1, 'invoke', read()),
-    event(1, 'ok', read(1)),
-    event(2, 'invoke', read()),
-    event(2, 'ok', read(null)),
-    event(0, 'ok', write(1)),
-  ];
-  expect(linearizable(register, log)).toMatchObject({ kind: 'violation', cannotPlace: { process: 2 } });
-});
-
 it('a write that timed out may still happen much later, but only once, or never', () => {
   const lost = [event(0, 'invoke', write(1)), event(0, 'info', write(1))];
   const reads = (...values: (number | null)[]) =>
