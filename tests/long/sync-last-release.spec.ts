@@ -141,7 +141,7 @@ async function importRows(page: Page, count: number): Promise<void> {
 test(
   'a release without formatting and pictures takes neither from a card',
   olderReleases,
-  async ({ page: laptop, newDevice, code, site }) => {
+  async ({ page: laptop, newDevice, code }) => {
     const phone = await newDevice(PLAIN_TEXT_RELEASE);
     const tablet = await newDevice();
     const syncAll = async (...pages: Page[]) => {

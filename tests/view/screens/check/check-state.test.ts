@@ -15,7 +15,7 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { responseTo } from '#tests/support/responses.ts';
 
 const bank = (await fixtureContent().check('9.1'))!;
-const [first, second, spare] = bank.items.map(({ id }) => id) as [string, string, string];
+const [first, second] = bank.items.map(({ id }) => id) as [string, string];
 const begin = (items: readonly string[]) =>
   beginAttempt(unloadedCheck(bank), { attempt: 'a', module: '9.1', items, answers: [], startedAt: 0, result: null }, 0);
 const [begun] = begin([first, second]);
