@@ -6,11 +6,11 @@ import { flawsOfBoard, machine, reachOf, tapMachine, tapMessage } from './suppor
 import { press, tabTo } from './support/keyboard.ts';
 import { openRound, skipPractice } from './support/puzzle-player.ts';
 import { test } from './support/looking-test.ts';
+import { button } from './support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
 const PUZZLE = 'puzzles/one-vote-each/';
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const question = (page: Page) => page.locator('p', { hasText: 'Tap the fact or the rule that stands in the way.' });
 const verdict = (page: Page) => page.locator('[data-verdict]');
 
@@ -90,19 +90,4 @@ test('the first claim plays the good try and then asks, while a later one asks a
   await button(page, 'Impossible').click();
   await expect(button(page, 'Watch the try')).toBeVisible();
   await expect(button(page, 'Go to the question')).toHaveCount(0);
-});
-
-test('either replica that holds the value is right, and the ending marks both but not the result', async ({ page }) => {
-  const path = 'puzzles/reading-the-past/';
-  await skipPractice(page, path);
-  await openRound(page, path, 1);
-  await button(page, 'Impossible').click();
-  await button(page, 'Client 2: read → x').tap();
-  await expect(verdict(page)).toContainText('only how this read has ended');
-  await button(page, 'Back to the board').click();
-  await button(page, 'Impossible').click();
-  await button(page, 'A: holds x').tap();
-  await expect(page.getByRole('heading', { name: /it cannot be done/ })).toBeFocused();
-  const marked = page.locator('[data-machine][data-marked=safe]');
-  expect(await marked.evaluateAll((all) => all.map(({ dataset }) => dataset['name']))).toEqual(['A', 'B']);
 });

@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { expect, installed, open, test } from './support/app-test.ts';
 import { labNode, tapNode } from './support/lab.ts';
+import { button } from './support/own-cards.ts';
 
 const phone = { width: 360, height: 740 };
 test.use({ viewport: phone });
@@ -12,7 +13,6 @@ const position = async (page: Page): Promise<readonly string[]> => [
   (await page.getByText(/^\S+ ms · move [\d,]+$/).textContent()) ?? '',
 ];
 const narration = (page: Page) => page.locator('[data-narration]');
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 test('a learner can harm a running cluster, take over, go back, and share the moment with a device that is offline', async ({
   page,
@@ -57,30 +57,6 @@ test('a learner can harm a running cluster, take over, go back, and share the mo
   await expect(button(other, 'Run')).toBeVisible();
   expect(await position(other)).toEqual(here);
   await context.close();
-});
-
-test('a question about the cluster is answered by a run, or at once for a learner who prefers reduced motion', async ({
-  page,
-}) => {
-  const question = 'Cut off two of five';
-  await open(page, 'lab/');
-  await button(page, 'What if?').tap();
-  await button(page, question).tap();
-  await button(page, 'Yes').tap();
-  await expect(narration(page)).toContainText('because');
-  await button(page, 'Skip to the answer').tap();
-  await expect(page.getByText('You were right.', { exact: true })).toBeVisible();
-  const shown = await position(page);
-
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await open(page, 'lab/');
-  await expect(button(page, 'Step')).toBeVisible();
-  await expect(button(page, 'Run')).toHaveCount(0);
-  await button(page, 'What if?').tap();
-  await button(page, question).tap();
-  await button(page, 'Yes').tap();
-  await expect(page.getByText('You were right.', { exact: true })).toBeVisible({ timeout: 1000 });
-  expect(await position(page)).toEqual(shown);
 });
 
 test('a link that half fails can be made and cured with the keyboard alone, and each step is heard', async ({

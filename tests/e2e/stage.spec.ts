@@ -9,10 +9,10 @@ import { openStep } from './support/open-step.ts';
 import { skipPractice } from './support/puzzle-player.ts';
 import { verdictOf } from './support/steps.ts';
 import { test } from './support/looking-test.ts';
+import { button } from './support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const moves = (page: Page) => page.getByRole('group', { name: 'Possible moves' });
 const useLargestText = (page: Page) => page.evaluate(() => (document.documentElement.dataset['text'] = 'larger'));
 
@@ -115,6 +115,7 @@ test('a move that a hint shows has the focus, and the list covers the board only
   await expect(focused).toHaveCount(1);
   expect((await reachOf(page.locator('[data-shown=true]'))).isInView).toBe(true);
   await press(page, button(page, 'Hint'));
+  await expect(page.getByRole('heading', { name: 'Hints' })).toBeFocused();
   await press(page, button(page, 'Show me one move'));
   await expect(focused).toHaveCount(1);
   expect((await reachOf(focused)).isInView).toBe(true);

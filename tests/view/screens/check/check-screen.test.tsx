@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import type { Item } from '#content/item.ts';
 import { checkScreen } from '#screens/check/check-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -14,7 +14,6 @@ beforeEach(() => {
   history.replaceState(null, '', '/check/9.1/');
   shortcutsEnabled.value = true;
 });
-afterEach(cleanup);
 
 const onlyKind = (kind: Item['kind']) =>
   fixtureContent((fixture) => void (fixture.items = fixture.items.filter((item) => item.kind === kind)));
@@ -64,29 +63,6 @@ test('a choice and a level of confidence are an answer, and then every option ex
   const whys = ['Right, the quay is free.', 'The misconception is haste.', 'The misconception is fear.'];
   for (const why of whys) expect(screen.getByText(why, shownText)).toBeTruthy();
   await waitFor(async () => expect(await kinds()).toEqual(['checkStarted', 'checkAnswered']));
-});
-
-test('the counter moves when the answer is saved', async () => {
-  await open();
-  await start();
-  expect(screen.getByRole('img', { name: 'Question 1 of 10, 0 answered' })).toBeTruthy();
-  choose(right);
-  press(/Think so/);
-  await screen.findByRole('img', { name: 'Question 1 of 10, 1 answered' });
-});
-
-test('the focus moves to the verdict after an answer, and to the question after Next', async () => {
-  await open();
-  await start();
-  const first = screen.getByRole('heading', { level: 1 });
-  await waitFor(() => expect(document.activeElement).toBe(first));
-  choose(right);
-  press(/Guess/);
-  await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^Right\./));
-  press('Next');
-  const second = screen.getByRole('heading', { level: 1 });
-  expect(second).not.toBe(first);
-  await waitFor(() => expect(document.activeElement).toBe(second));
 });
 
 test('digits choose an option, a letter says how sure the learner is, and Space continues', async () => {

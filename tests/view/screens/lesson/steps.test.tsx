@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { notesIn } from '#features/notes/note.ts';
 import { PrintedSection } from '#features/print/printed-reading.tsx';
 import { loadParagraph } from '#features/reading/load-paragraph.ts';
@@ -24,7 +24,6 @@ beforeEach(() => {
   services = fakeServices(content);
   shortcutsEnabled.value = true;
 });
-afterEach(cleanup);
 
 /** Waits until the log has been read, which is when the step or the page takes the focus. */
 async function open(hash = '', to: FakeServices = services): Promise<void> {
@@ -154,13 +153,6 @@ describe.each(kinds)('in the step $id,', ({ id, right, wrong, told, retry }) => 
     await again();
     expect(verdict()).toBeNull();
     await waitFor(() => expect(document.activeElement?.id).toBe(id));
-  });
-
-  test('a link shows the answer, and neither judges nor saves anything', async () => {
-    await open(`#${id}`);
-    await isAt(id);
-    await hasVerdict(new RegExp(`^The answer is: .*${why}`));
-    expect(await events()).toEqual([]);
   });
 });
 

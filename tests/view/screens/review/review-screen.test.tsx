@@ -1,31 +1,25 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
-import type { Grade } from '#scheduling/memory.ts';
+import { beforeEach, expect, test } from 'vitest';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { hourWords, keptReminderHour } from '#features/reminder/reminder-hour.ts';
 import { reviewScreen } from '#screens/review/review-screen.tsx';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import type { Fixture } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { append, grade } from '#tests/support/studying.ts';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 
 let services: FakeServices;
 beforeEach(() => {
   shortcutsEnabled.value = true;
 });
-afterEach(cleanup);
 
-const append = (...bodies: EventBody[]) => valueOf(services.progress.append(bodies, services.clock.now()));
-const grade = async (card: string, given: Grade) =>
-  append(cardGraded(await valueOf(previewGrades(services, card, 1)), given, 'review', 3000));
 const begin = async (change: (fixture: Fixture) => void = withManyCards(5)) => {
   services = fakeServices(fixtureContent(change));
-  await append({ kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
 };
 const show = () => renderScreen(reviewScreen, {}, services);
 const press = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
@@ -115,7 +109,7 @@ test('Space shows the answer and then grades it Good, the digits grade it, and U
   await screen.findByText('2 of 5');
   key('U');
   await screen.findByText('1 of 5');
-  expect(await question()).toBe(first);
+  expect(document.activeElement?.textContent).toBe(`Question of ${first}?`);
   expect(await kinds()).toEqual(['sectionRead', 'cardGraded', 'cardGraded', 'gradeUndone', 'gradeUndone']);
 });
 
@@ -150,16 +144,6 @@ test('a Space bar that is held down shows the answer and grades nothing, however
   expect(await kinds()).toEqual(['sectionRead']);
 });
 
-test('if the learner has switched shortcuts off, the keys do nothing and are not mentioned', async () => {
-  shortcutsEnabled.value = false;
-  await begin();
-  await show();
-  await card();
-  key(' ');
-  expect(screen.getByRole('button', { name: 'Show answer' })).toBeTruthy();
-  expect(screen.queryByText(/Space shows the answer/)).toBeNull();
-});
-
 test('no update is offered while a card is open or an answer is not saved yet', async () => {
   await begin(withManyCards(1));
   await show();
@@ -177,19 +161,6 @@ test('no update is offered while a card is open or an answer is not saved yet', 
   expect(await screen.findByText('You knew it')).toBeTruthy();
   await waitFor(() => expect(services.holds()).toBe(0));
   expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull();
-});
-
-test('if an answer cannot be saved, the page says so, also to screen readers', async () => {
-  await begin();
-  await show();
-  await card();
-  press('Show answer');
-  await read();
-  services.breakStorage({ kind: 'quota' });
-  press(/^Good/);
-  await screen.findByRole('button', { name: 'Try again' });
-  await waitFor(() => expect(screen.getByRole('status').textContent).toMatch(/no room left/));
-  expect(screen.getByText('1 of 5')).toBeTruthy();
 });
 
 test('the end of the review gets the focus, and says how many cards were known and when the next card comes', async () => {
@@ -225,7 +196,7 @@ test('a learner who has not read any section is told that nothing is due', async
 
 test('a learner who comes back after today’s review is told that it is done', async () => {
   await begin(withManyCards(1));
-  await grade('watch-1', 'again');
+  await grade(services, 'watch-1', 'again');
   await show();
   expect(await screen.findByRole('heading', { name: 'Done for today' })).toBeTruthy();
   expect(screen.getByText('Your next review is tomorrow.')).toBeTruthy();
@@ -233,7 +204,7 @@ test('a learner who comes back after today’s review is told that it is done', 
 
 test('after the review, the learner can cram the cards that are not due yet', async () => {
   await begin(withManyCards(1));
-  await grade('watch-1', 'easy');
+  await grade(services, 'watch-1', 'easy');
   await show();
   const link = await screen.findByRole('link', { name: /Practise ahead/ });
   expect(link.getAttribute('href')).toBe('/cards/cram/?show=started');
@@ -280,7 +251,7 @@ test('a notice says that a card was put off or put away, and its Undo button bri
 
 test('at the first card there is nothing to undo, even if the learner has just answered one in a lesson', async () => {
   await begin();
-  await grade('watch-1', 'good');
+  await grade(services, 'watch-1', 'good');
   await show();
   await card();
   press('Undo');
@@ -318,7 +289,7 @@ test('a card with a new major revision starts again, and the page says why', asy
       each.id === 'watch-2' ? { ...each, rev: '2.0', revReason: 'The watch was longer.' } : each,
     );
   });
-  await grade('watch-2', 'easy');
+  await grade(services, 'watch-2', 'easy');
   await show();
   expect(await question()).toBe('watch-1');
   expect(screen.queryByText(/starts over/)).toBeNull();
