@@ -128,6 +128,18 @@ test('a double tap on a wrong option chooses no second one, although the options
   await expect(options.and(page.locator('[data-right]'))).toHaveCount(1);
 });
 
+test('an answer that makes the step a little too tall scrolls the header away as a whole', async ({ page }) => {
+  const step = await openStep(page, hasThreeOptions);
+  await page.setViewportSize({ width: 360, height: 400 });
+  await answerStep(page, step, true);
+  const height = await page.evaluate(() => document.documentElement.scrollHeight);
+  await page.setViewportSize({ width: 360, height: height - 25 });
+  await button(page, 'Ask me again').click();
+  await answerStep(page, step, true);
+  await expect(page.locator('main header')).not.toBeInViewport({ ratio: 0.05 });
+  await expect(button(page, 'Next')).toBeInViewport({ ratio: 1 });
+});
+
 test('on the smallest phone with the largest text, a tall picture stays in view with the verdict on a miss', async ({
   page,
 }) => {

@@ -50,7 +50,7 @@ export function StepBar({ model, turnPage }: StepBarProps) {
     </button>
   );
   return (
-    <nav class={styles.bar} aria-label="Steps of this section">
+    <nav class={styles.bar} aria-label="Steps of this section" data-step-bar>
       {isInExtra && dots('Go to the main steps', main.length, () => model.goTo(0))}
       <div class={styles.steps}>
         <Beads beads={row} at={open} label={isOpen ? 'The ending' : label} />

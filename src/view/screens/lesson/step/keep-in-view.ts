@@ -31,13 +31,28 @@ export function usePinnedPicture(picture: RefObject<HTMLElement | null>): void {
   }, []);
 }
 
-/** Scrolls to the end of the step, where its controls are, but never so far that the verdict's start is out of sight. */
-export function scrollToVerdict(verdict: HTMLElement): void {
+/**
+ * Scrolls to the end of the step, where its controls are, but never so far that the verdict's start is out of sight. If that
+ * would cut through the header or the beads, the step grows by the missing pixels until the returned function is called.
+ */
+export function scrollToVerdict(verdict: HTMLElement): () => void {
   const { scrollHeight, style } = document.documentElement;
   const { top } = (verdict.closest('[data-option]') ?? verdict).getBoundingClientRect();
   // A picture that takes the answer and is not pinned keeps the upper half of the window, because the mistake shows there.
   const hasPictureAbove = document.querySelector('[data-layout=picture] > [data-scrolls]') !== null;
   const toVerdict =
     scrollY + top - (hasPictureAbove ? innerHeight / 2 : Number.parseFloat(style.scrollPaddingTop) || 0);
-  scrollTo({ top: Math.min(scrollHeight - innerHeight, toVerdict), behavior: scrollBehavior() });
+  const end = Math.min(scrollHeight - innerHeight, toVerdict);
+  const missing = restOfCutRow(end - scrollY);
+  const step = verdict.closest<HTMLElement>('[data-step]');
+  step?.style.setProperty('padding-block-end', `${missing}px`);
+  scrollTo({ top: end + missing, behavior: scrollBehavior() });
+  return () => step?.style.removeProperty('padding-block-end');
+}
+
+/** How much of the header or the beads lies below this height in the window, if it runs through them. */
+function restOfCutRow(edge: number): number {
+  const rows = [...document.querySelectorAll('main header, [data-step-bar]')].map((row) => row.getBoundingClientRect());
+  const cut = rows.findLast(({ top, bottom }) => top + MARGIN_PX < edge && edge < bottom);
+  return cut ? Math.ceil(cut.bottom - edge) : 0;
 }

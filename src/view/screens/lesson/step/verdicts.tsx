@@ -68,8 +68,6 @@ export function AnswerVerdict({ step, answer, turn, isInOption = false }: Verdic
 
 function useNewVerdict(turn: number) {
   const words = useFocus<HTMLDivElement>(turn > 0 && turn);
-  useEffect(() => {
-    if (turn > 0 && words.current) scrollToVerdict(words.current);
-  }, [turn]);
+  useEffect(() => (turn > 0 && words.current ? scrollToVerdict(words.current) : undefined), [turn]);
   return words;
 }
