@@ -9,7 +9,7 @@ const MONTH_DAYS = 30.44;
 
 /** How long the memory of a concept lasts: "a few hours", "9 days", "3 weeks, fading". Only a new one has no length. */
 export function memoryWords({ stage, days, isFading }: ConceptMemory): string {
-  if (stage === 'new') return stage;
+  if (stage === 'new') return 'not measured yet';
   return isFading ? `${lengthWords(days)}, fading` : lengthWords(days);
 }
 

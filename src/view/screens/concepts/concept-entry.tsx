@@ -12,7 +12,7 @@ import styles from './concepts-screen.module.css';
 
 interface ConceptEntryProps {
   readonly concept: Concept;
-  /** Left out until the log has been read, and for concepts of the glossary that are new. */
+  /** Left out until the log has been read, and until reviews have measured a memory. */
   readonly memory?: ConceptMemory | undefined;
   /** Whether the learner has added its cards to the reviews. */
   readonly isKept?: boolean | undefined;
@@ -36,12 +36,7 @@ export function ConceptEntry({
       <div class={styles.name}>
         <a href={href(`/concepts/${id}/`)}>{name}</a>
         {isKept && <span class="quiet">kept</span>}
-        {memory &&
-          (isKey ? (
-            <span class={classNames(memory.stage === 'new' ? 'quiet' : 'kicker', 'end')}>{memoryWords(memory)}</span>
-          ) : (
-            <MemoryBar memory={memory} />
-          ))}
+        {memory && (isKey ? <span class="kicker end">{memoryWords(memory)}</span> : <MemoryBar memory={memory} />)}
       </div>
       <p class="quiet">
         <Prose text={meaning} />

@@ -2,7 +2,6 @@ import { useMemo, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/track.ts';
-import { newConcept } from '#scheduling/concept-memory.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { EmptyState } from '#ui/layout/empty-state.tsx';
 import { Button } from '#ui/controls/button.tsx';
@@ -82,7 +81,7 @@ function KeyConcepts({ found, modules, state }: KeyConceptsProps) {
                 <ConceptEntry
                   key={concept.id}
                   concept={concept}
-                  memory={state ? (state.memories.get(concept.id) ?? newConcept) : undefined}
+                  memory={state?.memories.get(concept.id)}
                   isKept={state?.kept.has(concept.id)}
                 />
               ))}

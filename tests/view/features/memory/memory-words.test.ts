@@ -7,7 +7,7 @@ const TODAY = Date.UTC(2026, 11, 17) / 86_400_000;
 test('the words for a memory say how long it lasts', () => {
   const words = (stage: Parameters<typeof memoryWords>[0]['stage'], days: number) =>
     memoryWords({ stage, days, filled: 0.5 });
-  expect(words('new', 0)).toBe('new');
+  expect(words('new', 0)).toBe('not measured yet');
   expect(words('hours', 0.3)).toBe('a few hours');
   expect(words('days', 1.2)).toBe('1 day');
   expect(words('weeks', 20)).toBe('3 weeks');

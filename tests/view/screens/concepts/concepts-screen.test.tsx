@@ -55,12 +55,12 @@ test('the slash key moves the focus to the search field, unless shortcuts are sw
   expect(document.activeElement).toBe(field());
 });
 
-test('a key concept says whether it is new or kept, and how long it will be remembered, and is updated at once', async () => {
+test('a key concept says whether it is kept, and how long it will be remembered, and is updated at once', async () => {
   const services = fakeServices();
   await show(services);
-  await waitFor(() => expect(entry('Crossing')?.textContent).toContain('new'));
   await services.progress.append([{ kind: 'conceptKept', concept: 'crossing' }], services.clock.now());
   await waitFor(() => expect(entry('Crossing')?.textContent).toContain('kept'));
+  expect(entry('Crossing')?.textContent, 'it may be begun without a measured memory').not.toContain('new');
   await services.progress.append(
     [
       {
@@ -85,5 +85,4 @@ test('the concepts are also shown if the log cannot be read', async () => {
   services.breakStorage({ kind: 'denied' });
   await show(services);
   expect(screen.getByRole('link', { name: 'Crossing' })).toBeTruthy();
-  expect(entry('Crossing')?.textContent).not.toContain('new');
 });
