@@ -35,7 +35,8 @@ function ModuleBar({ state, rows }: { readonly state: ModuleState; readonly rows
   const next = nextIn(state, rows);
   const notes = [
     [(done > 0 || best) && next.name && `Next: ${next.name}`, done > 0 && minutesLeft > 0 && `${minutesLeft} min left`],
-    [best && `Check: ${checkWords(state)}`, count('skipped', 'skipped'), count('covered', 'covered by the check')],
+    [count('skipped', 'skipped'), count('covered', 'covered by the check')],
+    [best && `Check: ${checkWords(state)}`],
   ].map((parts) => parts.filter(Boolean).join(' · '));
   return (
     <a href={href(next.path)}>

@@ -95,7 +95,7 @@ test('You, Today and Learn agree on what is done, what remains and what comes ne
   await screen.findByText(`You have done ${first!.sections.length + 2} of ${places.length} sections.`);
   screen.getByText(`About ${left + third!.minutes} minutes and 2 checks remain.`);
   const [passed, begun] = within(screen.getByRole('list', { name: 'Modules' })).getAllByRole('link');
-  expect(passed?.textContent).toContain(`passed, 9 of 10 · ${first!.sections.length - 1} covered by the check`);
+  expect(passed?.textContent).toContain(`${first!.sections.length - 1} covered by the check Check: passed, 9 of 10`);
   expect(begun?.textContent).toMatch(new RegExp(`${done} .* ${left} min left 1 skipped $`));
   expect(begun?.getAttribute('href')).toBe(`/learn/${second!.id}/${three!.section}/`);
   cleanup();
