@@ -76,7 +76,7 @@ export function AttemptResult({ bank, next, unread, model, attempt }: AttemptRes
         title={`${isPassed ? verdict : 'Not yet'}: ${result.right} of ${result.of}`}
         headingRef={heading}
       >
-        {resultWords(attempt.answers, isPassed, unread.length)}
+        {resultWords(attempt.answers, isPassed, newPages.length)}
       </Milestone>
       {isPassed && unread.length > 0 && (
         <Notice>

@@ -1,15 +1,15 @@
-import { counted } from '#base/counted.ts';
+import { counted, nounFor } from '#base/counted.ts';
 import { PASS_RIGHT } from '#assessment/check-result.ts';
 import type { CheckAnswer } from '#assessment/check-attempt.ts';
 
 type JudgedAnswer = Pick<CheckAnswer, 'isRight' | 'confidence'>;
 
 /** What the result of a check says first. It begins with the pass, or else with how well the learner judged the misses. */
-export function resultWords(answers: readonly JudgedAnswer[], isPassed: boolean, unreadSections = 0): string {
+export function resultWords(answers: readonly JudgedAnswer[], isPassed: boolean, listedSections = 0): string {
   const missed = answers.filter(({ isRight }) => !isRight);
   if (isPassed && missed.length === 0) return perfectWords(answers);
   if (isPassed) return 'Well done, you passed! Your reviews will bring back what you missed.';
-  return `${misjudgedWords(missed)} ${standingWords(answers.length - missed.length, unreadSections)}`.trim();
+  return `${misjudgedWords(missed)} ${standingWords(answers.length - missed.length, listedSections)}`.trim();
 }
 
 export const retryWords = (missed: number): string => `Retry ${counted(missed, 'question')}`;
@@ -33,8 +33,8 @@ function misjudgedWords(missed: readonly JudgedAnswer[]): string {
   return missed.length > 0 ? 'You had doubts wherever you were wrong.' : '';
 }
 
-function standingWords(right: number, unreadSections: number): string {
+function standingWords(right: number, listedSections: number): string {
   if (right >= PASS_RIGHT) return 'Your score is high enough, but you also need a right answer for each objective.';
-  const advice = unreadSections > 0 ? 'Read the sections below' : 'Review what you missed';
+  const advice = listedSections > 0 ? `Read the ${nounFor(listedSections, 'section')} below` : 'Review what you missed';
   return `You need ${PASS_RIGHT} right answers to pass. ${advice}, then try again.`;
 }

@@ -30,4 +30,5 @@ test('if a high score does not pass, the result says why', () => {
 
 test('a learner who has not read the whole module is pointed to the reading list', () => {
   expect(resultWords([miss()], false, 4)).toContain('Read the sections below');
+  expect(resultWords([miss()], false, 1)).toContain('Read the section below');
 });
