@@ -109,4 +109,5 @@ export const rewordings: readonly Rewording[] = [
     ['has waited 1 of {timeout…}', 'has waited 1 tick'],
     ['has waited {count} of {timeout…}', 'has waited {count} ticks'],
   ),
+  { protocol: 'kubernetes-replica-set', was: '1 pods', now: '1 pod' },
 ];

@@ -64,6 +64,16 @@ describe('what this course promises beyond the content format', () => {
     expect(situationsOf(items.map(({ value }) => value)).length).toBeGreaterThanOrEqual(30);
   });
 
+  test('no dial reads like “1 servers up”', () => {
+    const readings = sections
+      .flatMap(({ steps = [] }) => steps.flatMap(({ ask }) => (ask?.kind === 'dial' ? ask : [])))
+      .flatMap(({ positions, readings: names = [] }) =>
+        positions.flatMap(({ values = [] }) => values.map((value, at) => `${value} ${names[at]}`)),
+      );
+    expect(readings).not.toEqual([]);
+    expect(readings.filter((reading) => /^1 \w+s\b/.test(reading))).toEqual([]);
+  });
+
   test('no puzzle has the format of the first release, which has fewer rules', () => {
     expect(course.puzzles.filter(({ value }) => value.rounds.some(isConverted)).map(({ file }) => file)).toEqual([]);
   });

@@ -24,7 +24,7 @@ export function replicaSetMessageText(message: ReplicaSetMessage): string {
       return 'list pods';
     case 'listed':
     case 'cached':
-      return `${message.pods.length} pods (version ${message.version})`;
+      return `${counted(message.pods.length, 'pod')} (version ${message.version})`;
     case 'read':
       return 'how many pods?';
     case 'write':

@@ -1,3 +1,4 @@
+import { counted } from '#base/counted.ts';
 import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
 import { countDisagreeing } from '#protocols/kit/families/disagreeing-replicas.ts';
 import type { Invariant } from '#simulator/checkers/invariants.ts';
@@ -17,7 +18,7 @@ const countedOnce: Invariant<World<OperationCounter>> = {
     const node = nodes.findIndex(({ durable }) => durable.value !== total(durable.delivered));
     const wrong = nodes[node]?.durable;
     return wrong
-      ? `node ${nodeLetter(node)} has heard of ${total(wrong.delivered)} increments and counts ${wrong.value}`
+      ? `node ${nodeLetter(node)} has heard of ${counted(total(wrong.delivered), 'increment')} and counts ${wrong.value}`
       : null;
   },
 };

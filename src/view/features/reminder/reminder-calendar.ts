@@ -2,6 +2,7 @@
  * Writes a calendar file (RFC 5545) with an alarm on each day of reviews. It reads no clock, so the caller passes every
  * time that it needs.
  */
+import { counted } from '#base/counted.ts';
 import type { Settings } from '#progress/settings.ts';
 import { nextReviewDay, reviewMinutesOn } from '#progress/weekly-review.ts';
 import { DAY_MS, localDateOf, studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
@@ -76,7 +77,7 @@ function eventLines({ name, first, rule }: Series, { day, hour, settings, at, de
     `DURATION:PT${minutes}M`,
     `RRULE:${rule}`,
     `SUMMARY:${textValue('Quorum: review')}`,
-    `DESCRIPTION:${textValue(`Your cards, ${minutes} minutes at most.\n${url === null ? 'Open Quorum from its icon.' : `${url}\n${ICON}`}`)}`,
+    `DESCRIPTION:${textValue(`Your cards, ${counted(minutes, 'minute')} at most.\n${url === null ? 'Open Quorum from its icon.' : `${url}\n${ICON}`}`)}`,
     ...(url === null ? [] : [`URL:${url}`]),
     'TRANSP:TRANSPARENT',
     'BEGIN:VALARM',

@@ -70,7 +70,8 @@ function Estimate({ plan, retention }: { readonly plan: StudyPlan; readonly rete
       <div class={styles.outlook} aria-live="polite" aria-atomic="true">
         <p>
           <b>{reviews}</b> <Bar share={minutes / mostMinutes} />
-          {nounFor(reviews, 'review')} a {period} on average, in {Math.ceil(minutes)} of your {mostMinutes} minutes
+          {nounFor(reviews, 'review')} a {period} on average, in {Math.ceil(minutes)} of your{' '}
+          {counted(mostMinutes, 'minute')}
         </p>
         <p>
           <b>{Math.round(remembered)}</b> <Bar share={remembered / Math.max(1, started)} />

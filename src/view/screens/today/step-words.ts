@@ -131,7 +131,7 @@ function reviewWords({ reason, part }: Extract<BestStep, { kind: 'review' }>, da
       ? `${why} You can start with as many cards as you get through in your usual ${counted(part.minutes, 'minute')}.`
       : why,
     action: part
-      ? [`Review ${part.cards} cards · ${part.minutes} min`, `/review/#${part.cards}`]
+      ? [`Review ${counted(part.cards, 'card')} · ${part.minutes} min`, `/review/#${part.cards}`]
       : [`Review ${reviewSize(day)}`, '/review/'],
     otherAction: part ? [`All ${reviewSize(day)}`, '/review/'] : undefined,
   });
@@ -236,7 +236,7 @@ function courseReason({ step, reason }: Extract<BestStep, { kind: 'course' }>, {
     case 'deadline':
       return `Read ${counted(reason.deadline.leftToday, 'section')} today to be ready in time.`;
     case 'fits':
-      return `This section is next, and it fits into your usual ${reason.minutes} minutes.`;
+      return `This section is next, and it fits into your usual ${counted(reason.minutes, 'minute')}.`;
     case 'next': {
       if (step.kind === 'check') return `The check shows how much of “${step.module.title}” has stuck.`;
       if (step.number === null)

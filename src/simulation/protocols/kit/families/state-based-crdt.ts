@@ -77,9 +77,9 @@ export function crdtProtocol<State, Update>(crdt: StateBasedCrdt<State, Update>)
         if (typeof value === 'number')
           return { brief: text.length > 6 ? text : `count ${text}`, noun: `count of ${text} ${after}` };
         if (typeof value === 'string')
-          return { brief: `${value.split(' ').length} words`, noun: `text “${value}” ${after}` };
+          return { brief: counted(value.split(' ').length, 'word'), noun: `text “${value}” ${after}` };
         if (value.length === 0) return { brief: crdt.remark?.(state) ?? 'empty set', noun: `empty set ${after}` };
-        return { brief: text.length > 12 ? `${value.length} elements` : text, noun: `set ${text} ${after}` };
+        return { brief: text.length > 12 ? counted(value.length, 'element') : text, noun: `set ${text} ${after}` };
       },
       messageOnBoard: ({ state, seen }) => partsText(crdt.parts(state), seen),
       timer: () => 'sync timer',
