@@ -31,9 +31,12 @@ export function commandError(root: string, command: string): string | null {
 
 const isPath = (word: string): boolean => /^(authoring|build|content|docs|public|src|tests)\/[\w./-]*$/.test(word);
 
+/** A source file with a folder counts wherever its path begins, so that a shortened path is found to be missing. */
+const isSourcePath = (word: string): boolean => /^[\w-]+\/[\w./-]+\.(tsx?|mjs|css)$/.test(word);
+
 /** The files and folders of the repository that a document names, as in `src/view/app`, or links to. */
 export function pathsIn(markdown: string, folder: string): readonly string[] {
-  const named = Array.from(markdown.matchAll(/`([^`\n]+)`/g), ([, words = '']) => words).filter(isPath);
+  const named = Array.from(markdown.matchAll(/`([^`\n]+)`/g), ([, words = '']) => words);
   const linked = Array.from(markdown.matchAll(/\]\((?!\w+:)([^)#\s]+)/g), ([, target = '']) => join(folder, target));
-  return [...named, ...linked];
+  return [...named.filter((word) => isPath(word) || isSourcePath(word)), ...linked];
 }
