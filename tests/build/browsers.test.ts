@@ -87,8 +87,6 @@ test('boot.js names the oldest browsers, in syntax that even older ones can read
 });
 
 test.each(Object.keys(fallbacks))('the fallback for %s, which the check relies on, is really supplied', (name) => {
-  const source = ['fallbacks', 'compression-streams'].map((file) =>
-    readFileSync(`src/device/fallbacks/${file}.ts`, 'utf8'),
-  );
-  expect(source.join().replaceAll('-', '').toLowerCase()).toMatch(new RegExp(`[ .]${name.toLowerCase()}(:|\\.js)`));
+  const source = readFileSync('src/device/fallbacks/fallbacks.ts', 'utf8');
+  expect(source.replaceAll('-', '').toLowerCase()).toMatch(new RegExp(`[ .]${name.toLowerCase()}(:|\\.js)`));
 });
