@@ -12,7 +12,7 @@ async function showFigure(page: Page, id: string): Promise<Locator> {
   const prompt = deck().cards.find((card) => card.id === id)?.prompt ?? '';
   await open(page, `cards/cram/?q=${encodeURIComponent(prompt.match(/\p{L}+/gu)?.join(' ') ?? '')}`);
   await page.getByRole('button', { name: 'Show answer' }).tap();
-  const figure = openCard(page).locator('div[data-kind]');
+  const figure = openCard(page).locator('div:has(> [data-scene])');
   await figure.waitFor();
   return figure;
 }
@@ -41,5 +41,5 @@ test('a cross marks a fault, so a write that arrives and is refused has none', a
   await expect(crash.getByText('crash', { exact: true })).toBeVisible();
   const refusal = await showFigure(page, 'skewed-stamp-beats-later-write');
   await expect(refusal.locator(crosses)).toHaveCount(0);
-  await expect(refusal.getByText('refused', { exact: true })).toBeVisible();
+  await expect(refusal.getByText(/\(refused\)$/)).toBeVisible();
 });
