@@ -127,7 +127,9 @@ test(
     const section = moduleContent('5.2').sections.find(({ id }) => id === 'what-counts-as-committed');
     if (!section) throw new Error('The course does not have the section.');
     const { press } = keys;
-    await open(page, `${site.url}learn/5.2/${section.id}/`);
+    // In a page that has just been loaded, the keyboard is in the address bar, so we arrive by a link.
+    await open(page, `${site.url}learn/5.2/`);
+    await press(page.getByRole('link', { name: section.title }).last());
     for (const [index, step] of section.steps.slice(0, section.mainSteps).entries()) {
       await hear(plainText(step.text ?? step.ask?.prompt ?? ''));
       if (index === 1) await hearLog();
@@ -373,22 +375,10 @@ async function reach(control: Locator): Promise<void> {
     await expect(control).not.toBeFocused({ timeout: 10_000 });
     await orca.press('Tab');
     await expect(control).toBeFocused({ timeout: 10_000 });
-    const label = await control.evaluate(
-      (element: HTMLElement) => element.ariaLabel ?? (element.closest('label') ?? element).innerText,
-    );
+    // The accessible name leaves out the words of a drawing that is only for the eye.
+    const [, label = ''] = /[":]([^"]*)/.exec(await control.ariaSnapshot()) ?? [];
     // A name such as S1 has no word, but Orca says the role of every control.
     const [name = 'button'] = /\p{L}{2,}/u.exec(label) ?? [];
-    await expect
-      .poll(
-        () =>
-          lettersOf(
-            orca
-              .said()
-              .map(({ words }) => words)
-              .join(''),
-          ),
-        { timeout: 10_000 },
-      )
-      .toContain(name);
-  }).toPass();
+    await expect.poll(() => lettersOf(allSaid()), { timeout: 10_000 }).toContain(name);
+  }).toPass({ timeout: 120_000 });
 }
