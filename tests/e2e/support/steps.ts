@@ -72,9 +72,17 @@ export function flawsOfOpenStep(): string[] {
   if (scrollHeight > innerHeight) flaws.push(`it is ${scrollHeight - innerHeight} px too tall`);
   if (scrollWidth > innerWidth) flaws.push(`it is ${scrollWidth - innerWidth} px too wide`);
   const frame = document.querySelector('[data-scene]')?.getBoundingClientRect();
+  // In Firefox, the client rectangle of a text includes its outline, which has the colour of the background.
+  const boxOf = (element: Element): DOMRect => {
+    if (!(element instanceof SVGTextElement)) return element.getBoundingClientRect();
+    const { x, y, width, height } = element.getBBox();
+    const from = new DOMPoint(x, y).matrixTransform(element.getScreenCTM()!);
+    const to = new DOMPoint(x + width, y + height).matrixTransform(element.getScreenCTM()!);
+    return new DOMRect(from.x, from.y, to.x - from.x, to.y - from.y);
+  };
   const boxesOf = (selector: string) =>
     [...document.querySelectorAll(selector)]
-      .map((element) => ({ name: element.ariaLabel ?? element.textContent, box: element.getBoundingClientRect() }))
+      .map((element) => ({ name: element.ariaLabel ?? element.textContent, box: boxOf(element) }))
       .filter(({ box }) => box.width > 0);
   // The box of a text is taller than its letters, and that of a target larger than what it shows.
   for (const [all, slackPx] of [
