@@ -19,7 +19,7 @@ interface Case {
 }
 
 export interface StepCase extends Case {
-  readonly step: Step;
+  readonly step: LessonStep;
   readonly parts: readonly NamedPart[];
 }
 

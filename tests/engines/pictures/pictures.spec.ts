@@ -52,7 +52,9 @@ async function checkStep(screen: Screen, url: string, each: StepCase, photograph
     await photograph(`${name}--${state}`);
   };
   await screen.open(`${url}${path}`);
-  await reach(screen, `[id="${step.id}"]`);
+  // A step that was made from a text has no element with its id, so we know it by its title.
+  if (step.page) await expect.poll(() => screen.evaluate<string>(TITLE), { intervals: [50] }).toBe(step.page.title);
+  await reach(screen, step.page ? '[data-lesson-text]' : `[id="${step.id}"]`);
   if (isJudged(step)) await reach(screen, '[data-step][data-state]', ['Show answer']);
   if (loadsPicture) await reach(screen, '[data-step] :is([data-board], svg[role=img])');
   await look('told');
@@ -76,6 +78,7 @@ async function checkClaim(screen: Screen, url: string, each: ClaimCase, photogra
   await reach(screen, '[data-moves]', ['Keep trying']);
 }
 
+const TITLE = `document.querySelector('main h1')?.textContent ?? ''`;
 const OPEN_ROUND = `document.querySelector('main header small')?.textContent ?? ''`;
 const placeOf = (round: string): RegExp => new RegExp(`^${/\d+/.exec(round)?.[0] ?? 'extra'}\\b`);
 
