@@ -14,6 +14,7 @@ import { majorOf } from '#content/revision.ts';
 import type { Lesson } from '#content/lesson.ts';
 import type { StepOption } from '#content/action-rules.ts';
 import { optionsOfAsk } from '#tests/support/step-options.ts';
+import { firstHalvesEnded } from '#features/modules/first-halves.ts';
 import type { EventBody } from '#progress/event.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { writeBackup } from '#storage/backup-text.ts';
@@ -96,7 +97,8 @@ export function createLearner(content: ContentService, now: Instant) {
       if (until !== undefined) return;
       const recalled = module.recallCards.filter((card) => section.recall.includes(card.id));
       for (const card of recalled) await grade(card.id, majorOf(card), 'recall', 'good');
-      await append({ kind: 'sectionRead', ...place });
+      const { sections, deeper } = module.summary;
+      await append({ kind: 'sectionRead', ...place }, ...firstHalvesEnded([...sections, ...deeper], [id]));
     },
 
     /** Takes all or part of a module's check. Returns the id of the attempt. */

@@ -2,7 +2,6 @@ import { situationsOf } from '#assessment/twins.ts';
 import type { Page } from '@playwright/test';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import type { Ask } from '#content/step.ts';
-import { firstHalvesEnded } from '#features/modules/first-halves.ts';
 import { sectionIsOpen } from '#tests/e2e/support/learner.ts';
 import { firstAnswer } from '#tests/e2e/support/first-question.ts';
 import { coreSection, goToStep } from '#tests/e2e/support/open-step.ts';
@@ -87,11 +86,7 @@ export const readingScenes: readonly Scene[] = [
   {
     name: 'today-reviewed',
     path: '',
-    study: async (learner, { module }) => {
-      // Without this, the app takes the second half of a split section for read, and offers its cards as new ones.
-      await learner.append(...firstHalvesEnded(module.summary.sections, ['doing-it-twice-safely']));
-      await learner.review();
-    },
+    study: (learner) => learner.review(),
     shows: /^(Today’s cards are done|Done for today)$/,
   },
   {
