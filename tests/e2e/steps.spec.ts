@@ -38,12 +38,17 @@ async function expectVerdict(page: Page, text: string, name: string): Promise<vo
   await expect.poll(() => isUncovered(verdict), `${name}: the reason is in view`).toBe(true);
   await expect(page.locator('[data-opens-step]'), `${name}: the story stays`).toBeVisible();
   if ((await picture(page).count()) > 0) await expect.soft(picture(page), name).toBeInViewport({ ratio: 0.99 });
-  expect
-    .soft(
-      (await flawsOfStep(page)).filter((flaw) => !flaw.endsWith('too tall')),
-      name,
-    )
-    .toEqual([]);
+  expect.soft(await flawsButHeight(page), name).toEqual([]);
+}
+
+const flawsButHeight = async (page: Page) => (await flawsOfStep(page)).filter((flaw) => !flaw.endsWith('too tall'));
+
+/** A table has larger letters on a laptop, whereas a drawing only grows as a whole. */
+async function expectTableToFitLaptop(page: Page, name: string): Promise<void> {
+  if ((await page.locator('[data-scene] table').count()) === 0) return;
+  await resize(page, 1280, 800);
+  expect.soft(await flawsButHeight(page), `${name}, on a laptop`).toEqual([]);
+  await resize(page, 360, 740);
 }
 
 async function expectToFitNarrowest(page: Page, name: string): Promise<void> {
@@ -71,6 +76,7 @@ async function walkThrough(page: Page, steps: readonly Step[]): Promise<void> {
     await answerStep(page, step, true);
     if (marking) await expectVerdict(page, why, `${id}, after the right answer`);
     await expectToFitNarrowest(page, `${id}, after the right answer`);
+    await expectTableToFitLaptop(page, id);
     await button(page, 'Next').click();
   }
 }
@@ -86,6 +92,7 @@ async function walkThroughSection(page: Page, section: Lesson): Promise<void> {
   await open(page, `learn/${module}/${id}/summary/`);
   expect.soft(await flawsOfStep(page), 'the summary').toEqual([]);
   await expectToFitNarrowest(page, 'the summary');
+  await expectTableToFitLaptop(page, 'the summary');
 }
 
 /** What a step asks, and how its picture is drawn. */

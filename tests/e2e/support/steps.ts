@@ -106,6 +106,15 @@ export function flawsOfOpenStep(): string[] {
     if (words.getBoundingClientRect().width > cell.parentElement!.clientWidth)
       flaws.push(`“${cell.textContent}” is wider than its cell`);
   }
+  for (const holder of document.querySelectorAll('[data-scene] :is(th, td, tr span):not(.hidden-text)'))
+    for (const text of holder.childNodes)
+      for (const { 0: word, index } of (text.nodeValue ?? '').matchAll(/[\p{L}\p{N}]+/gu)) {
+        const letters = document.createRange();
+        letters.setStart(text, index);
+        letters.setEnd(text, index + word.length);
+        const lines = [...letters.getClientRects()].filter(({ width }) => width > 0);
+        if (lines.length > 1) flaws.push(`“${word}” is broken`);
+      }
   for (const words of document.querySelectorAll<HTMLElement>('[data-step] [role=radiogroup] label > span'))
     if (words.offsetWidth > words.parentElement!.offsetWidth)
       flaws.push(`“${words.textContent}” is wider than its button`);

@@ -4,6 +4,7 @@ import { indexOfCell } from '#content/picture-changes.ts';
 import type { Server } from '#content/picture.ts';
 import { canvas } from '#ui/drawing/canvas.ts';
 import { Cross, Crown } from '#ui/drawing/parts.tsx';
+import { useIsWide } from '#ui/layout/use-media.ts';
 import { partOf, type Table } from './lay-out.ts';
 import { sum } from './sketch.ts';
 import { labelOf, layOutTable, LETTERS_PX, type Row, serversOf, type TableLayout } from './table-layout.ts';
@@ -19,12 +20,14 @@ interface TablePictureProps {
   readonly room: Room;
 }
 
-/** The size of the letters where there is room, as in the stylesheet. */
+/** The sizes of the letters where there is room, as in the stylesheet. */
 const USUAL_LETTERS_PX = 14;
+const WIDE_LETTERS_PX = 16;
 
 export function TablePicture({ picture, states, targets, room }: TablePictureProps) {
   const { leastPx } = layOutTable(picture, states, 0, targets);
-  const wantedPx = USUAL_LETTERS_PX * room.scale;
+  const isWide = useIsWide() && room.isMeasured;
+  const wantedPx = (isWide ? WIDE_LETTERS_PX : USUAL_LETTERS_PX) * room.scale;
   const lettersPx = Math.min(wantedPx, (LETTERS_PX * room.widthPx) / leastPx);
   const layout = layOutTable(picture, states, (room.widthPx * LETTERS_PX) / lettersPx, targets);
   const columnIds = layout.columns.map((column) => column?.id);
