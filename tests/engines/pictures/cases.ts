@@ -1,5 +1,6 @@
 /** The steps and the claims of the course that is built, each with the kinds of thing that its picture has. */
 import { rulesOf } from '#content/actions.ts';
+import type { LessonStep } from '#content/lesson.ts';
 import type { StepPicture } from '#content/picture.ts';
 import { openingPicture, statesOfPicture } from '#content/step-pictures.ts';
 import type { Step, Target } from '#content/step.ts';
