@@ -1,22 +1,29 @@
 /** Measures the taps and keys of a lesson, a check and the search, with a slowed-down processor. */
-import type { Page } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 import { openItem, putTogether } from '#tests/e2e/support/check-taker.ts';
 import { openApp } from '#tests/support/browser.ts';
 import { dist } from '#tests/support/built-site.ts';
-import { type Bench, inChromium } from './bench-run.ts';
-import type { Measured } from './measure.ts';
+import { type Bench, hosted, inChromium } from './bench-run.ts';
+import { type Measured, median } from './measure.ts';
 import { deviceWith, returningLearner } from './returning-learner.ts';
-import { slowDown } from './slow-down.ts';
-import { tapRow } from './turns.ts';
+import { phoneWindow, slowDown } from './slow-down.ts';
+import { addStopwatch } from './stopwatch.ts';
+import { comparedRows, inTurns, tapRow } from './turns.ts';
+import { sitesOf } from './versions.ts';
 
 const sections = ['5.1/two-machines-is-enough', '5.1/slow-or-dead'];
+/** Versions differ in how many steps a section has, so all of them go only this far. */
+const STEPS_OF_SECTION = 4;
 
-export async function* benchTaps({ root, patience: { grades, scale } }: Bench): AsyncIterable<Measured> {
-  const backup = await returningLearner(root);
+export async function* benchTaps(bench: Bench): AsyncIterable<Measured> {
+  const { loads, grades, scale } = bench.patience;
+  const backup = await returningLearner(bench.root);
   yield* inChromium(dist, async function* (browser, url) {
+    const steps = await inTurns(sitesOf(bench), loads, ({ root }) => hosted(root, (base) => timeSteps(browser, base)));
+    yield tapRow('a step of a lesson', steps[0]?.results.flat() ?? [], 80);
+    yield* comparedRows('a step of a lesson', steps, median).slice(1);
     const page = await deviceWith(browser, url, backup);
     await slowDown(page);
-    yield tapRow('a step of a lesson', await timeSteps(page, url, grades), 80);
     yield tapRow('an answer in a check', await timeAnswers(page, url, scale < 1 ? 1 : Math.min(grades, 20)));
     await openApp(page, `${url}search/?q=clock`);
     await page
@@ -32,10 +39,14 @@ export async function* benchTaps({ root, patience: { grades, scale } }: Bench): 
 }
 
 /** Goes through the text of sections with the bar of steps, which needs no answers to the questions on the way. */
-async function timeSteps(page: Page, url: string, count: number): Promise<readonly number[]> {
+async function timeSteps(browser: Browser, url: string): Promise<readonly number[]> {
+  // Otherwise the taps would compete with the download of the whole course.
+  const page = await browser.newPage({ ...phoneWindow, serviceWorkers: 'block' });
+  await addStopwatch(page);
+  await slowDown(page);
   const times: number[] = [];
-  for (let visit = 0; times.length < count; visit++) {
-    await openApp(page, `${url}learn/${sections[visit % sections.length]}/`);
+  for (const section of sections) {
+    await openApp(page, `${url}learn/${section}/`);
     const timeInPage = async (most: number) => {
       // The learner reads the first step before they go on.
       await new Promise((resolve) => setTimeout(resolve, 1000));
@@ -50,10 +61,11 @@ async function timeSteps(page: Page, url: string, count: number): Promise<readon
         );
       return taken;
     };
-    const taken = await page.evaluate(timeInPage, count - times.length);
+    const taken = await page.evaluate(timeInPage, STEPS_OF_SECTION);
     if (taken.length === 0) throw new Error('The section has no bar of steps.');
     times.push(...taken);
   }
+  await page.close();
   return times;
 }
 
