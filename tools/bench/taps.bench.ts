@@ -1,4 +1,6 @@
 /** Measures the taps and keys of a lesson, a check and the search, with a slowed-down processor. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
 import { openItem, putTogether } from '#tests/e2e/support/check-taker.ts';
 import { openApp } from '#tests/support/browser.ts';
@@ -9,19 +11,17 @@ import { deviceWith, returningLearner } from './returning-learner.ts';
 import { phoneWindow, slowDown } from './slow-down.ts';
 import { addStopwatch } from './stopwatch.ts';
 import { comparedRows, inTurns, tapRow } from './turns.ts';
-import { sitesOf } from './versions.ts';
+import { sitesOf, THIS_VERSION } from './versions.ts';
 
-const sections = ['5.1/two-machines-is-enough', '5.1/slow-or-dead'];
-/** Versions differ in how many steps a section has, so all of them go only this far. */
+/** Steps differ in their cost, so we take sections that begin with the same steps as in the last release. */
+const sections = ['5.2/what-counts-as-committed', '5.1/why-the-last-tenth-is-slowest'];
 const STEPS_OF_SECTION = 4;
 
 export async function* benchTaps(bench: Bench): AsyncIterable<Measured> {
-  const { loads, grades, scale } = bench.patience;
+  const { grades, scale } = bench.patience;
   const backup = await returningLearner(bench.root);
   yield* inChromium(dist, async function* (browser, url) {
-    const steps = await inTurns(sitesOf(bench), loads, ({ root }) => hosted(root, (base) => timeSteps(browser, base)));
-    yield tapRow('a step of a lesson', steps[0]?.results.flat() ?? [], 80);
-    yield* comparedRows('a step of a lesson', steps, median).slice(1);
+    yield* await compareSteps(bench, browser);
     const page = await deviceWith(browser, url, backup);
     await slowDown(page);
     yield tapRow('an answer in a check', await timeAnswers(page, url, scale < 1 ? 1 : Math.min(grades, 20)));
@@ -38,7 +38,22 @@ export async function* benchTaps(bench: Bench): AsyncIterable<Measured> {
   });
 }
 
-/** Goes through the text of sections with the bar of steps, which needs no answers to the questions on the way. */
+async function compareSteps(bench: Bench, browser: Browser): Promise<readonly Measured[]> {
+  const what = 'a step of a lesson';
+  // An early release lacks these sections or has them as texts, so it gets no ratio.
+  const sites = sitesOf(bench).filter(({ root }) => sections.every((section) => isInSteps(root, section)));
+  if (sites[0]?.name !== THIS_VERSION) throw new Error(`The bench needs ${sections.join(' and ')} in steps.`);
+  const series = await inTurns(sites, bench.patience.loads, ({ root }) =>
+    hosted(root, (url) => timeSteps(browser, url)),
+  );
+  return [tapRow(what, series[0]?.results.flat() ?? [], 80), ...comparedRows(what, series, median).slice(1)];
+}
+
+function isInSteps(site: string, section: string): boolean {
+  const file = join(site, 'learn', section, 'index.html');
+  return existsSync(file) && readFileSync(file, 'utf8').includes('data-step=');
+}
+
 async function timeSteps(browser: Browser, url: string): Promise<readonly number[]> {
   // Otherwise the taps would compete with the download of the whole course.
   const page = await browser.newPage({ ...phoneWindow, serviceWorkers: 'block' });
@@ -47,25 +62,25 @@ async function timeSteps(browser: Browser, url: string): Promise<readonly number
   const times: number[] = [];
   for (const section of sections) {
     await openApp(page, `${url}learn/${section}/`);
-    const timeInPage = async (most: number) => {
-      // The learner reads the first step before they go on.
-      await new Promise((resolve) => setTimeout(resolve, 1000));
-      const steps = [...document.querySelectorAll<HTMLElement>('nav button[aria-label^="Go to step"]')];
-      const taken: number[] = [];
-      for (const step of steps.filter((each) => !each.ariaCurrent).slice(0, most))
-        taken.push(
-          await stopwatch.timed(
-            () => step.click(),
-            () => step.ariaCurrent || !step.isConnected,
-          ),
-        );
-      return taken;
-    };
-    const taken = await page.evaluate(timeInPage, STEPS_OF_SECTION);
-    if (taken.length === 0) throw new Error('The section has no bar of steps.');
-    times.push(...taken);
+    times.push(...(await page.evaluate(goOnInPage, STEPS_OF_SECTION)));
   }
   await page.close();
+  return times;
+}
+
+/** Goes on by the key for Next, which saves the place like the button, but needs no answers to the questions. */
+async function goOnInPage(count: number): Promise<readonly number[]> {
+  // The learner reads the first step before they go on.
+  await new Promise((resolve) => setTimeout(resolve, 1000));
+  const press = () => document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+  const times: number[] = [];
+  // At an open question, the first press only shows the answer.
+  for (let presses = 0; presses < 2 * count && times.length < count; presses++) {
+    const step = document.querySelector('[data-step]');
+    const time = await stopwatch.timed(press, () => true);
+    if (step?.isConnected === false) times.push(time);
+  }
+  if (times.length < count) throw new Error('The key did not lead to the next step.');
   return times;
 }
 
