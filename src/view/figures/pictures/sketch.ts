@@ -115,6 +115,7 @@ export const roomAt = (x: number, all: readonly number[], width: number): number
   Math.min(2 * x, 2 * (width - x), ...all.filter((other) => other !== x).map((other) => Math.abs(other - x))) - EDGE;
 
 export function amountWords(value: number, unit: string | undefined): string {
-  const number = value.toLocaleString('en', { maximumFractionDigits: 3 });
+  // This rounds to three decimals. With any options, the browser would build a new formatter for each call.
+  const number = value.toLocaleString('en');
   return unit ? `${number} ${unit}` : number;
 }

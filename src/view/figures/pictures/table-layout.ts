@@ -81,11 +81,12 @@ function needsOf(
   count: number,
   leastCellPx: number,
 ): readonly (readonly [word: number, whole: number])[] {
-  const needOf = (texts: readonly (string | undefined)[], floor: number, padding: number) =>
-    [wordOf, wholeOf].map((width) => Math.max(floor, most(texts.map((text) => width(text))) + padding)) as [
-      number,
-      number,
-    ];
+  const needOf = (texts: readonly (string | undefined)[], floor: number, padding: number) => {
+    // The states of a picture repeat most of its texts.
+    const distinct = [...new Set(texts)];
+    const needBy = (width: typeof wholeOf): number => Math.max(floor, most(distinct.map(width)) + padding);
+    return [needBy(wordOf), needBy(wholeOf)] as const;
+  };
   const pillOf = (servers: readonly Column[]): number =>
     most(servers.map(({ label }) => Math.max(SERVER_PX, wholeOf(label) + 18))) + 4;
   const crownPx = rows.some(({ hasCrown }) => hasCrown) ? 6 : 0;
@@ -100,13 +101,14 @@ function needsOf(
   // Servers and log entries have columns of one width, and facts of different kinds each have their own.
   const isEven = picture.kind === 'logs' || serversOf(picture) === 'columns';
   const floor = Math.max(columnHeads, leastCellPx, 30);
+  const even = isEven ? needOf([...indexes.flatMap(textsIn), ...notes], floor, 12) : undefined;
   return [
     needOf(
       rows.map(({ label }) => label),
       rowHeads,
       PADDING_PX,
     ),
-    ...indexes.map((index) => needOf(isEven ? [...indexes.flatMap(textsIn), ...notes] : textsIn(index), floor, 12)),
+    ...indexes.map((index) => even ?? needOf(textsIn(index), floor, 12)),
     needOf(
       rows.map(({ note }) => note),
       0,
