@@ -1,4 +1,4 @@
-/** What differs between the well-known S3 services. docs/sync.md has the same lines. */
+/** What differs between the well-known S3 services. */
 export const bucketServices: readonly { readonly name: string; readonly address: string; readonly setUp: string }[] = [
   {
     name: 'Amazon S3',
