@@ -1,16 +1,16 @@
 /** Measures the taps and keys of a lesson, a check and the search, with a slowed-down processor. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Browser, Page } from '@playwright/test';
-import { openItem, putTogether } from '#tests/e2e/support/check-taker.ts';
+import type { Browser } from '@playwright/test';
 import { openApp } from '#tests/support/browser.ts';
 import { dist } from '#tests/support/built-site.ts';
 import { type Bench, hosted, inChromium } from './bench-run.ts';
+import { sharedBank, timeAnswers } from './check-answers.ts';
 import { type Measured, median } from './measure.ts';
 import { deviceWith, returningLearner } from './returning-learner.ts';
 import { phoneWindow, slowDown } from './slow-down.ts';
 import { addStopwatch } from './stopwatch.ts';
-import { comparedRows, inTurns, tapRow } from './turns.ts';
+import { comparedRows, inTurns, type Series, tapRow } from './turns.ts';
 import { sitesOf, THIS_VERSION } from './versions.ts';
 
 /** Steps differ in their cost, so we take sections that begin with the same steps as in the last release. */
@@ -18,13 +18,12 @@ const sections = ['5.2/what-counts-as-committed', '5.1/why-the-last-tenth-is-slo
 const STEPS_OF_SECTION = 4;
 
 export async function* benchTaps(bench: Bench): AsyncIterable<Measured> {
-  const { grades, scale } = bench.patience;
+  const { scale } = bench.patience;
   const backup = await returningLearner(bench.root);
   yield* inChromium(dist, async function* (browser, url) {
-    yield* await compareSteps(bench, browser);
+    yield* compareVersions(bench, browser);
     const page = await deviceWith(browser, url, backup);
     await slowDown(page);
-    yield tapRow('an answer in a check', await timeAnswers(page, url, scale < 1 ? 1 : Math.min(grades, 20)));
     await openApp(page, `${url}search/?q=clock`);
     await page
       .getByText(/^\d+ results$/)
@@ -38,15 +37,21 @@ export async function* benchTaps(bench: Bench): AsyncIterable<Measured> {
   });
 }
 
-async function compareSteps(bench: Bench, browser: Browser): Promise<readonly Measured[]> {
-  const what = 'a step of a lesson';
+async function* compareVersions(bench: Bench, browser: Browser): AsyncIterable<Measured> {
   // An early release lacks these sections or has them as texts, so it gets no ratio.
   const sites = sitesOf(bench).filter(({ root }) => sections.every((section) => isInSteps(root, section)));
   if (sites[0]?.name !== THIS_VERSION) throw new Error(`The bench needs ${sections.join(' and ')} in steps.`);
-  const series = await inTurns(sites, bench.patience.loads, ({ root }) =>
-    hosted(root, (url) => timeSteps(browser, url)),
+  const { loads } = bench.patience;
+  const steps = await inTurns(sites, loads, ({ root }) => hosted(root, (url) => timeSteps(browser, url)));
+  yield* rowsOf('a step of a lesson', steps, 80);
+  const answers = await inTurns(sites, loads, (site) =>
+    hosted(site.root, (url) => timeAnswers(browser, url, sharedBank(site, sites))),
   );
-  return [tapRow(what, series[0]?.results.flat() ?? [], 80), ...comparedRows(what, series, median).slice(1)];
+  yield* rowsOf('an answer in a check', answers, 50);
+}
+
+function rowsOf(what: string, series: readonly Series<readonly number[]>[], goalMs: number): readonly Measured[] {
+  return [tapRow(what, series[0]?.results.flat() ?? [], goalMs), ...comparedRows(what, series, median).slice(1)];
 }
 
 function isInSteps(site: string, section: string): boolean {
@@ -81,30 +86,5 @@ async function goOnInPage(count: number): Promise<readonly number[]> {
     if (step?.isConnected === false) times.push(time);
   }
   if (times.length < count) throw new Error('The key did not lead to the next step.');
-  return times;
-}
-
-/** Times the tap that sends an answer, until its verdict is painted. */
-async function timeAnswers(page: Page, url: string, count: number): Promise<readonly number[]> {
-  const times: number[] = [];
-  while (times.length < count) {
-    if (times.length % 10 === 0) {
-      await openApp(page, `${url}check/5.${1 + times.length / 10}/`);
-      await page.getByRole('button', { name: 'Start', exact: true }).click();
-    }
-    await page.getByRole('button', { name: 'Think so' }).waitFor();
-    await putTogether(page, await openItem(page, `5.${1 + Math.floor(times.length / 10)}`), true);
-    const timeInPage = async () => {
-      const { timed, until, usable } = stopwatch;
-      const send = await until(() => usable('Think so'));
-      return timed(
-        () => send.click(),
-        () => document.querySelector('main')?.textContent?.includes('Right.'),
-      );
-    };
-    times.push(await page.evaluate(timeInPage));
-    await page.getByRole('img', { name: `${((times.length - 1) % 10) + 1} answered` }).waitFor();
-    await page.getByRole('button', { name: /^(Next|See the result)$/ }).click();
-  }
   return times;
 }
