@@ -124,6 +124,19 @@ test(
   },
 );
 
+test('no screen offers what the course does not have', otherCourses, async ({ page }) => {
+  await open(page, 'cards/');
+  await expect(page.locator('option', { hasText: 'The course' })).toBeAttached();
+  await expect.soft(page.locator('main')).not.toContainText(/The core|Optional sections|Any tag/);
+  await open(page, 'you/settings/');
+  await page.getByRole('button', { name: 'Delete everything…' }).click();
+  await expect(page.getByRole('dialog')).toContainText('written answers');
+  await expect.soft(page.locator('main')).not.toContainText(/design reviews|puzzles/i);
+  await readSection(page, 'learn/1.1/changing-shape/');
+  await page.getByText('More on this section').click();
+  await expect(page.getByRole('link', { name: /^Read as one page/ })).toHaveText('Read as one page');
+});
+
 test(
   'a learner sees its counts and its colour, reads a section, and reviews a card and passes the check offline',
   otherCourses,

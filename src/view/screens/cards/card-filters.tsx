@@ -19,6 +19,11 @@ const stateNames: Readonly<Record<CardState, string>> = {
   deleted: 'Deleted',
 };
 
+const courseParts = [
+  ['core', 'The core'],
+  ['optional', 'Optional sections'],
+] as const;
+
 /** An imported deck can have thousands of tags. The search finds those that the menu leaves out. */
 const MOST_TAGS = 200;
 
@@ -39,6 +44,7 @@ function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
   const isWide = useMedia('(min-width: 1100px)');
   const tags = useMemo(() => mostUsedTags(list?.own ?? []), [list?.own]);
   const concepts = useMemo(() => conceptOptions(list?.queue.deck.concepts ?? []), [list?.queue.deck]);
+  const hasOptionalCards = list?.queue.deck.cards.some(({ isDeeper }) => isDeeper);
   const toggle = (name: keyof typeof filter, value: string, words: string, isFromMenu = false) => (
     <Button
       isPressed={filter[name] === value}
@@ -55,8 +61,7 @@ function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
       options: [
         ['', 'Anywhere'],
         ['course', 'The course'],
-        ['core', 'The core'],
-        ['optional', 'Optional sections'],
+        ...courseParts.filter(([from]) => hasOptionalCards || from === filter.from),
         ['mine', 'Mine'],
         ...modules
           .flatMap(({ sections, deeper }) => [...sections, ...deeper])
@@ -77,7 +82,7 @@ function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
       ],
     },
   } as const;
-  const names = ['show', 'from', 'concept', 'tag'] as const;
+  const names = (['show', 'from', 'concept', 'tag'] as const).filter((name) => menus[name].options.length > 1);
   // The folded menus must not hide a filter that is on.
   const others = names.filter(
     (name) => filter[name] !== '' && !['from=mine', 'show=due'].includes(`${name}=${filter[name]}`),

@@ -113,7 +113,9 @@ function More({ content, section, practice }: LessonData & { readonly practice: 
         );
       })}
       <div class="lines">
-        <LinkRow href={href(`${pathOf(section)}#${ONE_PAGE_ID}`)}>Read as one page, with its sources</LinkRow>
+        <LinkRow href={href(`${pathOf(section)}#${ONE_PAGE_ID}`)}>
+          Read as one page{content.sources.length > 0 && ', with its sources'}
+        </LinkRow>
         {ask && <LinkRow href={href(`/questions/#${ask.question}`)}>Questions to ask</LinkRow>}
         <LinkRow href={href(`/cards/?from=section:${id}`)}>See its cards</LinkRow>
         {practice.map(practiceRow)}

@@ -92,7 +92,7 @@ function SaveButton({ model }: { readonly model: BackupModel }) {
 const loadExportDialog = async () => (await import('#features/cards/export-dialog.tsx')).ExportDialog;
 
 function ForOtherPrograms({ model }: { readonly model: KeepingModel }) {
-  const { exported, toExport, isBusy } = model.state.value;
+  const { exported, toExport, hasDesignReviews, isBusy } = model.state.value;
   return (
     <Disclosure summary="Export to other apps">
       <div class="ways">
@@ -102,9 +102,11 @@ function ForOtherPrograms({ model }: { readonly model: KeepingModel }) {
         <Button isOff={isBusy} onClick={() => void model.save('reviews')}>
           Review log (CSV)
         </Button>
-        <Button isOff={isBusy} onClick={() => void model.save('design-reviews')}>
-          Design reviews (Markdown)
-        </Button>
+        {hasDesignReviews && (
+          <Button isOff={isBusy} onClick={() => void model.save('design-reviews')}>
+            Design reviews (Markdown)
+          </Button>
+        )}
       </div>
       <OutcomeNotice outcome={exported} />
       <p class="quiet">These files cannot restore your progress, so they are not backups.</p>

@@ -20,7 +20,7 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
   const { sync } = useServices();
   const [isOpen, setOpen] = useState(false);
   const [withCopies, setWithCopies] = useState(false);
-  const { deleted, isBusy } = model.state.value;
+  const { deleted, hasDesignReviews, isBusy } = model.state.value;
   const ask = () => {
     model.forgetDeletion();
     backup.forgetOutcome();
@@ -63,8 +63,8 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
           <li>what you have read, and where you left off</li>
           <li>your review history, and which cards you reworded or put away</li>
           <li>your check results and confidence ratings</li>
-          <li>your own cards, notes, written answers and design reviews</li>
-          <li>your puzzles and saved lab set-ups</li>
+          <li>your own cards, notes{hasDesignReviews && ', design reviews'} and written answers</li>
+          {!import.meta.env.WITHOUT_LAB && <li>your puzzles and saved lab set-ups</li>}
           <li>settings{sync.isOn() && ', and the sync code, which switches sync off here'}</li>
         </ul>
         <p class="quiet">This does not affect the course, your backup files or your other devices.</p>

@@ -20,6 +20,8 @@ interface KeepingState {
   readonly storage: StorageState | null;
   /** Whether the browser has agreed to keep the storage, or `null` if it has not been asked yet. */
   readonly isKeepingGranted: boolean | null;
+  /** A design review answers the questions to ask, which not every course has. */
+  readonly hasDesignReviews: boolean;
   readonly exported: Outcome | null;
   /** All cards, for as long as the dialog that exports them is open. */
   readonly toExport: CardList | null;
@@ -44,6 +46,7 @@ export function createKeepingModel(services: Services) {
     summary: null,
     storage: null,
     isKeepingGranted: null,
+    hasDesignReviews: true,
     exported: null,
     toExport: null,
     deleted: null,
@@ -51,8 +54,12 @@ export function createKeepingModel(services: Services) {
   });
 
   const load = async () => {
-    const [summary, storage] = await Promise.all([progress.summary(), device.storage()]);
-    set({ storage, ...(summary.ok && { summary: summary.value }) });
+    const [summary, storage, track] = await Promise.all([
+      progress.summary(),
+      device.storage(),
+      content.track().catch(nullIfUnavailable),
+    ]);
+    set({ storage, hasDesignReviews: track?.questions !== 0, ...(summary.ok && { summary: summary.value }) });
   };
 
   /** Runs one command at a time. A second tap does nothing until the first command has ended. */
