@@ -69,6 +69,9 @@ function stylesheetLinks(whole: string, small: string | undefined): readonly str
   return [lateLink('stylesheet', small, 'daily'), lateLink('stylesheet', whole, 'on-demand')];
 }
 
+/** A step's question rests on its controls, so it would jump if it were painted before they have been parsed. */
+const WAIT_FOR_MAIN = '<link rel="expect" href="#main" blocking="render">';
+
 const BOOT_SCRIPT = /<script src="[^"]*boot\.js"><\/script>/;
 
 /**
@@ -86,6 +89,7 @@ export function pageHtml(framed: Frame, { title, description, modules, data, ret
   const head = [
     ...modules.map((url) => lateLink('modulepreload', url)),
     ...data.map((url) => lateLink('preload" as="fetch', url)),
+    ...(body?.html.includes(' data-step=') ? [WAIT_FOR_MAIN] : []),
     `<style>${style}</style>`,
     ...stylesheetLinks(stylesheetUrl, returning?.stylesheet),
     ...(returning?.modules ?? []).map((url) => lateLink('modulepreload', url, 'daily')),

@@ -56,12 +56,19 @@ test('no page has a style attribute, an inline script or a second style element'
 
 test('every file that a page refers to exists', () => {
   const missing = pages.flatMap(({ file, html }) =>
-    [...html.matchAll(/<(?:script|link)\b[^>]*\s(?:src|href)="([^"]+)"/g)]
+    [...html.matchAll(/<(?:script|link)\b[^>]*\s(?:src|href)="([^"#][^"]*)"/g)]
       .map(([, url]) => url ?? '')
       .filter((url) => !url.startsWith(site.base) || !site.files.includes(url.slice(site.base.length)))
       .map((url) => `${file}: ${url}`),
   );
   expect(missing).toEqual([]);
+});
+
+test('a step is painted only once its controls have arrived, while Today waits for nothing', () => {
+  expect(site.read('learn/5.1/slow-or-dead/index.html')).toMatch(
+    /<link rel="expect" href="#main" blocking="render">[^]*<\/head>[^]*<main[^>]* id="main"/,
+  );
+  expect(site.read('index.html')).not.toContain('blocking=');
 });
 
 test('every page has its own title and exactly one h1', () => {
