@@ -25,7 +25,11 @@ export const drawnNumeric: DrawnKind<ItemOf<'numeric'>, AnswerTo<'numeric'>> = {
   },
 };
 
-const formatted = (number: number): string => number.toLocaleString('en-GB', { maximumSignificantDigits: 12 });
+function formatted(number: number): string {
+  // The first use of a locale takes as long as the rest of the tap, and most answers are small counts that need none.
+  if (Number.isInteger(number) && Math.abs(number) < 1000) return String(number);
+  return number.toLocaleString('en-GB', { maximumSignificantDigits: 12 });
+}
 
 /**
  * A field for a number. Once the question is answered, it shows the right number and explains the mistake behind the
