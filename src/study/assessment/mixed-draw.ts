@@ -11,8 +11,8 @@ const DRAWS = 20;
 export const sectionOfItem = ({ teaches }: Pick<ItemHead, 'teaches'>): string => teaches.split('#')[0] ?? '';
 
 /**
- * Draws five items, or fewer if there are not enough. Two items in a row are never on the same concept, never open alike, and come from
- * different sections if possible. It never has both of two twins.
+ * Draws five items, or fewer if there are not enough. Two items in a row never open alike, are on different concepts unless
+ * there is only one, and come from different sections if possible. It never has both of two twins.
  * Items in `seenItemIds` and their twins are only used if there are not enough others. Up to two of
  * the five are taken from `drills`.
  */
@@ -28,10 +28,12 @@ export function drawMixed(
   const seenIds = withTwinIds(seenItemIds, items);
   const unseen = offered.filter(({ id }) => !seenIds.has(id));
   const seen = offered.filter(({ id }) => seenIds.has(id));
+  const hasOneConcept = new Set([...items, ...drills].map(({ concept }) => concept)).size === 1;
   let longest: readonly ItemHead[] = [];
   for (const others of [[], seen]) {
     for (let draw = 0; draw < DRAWS && longest.length < MIXED_ITEMS; draw++) {
-      const drawn = mix([...shuffled(unseen, random), ...shuffled(others, random)], shuffled(drills, random), promptOf);
+      const written = [...shuffled(unseen, random), ...shuffled(others, random)];
+      const drawn = mix(written, shuffled(drills, random), promptOf, hasOneConcept);
       if (drawn.length > longest.length) longest = drawn;
     }
   }
@@ -42,11 +44,12 @@ function mix(
   written: readonly ItemHead[],
   drills: readonly ItemHead[],
   promptOf: (item: ItemHead) => string,
+  hasOneConcept: boolean,
 ): readonly ItemHead[] {
   const mixed: ItemHead[] = [];
   while (mixed.length < MIXED_ITEMS) {
     const last = mixed.at(-1);
-    const fits = (item: ItemHead) => !mixed.includes(item) && item.concept !== last?.concept;
+    const fits = (item: ItemHead) => !mixed.includes(item) && (hasOneConcept || item.concept !== last?.concept);
     // The second and the fourth question are drills. If none fits there, the next question makes up for it.
     const isDrillDue = mixed.filter((item) => drills.includes(item)).length < Math.ceil(mixed.length / 2);
     const fitting = (isDrillDue && drills.some(fits) ? drills : written).filter(fits);

@@ -16,16 +16,22 @@ const pools = fc
   .array(fc.record({ section: fc.constantFrom('a', 'b', 'c'), concept: fc.constantFrom('x', 'y', 'z') }))
   .map((each) => each.map(({ section, concept }, index) => question(`${index}`, section, concept)));
 
-test('two questions in a row are never on the same concept, and none is asked twice', () => {
+test('two questions in a row are never on the same concept if there is another, and none is asked twice', () => {
   fc.assert(
     fc.property(pools, fc.integer(), (pool, seed) => {
       const drawn = drawMixed(pool, seed, none);
       expect(drawn.length).toBeLessThanOrEqual(5);
       expect(new Set(idsOf(drawn)).size).toBe(drawn.length);
+      if (new Set(conceptsOf(pool)).size === 1) return;
       const concepts = conceptsOf(drawn);
       expect(concepts.filter((concept, index) => concept === concepts[index - 1])).toEqual([]);
     }),
   );
+});
+
+test('a course with a single concept still gets five questions', () => {
+  const pool = [...'1234567'].map((id) => question(id, 'a', 'x'));
+  expect(drawMixed(pool, 1, none)).toHaveLength(5);
 });
 
 test('five questions come from five sections, if the learner has read as many', () => {

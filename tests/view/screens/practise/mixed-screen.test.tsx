@@ -17,6 +17,11 @@ async function whoHasRead(...sections: readonly string[]): Promise<FakeServices>
 }
 const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
 const question = () => screen.getByRole('heading', { level: 1 }).textContent;
+function answerRightly() {
+  fireEvent.click(screen.getByRole('radio', { name: /Engines ahead now/ }));
+  press('Check');
+  press('Next');
+}
 
 test('a learner who has read nothing is sent to the sections', async () => {
   await renderScreen(mixedScreen, {}, await whoHasRead());
@@ -27,13 +32,14 @@ test('a learner who has read nothing is sent to the sections', async () => {
 test('the questions of a deeper section are asked if it was read, and a missed one brings its card back', async () => {
   const services = await whoHasRead('in-the-fog');
   await renderScreen(mixedScreen, {}, services);
-  await screen.findByText(/^Question 1 of 1 · not scored$/);
+  await screen.findByText(/^Question 1 of 2 · not scored$/);
   expect(['Who can hear a horn?', 'What appears on radar?']).toContain(question());
   fireEvent.click(screen.getByRole('radio', { name: /Engines astern now/ }));
   press('Check');
   expect(await screen.findByText(/It comes back tomorrow/)).toBeTruthy();
   press('Next');
-  expect(screen.getByRole('heading', { name: '0 of 1 right' })).toBeTruthy();
+  answerRightly();
+  expect(screen.getByRole('heading', { name: '1 of 2 right' })).toBeTruthy();
   expect(await screen.findByText(/^1 question will come back tomorrow/)).toBeTruthy();
   expect(screen.getByRole('link', { name: /^In the fog/ }).getAttribute('href')).toBe(
     '/learn/9.1/in-the-fog/#two-are-enough',
@@ -43,16 +49,26 @@ test('the questions of a deeper section are asked if it was read, and a missed o
   await waitFor(async () => expect(await answers()).toEqual(['again']));
 });
 
-test('the next five are other questions', async () => {
-  await renderScreen(mixedScreen, {}, await whoHasRead('in-the-fog'));
-  await screen.findByText(/^Question 1 of 1/);
-  const first = question();
-  fireEvent.click(screen.getByRole('radio', { name: /Engines ahead now/ }));
-  press('Check');
-  press('Next');
-  expect(screen.getByRole('heading', { name: '1 of 1 right' })).toBeTruthy();
-  press('Five more');
-  expect(question()).not.toBe(first);
+test('the next five are other questions, also after a reload', async () => {
+  const content = fixtureContent((fixture) => {
+    deepen(fixture);
+    const horn = fixture.items.find(({ prompt }) => prompt === 'Who can hear a horn?')!;
+    for (const name of ['bell', 'gong', 'siren', 'whistle'])
+      fixture.items.push({ ...horn, id: name, prompt: `A ${name} sounds. What now?` });
+  });
+  const services = { ...(await whoHasRead('in-the-fog')), content };
+  await renderScreen(mixedScreen, {}, services);
+  await screen.findByText(/^Question 1 of 5/);
+  const asked = Array.from({ length: 5 }, () => {
+    const words = question();
+    answerRightly();
+    return words;
+  });
+  expect(screen.getByRole('heading', { name: '5 of 5 right' })).toBeTruthy();
+  cleanup();
+  await renderScreen(mixedScreen, {}, services);
+  fireEvent.click(await screen.findByRole('button', { name: 'Five more' }));
+  expect(asked).not.toContain(question());
 });
 
 test('the questions of the core are asked even if those of the deeper sections are not on the device', async () => {
@@ -67,7 +83,7 @@ test('a reload keeps the question, its answer and the result', async () => {
   const services = await whoHasRead('in-the-fog');
   const reload = () => (cleanup(), renderScreen(mixedScreen, {}, services));
   await reload();
-  await screen.findByText(/^Question 1 of 1/);
+  await screen.findByText(/^Question 1 of 2/);
   const first = question();
   fireEvent.click(screen.getByRole('radio', { name: /Engines astern now/ }));
   await reload();
@@ -77,10 +93,9 @@ test('a reload keeps the question, its answer and the result', async () => {
   await screen.findByRole('button', { name: 'Next' });
   expect(question()).toBe(first);
   press('Next');
+  answerRightly();
   await reload();
-  await screen.findByRole('heading', { name: '0 of 1 right' });
-  press('Five more');
-  expect(question()).not.toBe(first);
+  await screen.findByRole('heading', { name: '1 of 2 right' });
 });
 
 test('a round starts anew if an update has changed one of its questions', async () => {
