@@ -12,9 +12,10 @@ export function courseFolder(root: string): string {
   const chosen = process.env['COURSE'];
   const content = join(root, 'content');
   if (chosen) {
-    const folder = [resolve(root, chosen), resolve(content, chosen)].find(hasTrack);
+    const places = [...new Set([resolve(root, chosen), resolve(content, chosen)])];
+    const folder = places.find(hasTrack);
     if (folder !== undefined) return folder;
-    throw new Error(`COURSE must name a folder with a track.json, and there is none in ${resolve(root, chosen)}.`);
+    throw new Error(`COURSE must name a folder with a track.json, and there is none in ${places.join(' or ')}.`);
   }
   if (hasTrack(content)) return content;
   const folders = readdirSync(content).filter(

@@ -76,8 +76,8 @@ function moduleReferences(each: CourseModule, known: Known): readonly ContentIss
   const listed = new Set([...sections, ...deeper]);
   const reading = module.value.furtherReading ?? [];
   return [
-    ...unresolvedIn(module, 'sections[]', sections, here, 'file for the section'),
-    ...unresolvedIn(module, 'deeper[]', deeper, here, 'file for the section'),
+    ...unresolvedIn(module, 'sections[]', sections, here, 'section with the id'),
+    ...unresolvedIn(module, 'deeper[]', deeper, here, 'section with the id'),
     ...sectionsOf(each).flatMap((section) =>
       unresolved(section, 'id', section.value.id, listed, 'place in module.json for the section'),
     ),

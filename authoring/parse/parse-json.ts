@@ -16,8 +16,11 @@ export function parseJson(file: ContentFile): Result<unknown, ContentIssue> {
     return ok(JSON.parse(file.text));
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
-    const line = file.text.slice(0, errorPosition(file.text, message)).split('\n').length;
-    return failed({ file: file.path, path: '', reason: `line ${line}: ${message.replaceAll(/\s+/g, ' ')}` });
+    const position = errorPosition(file.text, message);
+    const line = file.text.slice(0, position).split('\n').length;
+    const bracket = /,\s*([\]}])$/.exec(file.text.slice(0, position + 1))?.[1];
+    const advice = bracket === undefined ? '' : `; remove the comma before “${bracket}”`;
+    return failed({ file: file.path, path: '', reason: `line ${line}: ${message.replaceAll(/\s+/g, ' ')}${advice}` });
   }
 }
 

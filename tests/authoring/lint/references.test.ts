@@ -39,7 +39,7 @@ describe('an id that does not exist is reported:', () => {
     [
       'a listed section',
       ({ module }) => module.sections.push('lost'),
-      `${paths.module}: sections[1]: there is no file for the section lost`,
+      `${paths.module}: sections[1]: there is no section with the id lost`,
     ],
     [
       'a module’s question',

@@ -74,7 +74,7 @@ describe('with two courses in content/', () => {
   test('it is an error to name none, or a folder without a course', () => {
     expect(titleRead).toThrow('There are several courses (barges, ferries), so choose one with COURSE=<folder>.');
     vi.stubEnv('COURSE', 'rafts');
-    expect(titleRead).toThrow(`there is none in ${join(root, 'rafts')}`);
+    expect(titleRead).toThrow(`there is none in ${join(root, 'rafts')} or ${join(root, 'content/rafts')}`);
   });
 
   test('the hash behind the build id and the cache follows the chosen course, wherever it lies', () => {
