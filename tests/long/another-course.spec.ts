@@ -132,6 +132,10 @@ test('no screen offers what the course does not have', otherCourses, async ({ pa
   await page.getByRole('button', { name: 'Delete everything…' }).click();
   await expect(page.getByRole('dialog')).toContainText('written answers');
   await expect.soft(page.locator('main')).not.toContainText(/design reviews|puzzles/i);
+  await open(page, 'you/sources/');
+  await expect(page.locator('main')).toContainText('MIT licence');
+  await expect.soft(page.locator('main')).not.toContainText('The sources');
+  await expect.soft(page.getByRole('navigation', { name: 'Kinds of sources' })).toHaveCount(0);
   await readSection(page, 'learn/1.1/changing-shape/');
   await page.getByText('More on this section').click();
   await expect(page.getByRole('link', { name: /^Read as one page/ })).toHaveText('Read as one page');
@@ -161,6 +165,9 @@ test(
     await passCheck(page);
     await open(page, 'you/finished/');
     await expect(page.getByRole('heading', { name: 'You have finished the course' })).toBeVisible();
+    await expect(
+      page.getByText('You have read the whole course and passed every check.', { exact: true }),
+    ).toBeVisible();
     expect(await emptyHeadings(page)).toEqual([]);
   },
 );

@@ -44,20 +44,22 @@ function SourcesView({ data: { sources } }: { readonly data: TrackFront }) {
           what we used instead.
         </p>
       )}
-      <nav class={styles.contents} aria-label="Kinds of sources">
-        {groups.map(({ kind, name, own }) => (
-          <a key={kind} href={`#${kind}`}>
-            <span>
-              {name}
-              {WORD_GAP}
-            </span>
-            <span class="quiet">{own.length}</span>
+      {sources.length > 0 && (
+        <nav class={styles.contents} aria-label="Kinds of sources">
+          {groups.map(({ kind, name, own }) => (
+            <a key={kind} href={`#${kind}`}>
+              <span>
+                {name}
+                {WORD_GAP}
+              </span>
+              <span class="quiet">{own.length}</span>
+            </a>
+          ))}
+          <a href="#licence">
+            <span>Licence</span>
           </a>
-        ))}
-        <a href="#licence">
-          <span>Licence</span>
-        </a>
-      </nav>
+        </nav>
+      )}
       {groups.map(({ kind, name, own }) => (
         <section key={kind} id={kind} class={`stack ${styles.group}`}>
           <h2>{name}</h2>
@@ -73,7 +75,7 @@ function SourcesView({ data: { sources } }: { readonly data: TrackFront }) {
           </ul>
         </section>
       ))}
-      <Licence />
+      <Licence hasSources={sources.length > 0} />
     </div>
   );
 }
@@ -91,13 +93,13 @@ const builtWith: readonly (readonly [string, string])[] = [
   ['zod', 'validating backups'],
 ];
 
-function Licence() {
+function Licence({ hasSources }: { readonly hasSources: boolean }) {
   return (
     <section id="licence" class={`stack ${styles.group}`}>
       <h2>Licence</h2>
       <p class="read">
         Quorum is free software under the MIT licence: you can use, change and share it as long as you keep the
-        copyright notice. The sources belong to their authors; the course only cites them.
+        copyright notice.{hasSources && ' The sources belong to their authors; the course only cites them.'}
       </p>
       <h3>Built with</h3>
       <dl class={`lines ${styles.built}`}>

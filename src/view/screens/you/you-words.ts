@@ -83,8 +83,9 @@ export function readingWords(modules: readonly ModuleSummary[], rows: readonly S
   const core = modules.flatMap(({ sections }) => sections.map(({ id }) => id));
   const read = rows.filter(({ section, isRead, isSkipped }) => isRead && !isSkipped && core.includes(section)).length;
   if (read === 0) return 'You have passed every check, so the sections are optional for you.';
-  if (read === core.length) return 'You have read the whole core and passed every check.';
-  return `You have passed every check, and read ${read} of the ${counted(core.length, 'core section')}.`;
+  const hasDeeper = modules.some(({ deeper }) => deeper.length > 0);
+  if (read === core.length) return `You have read the whole ${hasDeeper ? 'core' : 'course'} and passed every check.`;
+  return `You have passed every check, and read ${read} of the ${counted(core.length, hasDeeper ? 'core section' : 'section')}.`;
 }
 
 /** With fewer answers than this, the share of right ones may still be due to luck, and the text says so. */
