@@ -97,7 +97,11 @@ export function headOf(id: string, { items, drills }: CheckBank): ItemHead | und
 export function withSubstitutes(attempt: CheckAttempt, bank: CheckBank): CheckAttempt {
   if (attempt.result !== null) return attempt;
   const answered = attempt.answers.map(({ item }) => item);
-  const left = attempt.items.filter((id) => !answered.includes(id)).flatMap((id) => headOf(id, bank) ?? []);
+  const left = attempt.items
+    .filter((id) => !answered.includes(id))
+    .flatMap((id) => headOf(id, bank) ?? [])
+    // A device with another release may have asked substitutes for items that this one has.
+    .slice(0, Math.max(0, attempt.items.length - answered.length));
   const kept = [...answered, ...left.map(({ id }) => id)];
   const asked = [...attempt.answers, ...left].map(({ objective }) => objective);
   const random = randomFrom(hashText(attempt.attempt));

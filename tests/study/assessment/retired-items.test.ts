@@ -54,6 +54,14 @@ test('an open check still has ten questions and can be passed, whichever questio
   );
 });
 
+test('a check still has ten questions after another release has asked substitutes for some of them', () => {
+  const drawn = startAttempt(bank, [], 1, 0);
+  const other: CheckBank = { ...bank, items: bank.items.filter(({ id }) => !drawn.items.slice(0, 3).includes(id)) };
+  const begun = answer(drawn, other, 9);
+  expect(withSubstitutes(begun, bank).items).toHaveLength(10);
+  expect(resultOf(answer(begun, bank, 99))).toMatchObject({ right: 10, of: 10 });
+});
+
 test('a substitute has the objective of the question that it replaces, and stays the same after a reload', () => {
   const five = ['a', 'b', 'c', 'd', 'e'].map((id) => ({ id, text: id }));
   const items = Array.from({ length: 40 }, (_, index) => itemOf(`item-${index}`, five[index % 5]?.id ?? ''));
