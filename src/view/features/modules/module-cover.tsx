@@ -42,5 +42,5 @@ function stateWords(module: ModuleSummary, state: ModuleState | undefined): stri
   if (state?.isPassed) return checkWords(state);
   if (!state || state.done === 0) return `${module.minutes} min`;
   if (state.done < module.sections.length) return `${state.minutesLeft} min left`;
-  return state.best ? `done · ${checkWords(state)}` : 'done · ready for the check';
+  return state.best ? checkWords(state) : 'done · ready for the check';
 }

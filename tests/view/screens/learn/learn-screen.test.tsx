@@ -31,7 +31,8 @@ test('the state of a module changes from open to begun, read and passed, which e
   expect(screen.getByRole('link', { name: 'The check Next · 10 questions' })).toBeTruthy();
   await append(services, { kind: 'checkStarted', attempt: 'one', module: '9.1', items: [] });
   await append(services, { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 6, of: 10, passed: false });
-  expect(await screen.findByText(/done · best so far, 6 of 10/)).toBeTruthy();
+  expect(await screen.findByText('best so far, 6 of 10')).toBeTruthy();
+  expect(screen.queryByText(/done ·/)).toBeNull();
   expect(screen.queryByRole('img', { name: 'The emblem of 9.1' })).toBeNull();
   expect(screen.queryByRole('link', { name: /^END/ })).toBeNull();
   await append(services, { kind: 'checkStarted', attempt: 'two', module: '9.1', items: [] });
