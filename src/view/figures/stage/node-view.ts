@@ -103,7 +103,7 @@ function holdingsSentence(heading: string, { facts, row }: Holdings, role: Phras
   const told = facts.filter(({ name, value }) => !role?.text.includes(`${name} ${value}`));
   const parts = [
     ...told.map((fact) => withNews(`${fact.name} ${fact.value}`, fact)),
-    ...(row ? [`${row.name}: ${rowWords(row)}`] : []),
+    ...(row ? [heading === `On ${row.name}` ? rowWords(row) : `${row.name}: ${rowWords(row)}`] : []),
   ];
   return parts.length === 0 ? [] : [`${heading}: ${parts.join('; ')}.`];
 }

@@ -9,6 +9,7 @@ import { lastMoveWords } from '#figures/play/last-move-words.ts';
 import { replayOf, standingAfter, stepBoard, stepPlay, type StepPlay } from '#figures/play/step-play.ts';
 import { chipsOf, selectedAfter, type Chip } from '#figures/stage/chips.ts';
 import { deliveryOf } from '#figures/stage/choices.ts';
+import { nodeSentences, nodeView } from '#figures/stage/node-view.ts';
 import { recentChips } from '#figures/stage/recent-chips.ts';
 import { targetsOn } from '#figures/stage/target-words.ts';
 import type { MovePath } from '#puzzles/play.ts';
@@ -101,4 +102,10 @@ test('the cart’s question asks for both moves, and its only miss is answered b
 test('the shown answer lets B accept db3, as the steps after it assume', () => {
   const { solution } = boards.find(({ id }) => id === 'overtake-the-first-proposer')!.ask;
   expect(solution!.at(-1)!.sentence).toBe('C’s accept request for db3 in ballot 3 reaches B');
+});
+
+test('a row that is called disk is not read out as being on disk as well', () => {
+  const { ask } = boards.find(({ id }) => id === 'saved-without-a-reply')!;
+  const { nodes } = stepBoard(playOf(ask), []).state;
+  expect(nodeSentences(nodeView(nodes[0]!))).toBe('DB is up. On disk: empty.');
 });
