@@ -1,9 +1,8 @@
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import { REPAIR_ROUND } from '#content/repair.ts';
 import type { PuzzleTry } from '#progress/event.ts';
-import { playedSteps } from '#progress/played-steps.ts';
 import { isRoundSolved } from '#progress/puzzle-progress.ts';
-import type { CheckRow, PuzzleRow, SectionRow } from '#progress/rows.ts';
+import type { PuzzleRow, SectionRow } from '#progress/rows.ts';
 import { isClean } from '#puzzles/judge.ts';
 import { loadGame } from '#puzzles/load-game.ts';
 import { withRefusals } from '#puzzles/refusals.ts';
@@ -31,10 +30,8 @@ export type LinkError = 'stale' | 'broken';
 interface PuzzleState {
   /** `null` until the log has been read. */
   readonly rows: readonly PuzzleRow[] | null;
-  /** Where the player is in the course, which decides where a finished round leads. */
+  /** What the player has read, which decides the first round and whether an ending leads into the course. */
   readonly sections: readonly SectionRow[];
-  readonly checks: readonly CheckRow[];
-  readonly played: ReadonlySet<string>;
   readonly round: ProvenRound;
   /** The prediction that the player has made before the first move, now or on an earlier visit. */
   readonly prediction: { readonly choice: string; readonly isRight: boolean } | null;
@@ -65,8 +62,6 @@ export function createPuzzleModel(services: Services, puzzle: ProvenPuzzle) {
   const { state, set } = stateOf<PuzzleState>({
     rows: null,
     sections: [],
-    checks: [],
-    played: new Set(),
     round: first,
     prediction: null,
     hasBegun: false,
@@ -92,14 +87,9 @@ export function createPuzzleModel(services: Services, puzzle: ProvenPuzzle) {
   };
 
   const readCourse = async (): Promise<void> => {
-    const [sections, checks, prompts] = await Promise.all([
-      progress.rows('section'),
-      progress.rows('check'),
-      progress.rows('prompt'),
-    ]);
+    const sections = await progress.rows('section');
     // Without these, the puzzle plays as it does for somebody who has read nothing.
-    if (sections.ok && checks.ok && prompts.ok)
-      set({ sections: sections.value, checks: checks.value, played: playedSteps(prompts.value) });
+    if (sections.ok) set({ sections: sections.value });
   };
   const readRowOf = (id: string): SectionRow | undefined =>
     state.value.sections.find(({ section, isRead }) => isRead && section === id);

@@ -6,6 +6,7 @@ import { dismiss, isDismissed } from '#services/device/dismissals.ts';
 import { useServices } from '#services/services.ts';
 import { classNames } from '#ui/styles/class-names.ts';
 import { Notice } from '#ui/layout/notice.tsx';
+import { useDay } from '#features/day/use-day.ts';
 import { citedOrder } from '#features/reading/cited-order.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
 import { References } from '#features/reading/references.tsx';
@@ -28,7 +29,6 @@ import { moveFocus } from '#ui/layout/focus.ts';
 export interface PuzzleData {
   readonly puzzle: ProvenPuzzle;
   readonly module: ModuleSummary | undefined;
-  readonly modules: readonly ModuleSummary[];
   /** All puzzles of the course, of which one is offered next. */
   readonly puzzles: readonly PuzzleSummary[];
   readonly pages: Pick<PuzzlePages, 'meanings' | 'sources'>;
@@ -41,9 +41,7 @@ export const puzzleScreen: Screen<PuzzleData> = {
     const summary = puzzles.find((each) => each.id === id);
     const pages = summary && (await content.puzzlesOf(summary.module));
     const puzzle = pages?.puzzles.find((each) => each.id === id);
-    return (
-      pages && puzzle && { puzzle, puzzles, pages, modules, module: modules.find((each) => each.id === puzzle.module) }
-    );
+    return pages && puzzle && { puzzle, puzzles, pages, module: modules.find((each) => each.id === puzzle.module) };
   },
   title: ({ puzzle }) => puzzle.title,
   View: PuzzleView,
@@ -116,7 +114,8 @@ function Stage({ data, model, sources }: StageProps) {
   };
   useNewStage(`${round.id} ${isPractised} ${attempt?.isSolved} ${isRepairing}`, Boolean(rows && attempt));
   const { repair } = data.puzzle;
-  const way = () => wayOn(model, data.modules, data.puzzles);
+  const day = useDay() ?? null;
+  const way = () => wayOn(model, day, data.puzzles);
   if (isRepairing && repair) return <RepairRound model={model} repair={repair} way={way()} />;
   if (gameError !== null) return <p>This puzzle cannot be set up here: {gameError}.</p>;
   // Until the log has been read, the goal is all that can be shown.

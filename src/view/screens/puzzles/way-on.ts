@@ -1,7 +1,7 @@
-import type { ModuleSummary, PuzzleSummary } from '#content/compiled.ts';
-import { nextStep } from '#progress/next-step.ts';
+import type { PuzzleSummary } from '#content/compiled.ts';
 import { href } from '#services/device/navigation-service.ts';
-import { pathOfStep } from '#features/day/step-words.ts';
+import type { Day } from '#features/day/read-day.ts';
+import { wayOn as wayOfDay } from '#features/day/way-on.tsx';
 import { nextPuzzle } from './next-puzzle.ts';
 import type { PuzzleModel } from './puzzle-model.ts';
 
@@ -12,13 +12,18 @@ export interface WayOn {
   readonly isCourse: boolean;
 }
 
-/** Leads whoever has read the puzzle's section on through the course, and anybody else to a puzzle that they are ready for. */
-export function wayOn(model: PuzzleModel, modules: readonly ModuleSummary[], puzzles: readonly PuzzleSummary[]): WayOn {
+/** Leads whoever has read the puzzle's section on as the day's plan says, and anybody else to a puzzle that they are ready for. */
+export function wayOn(model: PuzzleModel, day: Day | null, puzzles: readonly PuzzleSummary[]): WayOn {
   const { puzzle, hasRead } = model;
-  const { rows, sections, checks, played } = model.state.value;
-  const step = nextStep(modules, sections, checks, 0, played);
-  if (hasRead(puzzle.section) && step.kind !== 'done')
-    return { label: 'Go on with the course', href: href(pathOfStep(step)), isCourse: true };
+  const { rows } = model.state.value;
+  if (hasRead(puzzle.section) && (day?.plan.course || day?.plan.failed)) {
+    const { label, path } = wayOfDay(day);
+    return {
+      label: day.plan.onward.kind === 'course' ? 'Go on with the course' : label,
+      href: href(path),
+      isCourse: true,
+    };
+  }
   const taught = puzzles.filter(({ section }) => hasRead(section));
   const next = nextPuzzle(taught, rows ?? [], puzzle.id);
   if (next) return { label: `Next: ${next.title}`, href: href(`/puzzles/${next.id}/`), isCourse: false };

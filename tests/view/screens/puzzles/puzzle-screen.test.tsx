@@ -1,8 +1,9 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
+import type { ModuleSummary, ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import type { Repair } from '#content/puzzle.ts';
+import { PATIENCE_DAYS } from '#progress/day-facts.ts';
 import { loadGame } from '#puzzles/load-game.ts';
 import { sharedText, shareRun } from '#puzzles/share-link.ts';
 import { createPuzzleModel } from '#screens/puzzles/puzzle-model.ts';
@@ -12,6 +13,7 @@ import { replayAll } from '#simulator/replay.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { append } from '#tests/support/studying.ts';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 
 let services: FakeServices;
@@ -841,6 +843,20 @@ describe('whoever has read the puzzle’s section', () => {
     expect(button('Next round')).toBeTruthy();
   });
 
+  test('is led past a check that they failed days ago, as on Today', async () => {
+    const content = contentWithPuzzle();
+    const track = await content.track();
+    const [one] = track.modules as [ModuleSummary];
+    const two = { ...one, id: '9.2', sections: [{ ...one.sections[0]!, id: 'later' }] };
+    services = fakeServices({ ...content, track: async () => ({ ...track, modules: [one, two] }) });
+    await read();
+    await append(services, { kind: 'checkFinished', attempt: 'one', module, right: 6, of: 10, passed: false });
+    services.pass({ days: PATIENCE_DAYS + 2 });
+    await play();
+    await solve();
+    expect(await pathOf(/^Go on with the course/)).toBe('/learn/9.2/later/');
+  });
+
   test('does not begin with the round that the lesson has played, as others do', async () => {
     const opened = async () => {
       const model = createPuzzleModel(services, { ...fixturePuzzle, rounds: [{ ...first, isInLesson: true }, second] });
@@ -860,7 +876,7 @@ describe('whoever has read the puzzle’s section', () => {
       { ...fixturePuzzle, id: 'unread', section: 'later' },
       { ...fixturePuzzle, id: 'taught' },
     ];
-    expect(wayOn(model, [], [fixturePuzzle, unread, taught]).href).toBe('/puzzles/taught/');
-    expect(wayOn(model, [], [fixturePuzzle, unread]).href).toBe('/puzzles/');
+    expect(wayOn(model, null, [fixturePuzzle, unread, taught]).href).toBe('/puzzles/taught/');
+    expect(wayOn(model, null, [fixturePuzzle, unread]).href).toBe('/puzzles/');
   });
 });
