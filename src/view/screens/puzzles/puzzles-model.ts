@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
-import type { PuzzleSummary } from '#content/compiled.ts';
+import type { ModuleSummary, PuzzleSummary } from '#content/compiled.ts';
+import { knownSections } from '#progress/known-sections.ts';
 import { puzzleProgress } from '#progress/puzzle-progress.ts';
 import type { PuzzleRow } from '#progress/rows.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
@@ -8,25 +9,32 @@ import { keepLoading } from '#features/page/screen-model.ts';
 import { nextPuzzle } from './next-puzzle.ts';
 
 /** How each puzzle stands, kept in step with the log. */
-export function createPuzzlesModel({ progress }: Services) {
+export function createPuzzlesModel({ progress }: Services, modules: readonly ModuleSummary[]) {
   const rows = signal<readonly PuzzleRow[]>([]);
+  const known = signal<ReadonlySet<string>>(new Set());
   const error = signal<StorageError | null>(null);
   const load = async () => {
-    const read = await progress.rows('puzzle');
+    const [read, sections, checks] = await Promise.all([
+      progress.rows('puzzle'),
+      progress.rows('section'),
+      progress.rows('check'),
+    ]);
     error.value = read.ok ? null : read.error;
     if (read.ok) rows.value = read.value;
+    if (sections.ok && checks.ok) known.value = knownSections(modules, sections.value, checks.value);
   };
   return {
     rows,
     error,
     load,
-    watch: () => keepLoading(progress, load, ['puzzle']),
-    /** The puzzle that follows the one that was played last, or that one itself if it is not solved. */
+    watch: () => keepLoading(progress, load, ['puzzle', 'section', 'check']),
+    /** Among the puzzles of known sections, the one that was played last if it is not solved, or else the next. */
     upNext: (puzzles: readonly PuzzleSummary[]): PuzzleSummary | undefined => {
+      const taught = puzzles.filter(({ section }) => known.value.has(section));
       const [latest] = rows.value.toSorted((one, other) => other.lastAt - one.lastAt);
-      const last = puzzles.find(({ id }) => id === latest?.puzzle);
+      const last = taught.find(({ id }) => id === latest?.puzzle);
       if (last && !last.isExtra && !puzzleProgress(last, rows.value).isSolved) return last;
-      return nextPuzzle(puzzles, rows.value, last?.id ?? '');
+      return nextPuzzle(taught, rows.value, last?.id ?? '');
     },
   };
 }

@@ -9,6 +9,7 @@ const row = () => screen.findByRole('link', { name: /The silent shop/ });
 const tried = { puzzle: 'silent-shop', rung: 'alone', hints: 0, wrongClaims: 0 } as const;
 const solved = (round: string) =>
   ({ kind: 'puzzleSolved', ...tried, round, moves: 1, by: 'moves', isClean: true, cards: [] }) as const;
+const read = { kind: 'sectionRead', module: fixturePuzzle.module, section: fixturePuzzle.section } as const;
 
 test('puzzles are listed by module, with their concept and how far the learner got', async () => {
   const services = fakeServices(contentWithPuzzle());
@@ -53,7 +54,25 @@ test('a repair counts as a round, and the next puzzle is offered once that is so
   await services.progress.append([solved('silence'), solved('twice'), solved('with-a-key')], services.clock.now());
   await renderScreen(puzzlesScreen, {}, services);
   expect(await screen.findByText('3 of 4 solved')).toBeTruthy();
-  await services.progress.append([solved('repair')], services.clock.now());
+  await services.progress.append([read, solved('repair')], services.clock.now());
   expect(await screen.findByText('solved')).toBeTruthy();
   expect(screen.getByRole('heading', { name: 'Up next' }).parentElement?.textContent).toContain('Another');
+});
+
+test.each([
+  read,
+  { kind: 'checkFinished', attempt: 'one', module: read.module, right: 9, of: 10, passed: true } as const,
+])('a puzzle is only up next once its section is known ($kind)', async (event) => {
+  const puzzles = [
+    fixturePuzzle,
+    { ...fixturePuzzle, id: 'unread', section: 'later', title: 'Too early' },
+    { ...fixturePuzzle, id: 'other', title: 'Another' },
+  ];
+  const services = fakeServices({ ...contentWithPuzzle(), puzzles: async () => ({ puzzles }) });
+  await services.progress.append([solved('silence'), solved('twice'), solved('with-a-key')], services.clock.now());
+  await renderScreen(puzzlesScreen, {}, services);
+  await screen.findByText('solved');
+  expect(screen.queryByRole('heading', { name: 'Up next' })).toBeNull();
+  await services.progress.append([event], services.clock.now());
+  expect((await screen.findByRole('heading', { name: 'Up next' })).parentElement?.textContent).toContain('Another');
 });
