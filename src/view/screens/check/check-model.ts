@@ -72,7 +72,11 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
   };
 
   const readAttempts = async () => {
-    const [rows, read] = await Promise.all([progress.rows('check'), progress.rows('section')]);
+    const [rows, read, days] = await Promise.all([
+      progress.rows('check'),
+      progress.rows('section'),
+      progress.rows('day'),
+    ]);
     if (read.ok)
       set({ readSections: new Set(read.value.filter(({ isRead }) => isRead).map(({ section }) => section)) });
     // The learner can take a check even if the log cannot be read. A notice explains the error.
@@ -80,7 +84,8 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
     const attempts = attemptsAt(module, withPossibleStarts(rows.value, clock.now().at)).map((row) =>
       withSubstitutes(row, bank),
     );
-    set({ attempts, passedModules: passedModules(rows.value), error: null });
+    const history = { checks: rows.value, days: days.ok ? days.value : [] };
+    set({ attempts, history, passedModules: passedModules(rows.value), error: null });
   };
 
   const follow = (fragment: string) => set(openFragment(state.value, fragment));

@@ -5,6 +5,7 @@ import { situationsOf } from '#assessment/twins.ts';
 import { PASS_RIGHT } from '#assessment/check-result.ts';
 import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
 import { Prose } from '#figures/prose.tsx';
+import { attemptDay, type CheckHistory } from '#progress/attempt-day.ts';
 import type { CheckRow } from '#progress/rows.ts';
 import { CAME_FROM, href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
@@ -18,7 +19,6 @@ import { ConceptTile } from '#features/modules/concept-tile.tsx';
 import { openAttempt } from '#assessment/check-attempt.ts';
 import { canStillPass } from '#assessment/open-attempt.ts';
 import { datedWords } from '#features/words/date-words.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
 import type { CheckModel } from './check-model.ts';
 
 interface CheckStartProps {
@@ -31,7 +31,7 @@ interface CheckStartProps {
 
 /** The first page of a check. It explains the rules, and lists the key concepts, the objectives and the earlier attempts. */
 export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStartProps) {
-  const { attempts } = model.state.value;
+  const { attempts, history } = model.state.value;
   const open = openAttempt(attempts ?? []);
   const finished = (attempts ?? []).filter(({ result }) => result !== null);
   const startLabel = finished.length > 0 ? 'Take it again' : 'Start';
@@ -92,7 +92,7 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
           </Disclosure>
         )}
       </Sheet>
-      {finished.length > 0 && <History attempts={finished} />}
+      {finished.length > 0 && <History attempts={finished} history={history} />}
       <Foot isOneRow hint="You can stop and continue later">
         <div class="buttons even">
           {open && (
@@ -114,19 +114,15 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
 }
 
 /** Lists the finished attempts. Each entry is a link to the result. */
-function History({ attempts }: { readonly attempts: readonly CheckRow[] }) {
-  const now = useServices().clock.now();
+function History({ attempts, history }: { readonly attempts: readonly CheckRow[]; readonly history: CheckHistory }) {
+  const { offset } = useServices().clock.now();
   return (
     <section class="stack">
       <h3>Your attempts</h3>
       <Sheet tone="list">
-        {attempts.map(({ attempt, startedAt, result }) => (
-          <LinkRow
-            key={attempt}
-            href={`#${attempt}`}
-            end={datedWords(studyDayOf({ ...now, at: result?.at ?? startedAt }))}
-          >
-            {result?.right} of {result?.of} · {result?.passed ? 'passed' : 'not yet'}
+        {attempts.map((row) => (
+          <LinkRow key={row.attempt} href={`#${row.attempt}`} end={datedWords(attemptDay(row, history, offset))}>
+            {row.result?.right} of {row.result?.of} · {row.result?.passed ? 'passed' : 'not yet'}
           </LinkRow>
         ))}
       </Sheet>

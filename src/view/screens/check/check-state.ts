@@ -4,6 +4,7 @@ import type { Response } from '#assessment/kinds.ts';
 import type { Confidence } from '#assessment/response.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item, ItemHead } from '#content/item.ts';
+import type { CheckHistory } from '#progress/attempt-day.ts';
 import type { EventBody } from '#progress/event.ts';
 import { headOf, nextItem, resultOf, variantAfter, withAnswer, type CheckAnswer } from '#assessment/check-attempt.ts';
 import type { CheckRow } from '#progress/rows.ts';
@@ -32,6 +33,8 @@ export interface CheckState {
   readonly pageBefore: AttemptPage;
   /** The modules whose checks had been passed when the screen was opened. */
   readonly passedModules: ReadonlySet<string>;
+  /** Gives the attempts their dates. */
+  readonly history: CheckHistory;
   /** The ids of the sections that the learner has read, or `null` if that is not known. */
   readonly readSections: ReadonlySet<string> | null;
   /** Whether another tab or device has led to the question or result on the screen. */
@@ -54,6 +57,7 @@ export const unloadedCheck = (bank: CheckBank): CheckState => ({
   page: 'result',
   pageBefore: 'result',
   passedModules: new Set(),
+  history: { checks: [], days: [] },
   readSections: null,
   isContinuedElsewhere: false,
   error: null,

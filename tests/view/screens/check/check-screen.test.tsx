@@ -7,6 +7,7 @@ import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fa
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { holdWrites } from '#tests/support/held-writes.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { append } from '#tests/support/studying.ts';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 
 let services: FakeServices;
@@ -46,6 +47,15 @@ test('the start explains the check and what it takes to pass', async () => {
   expect(screen.getByText(/Get 8 of 10 right to pass\./)).toBeTruthy();
   expect(await screen.findByText(/covers \d unread sections?/)).toBeTruthy();
   expect(screen.queryByText('Your attempts')).toBeNull();
+});
+
+test('an attempt keeps its date in another time zone', async () => {
+  const home = fakeServices(fixtureContent());
+  await append(home, { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 9, of: 10, passed: true });
+  const { at, offset } = home.clock.now();
+  services = { ...home, clock: { ...home.clock, now: () => ({ at, offset: offset - 720 }) } };
+  await show();
+  expect((await screen.findByRole('link', { name: /^9 of 10/ })).textContent).toContain('22 November 2026');
 });
 
 test('a choice and a level of confidence are an answer, and then every option explains itself', async () => {

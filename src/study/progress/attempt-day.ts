@@ -1,12 +1,17 @@
-import type { CheckRow } from '#progress/rows.ts';
 import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
-import type { StudyRows } from '#services/study/study-rows.ts';
+import type { CheckRow, DayRow } from './rows.ts';
+
+export interface CheckHistory {
+  /** The attempts of all modules. */
+  readonly checks: readonly CheckRow[];
+  readonly days: readonly DayRow[];
+}
 
 /**
  * The day on which an attempt was finished, or else begun. A result has no time zone, but each day counts its finished
  * checks, so their order gives a date that stays when the learner travels. `offset` is the present one, in minutes.
  */
-export function attemptDay(attempt: CheckRow, { checks, days }: StudyRows, offset: number): StudyDay {
+export function attemptDay(attempt: CheckRow, { checks, days }: CheckHistory, offset: number): StudyDay {
   const at = attempt.result?.at ?? attempt.startedAt;
   const times = checks.flatMap(({ result }) => result?.at ?? []).sort((one, other) => one - other);
   const dates = days
