@@ -125,12 +125,18 @@ test('an open section comes before the review only on the day on which it was le
   expect(plan({ sections: [open('a', 1)] }).best).toMatchObject({ reason: { kind: 'leftOpen', day: TODAY - 1 } });
 });
 
-test('the welcome comes after four days without study, and lasts for the whole day', () => {
+test('the welcome comes after four days without study, and outlasts the first cards', () => {
   const best = (...days: DayRow[]) => plan({ days, ...due({ x: card(9) }) }).best;
   expect(best(studied(4, 5)).kind).toBe('review');
   expect(best(studied(5, 5))).toEqual({ kind: 'welcome', hasStarted: false });
   expect(best(studied(5, 5), studied(0, 2))).toEqual({ kind: 'welcome', hasStarted: true });
   expect(plan({ days: [studied(5, 5)], sections: [open('a', 0)], ...due({ x: card(9) }) }).best.kind).toBe('welcome');
+});
+
+test('after a break, more cards are only suggested until the usual minutes are spent', () => {
+  const before = [studied(20, 5), studied(21, 5), studied(22, 5)];
+  const after = (minutes: number) => plan({ days: [...before, studied(0, minutes)], ...due({ x: card(20) }) }).best;
+  expect([after(4), after(5)]).toMatchObject([{ kind: 'welcome' }, { kind: 'enough' }]);
 });
 
 test('a long review is cut to the usual minutes, and once they are spent, the day is done', () => {
