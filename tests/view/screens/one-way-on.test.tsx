@@ -171,6 +171,21 @@ test('a pass and the last section of its module both lead to the next module, an
   screen.getByText(`${ofModule.length} of ${ofModule.length} sections done`);
 });
 
+test('the ending of a review and Today count the new cards among those that are left', async () => {
+  services = fakeServices(content);
+  await log({ kind: 'sectionRead', ...places[0]! }, { kind: 'sectionRead', ...places[1]! });
+  services.pass({ days: 1 });
+  for (let day = 0; day < 3; day++) {
+    await review([], 2);
+    services.pass({ days: 1 });
+  }
+  await expectReviewToAgree(await review([], 5));
+  const day = await dayNow();
+  const { entries } = day.queue!;
+  expect(entries.some(({ isNew }) => isNew)).toBe(true);
+  for (const words of [text(), bestWords(day).reason]) expect(words).toContain(`${entries.length} more cards are due`);
+});
+
 test('skipped sections are called done, and never read', async () => {
   services = fakeServices(content);
   await skip('5.1');

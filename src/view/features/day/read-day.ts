@@ -13,7 +13,7 @@ import { studyDayOf, type Instant, type StudyDay } from '#scheduling/study-day.t
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
-import { countDueCards } from '#services/study/due-count.ts';
+import { countCardsLeft } from '#services/study/due-count.ts';
 import { readStudyRows, type StudyRows } from '#services/study/study-rows.ts';
 import { queueOfDay, type TodaysQueue } from '#services/study/todays-queue.ts';
 import { withPossibleAttempts, withPossibleVisits } from '#progress/possible-times.ts';
@@ -129,7 +129,7 @@ const cardsOf = (queue: TodaysQueue | null): Pick<PlanRequest, 'cards' | 'review
 
 function moreDueOf(queue: TodaysQueue | null, { best }: DayPlan): number {
   if (!queue || (queue.entries.length > 0 && best.kind !== 'enough')) return 0;
-  return countDueCards(queue);
+  return countCardsLeft(queue);
 }
 
 /** The sections of a passed module count as read, but not as read recently. */

@@ -11,7 +11,7 @@ import { dismiss, isDismissed } from '#services/device/dismissals.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { memoriesIn } from '#services/study/concept-memories.ts';
-import { countDueCards } from '#services/study/due-count.ts';
+import { countCardsLeft, countDueCards } from '#services/study/due-count.ts';
 import { narrowedQueue } from '#services/study/narrowed-queue.ts';
 import { nextDueDay, nextReview, queueOn } from '#services/study/returns.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
@@ -49,7 +49,7 @@ export function ReviewOver({ model, modules, queue }: ReviewOverProps) {
   );
   const graded = firstGrades(session);
   const doneEarlier = scheduled.filter(({ lastDay }) => lastDay === today).map(({ card }) => card);
-  const dueCount = countDueCards(reviewed);
+  const dueCount = !filter && day.queue ? countCardsLeft(day.queue) : countDueCards(reviewed);
   const canGoOn = filter ? dueCount > 0 : hasCardsLeft(day);
   const state = stateWords(day, canGoOn, graded.size + doneEarlier.length > 0, filter !== undefined);
   const ahead = (): string => (filter ? nextOfFilterWords(reviewed) : nextReviewWords(queue));
@@ -128,7 +128,6 @@ function stateWords({ plan }: Day, canGoOn: boolean, hasReviewed: boolean, isFil
 }
 
 function waitingWords(dueCount: number): string {
-  if (dueCount === 0) return 'The other cards can wait.';
   return `${moreDueWords(dueCount)}. ${dueCount === 1 ? 'It' : 'They'} can wait for another day, or you can go on.`;
 }
 
