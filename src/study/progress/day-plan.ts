@@ -25,7 +25,7 @@ export type BestStep =
 
 export interface DayPlan extends Pick<DayFacts, 'course' | 'failed' | 'deadline' | 'outage'> {
   readonly best: BestStep;
-  /** Where the ending of a section or of a check leads. */
+  /** Where the ending of a section, a puzzle or a check leads. */
   readonly onward: BestStep;
 }
 

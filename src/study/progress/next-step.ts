@@ -75,7 +75,10 @@ export const isClosingStep = (step: NextStep): boolean =>
 
 export const isDeeperStep = (step: NextStep): boolean => step.kind === 'section' && step.number === null;
 
-/** The section that is open or follows the one read last, then those that were left out, and then the check. */
+/**
+ * An open check, if the learner has read nothing since. Otherwise, the section that is open or follows the one read last,
+ * then those that were left out, and then the check.
+ */
 export function stepInModule(
   module: ModuleSummary,
   sections: readonly SectionRow[],
@@ -83,15 +86,18 @@ export function stepInModule(
   played: ReadonlySet<string>,
 ): CourseStep | null {
   if (module.status !== 'complete' || isPassed(checks, module.id)) return null;
-  const core = placesIn(module, sections, played).filter(({ number }) => number !== null);
+  const places = placesIn(module, sections, played);
+  const core = places.filter(({ number }) => number !== null);
+  const elsewhere = sections.filter((row) => !places.some((place) => place.row === row));
+  const readAt = Math.max(0, ...core.map(({ workedAt }) => workedAt), ...elsewhere.map(({ lastAt }) => lastAt));
+  const attempt = checks.find((check) => check.module === module.id && isOpenAttempt(check, checks));
+  if (attempt && attempt.startedAt > readAt) return { kind: 'check', module, isBegun: true };
   const latest = latestSincePass(core, checks);
   // A reading list skips several sections at once, which says nothing about where the learner is.
   const later = latest.length === 1 ? core.slice(core.findIndex((place) => latest.includes(place))) : [];
   const unread = [...latest, ...later, ...core].find(({ row }) => !row?.isRead);
   if (unread) return stepTo(unread);
-  const isBegun = checks.some(
-    (check) => check.module === module.id && isOpenAttempt(check, checks) && canStillPass(check),
-  );
+  const isBegun = attempt !== undefined && canStillPass(attempt);
   return module.items > 0 ? { kind: 'check', module, isBegun } : null;
 }
 

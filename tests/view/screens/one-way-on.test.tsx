@@ -159,6 +159,18 @@ test('after any history, the endings, Learn, the module and You lead where Today
   expect([...met]).toEqual(expect.arrayContaining(['done', 'course', 'welcome', 'justPassed', 'justFailed']));
 });
 
+test('a check that is open in a half-read module comes next on every screen, until the learner reads on', async () => {
+  services = fakeServices(content);
+  await log({ kind: 'sectionRead', ...places[0]! });
+  await takeCheck('5.1');
+  await show(moduleScreen, { module: '5.1' });
+  await holds(() => expect(mainPath()).toBe('/check/5.1/'));
+  await expectCourseToAgree(places[0]!);
+  await log({ kind: 'sectionRead', ...places[1]! });
+  await expectCourseToAgree(places[1]!);
+  expect((await dayNow()).plan.course?.kind).toBe('section');
+});
+
 test('a pass and the last section of its module both lead to the next module, and the sections count as done', async () => {
   services = fakeServices(content);
   const ofModule = places.filter(({ module }) => module === '5.2');
