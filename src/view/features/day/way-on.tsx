@@ -28,6 +28,11 @@ export function wayOn(day: Day | null, best = day?.plan.onward): WayOn {
       const size = `${isDeeperStep(step) ? 'Optional' : 'Next section'} · ${step.section.minutes} min`;
       return { label: title, note: step.isBegun ? 'Continue this section' : size, path };
     }
+    case 'review': {
+      // Beside a second button, the minutes do not fit on the same line.
+      const [cards = label, minutes] = label.split(' · ');
+      return { label: cards, note: minutes, path };
+    }
     case 'retry':
       return { label: `Try check ${best.check.module.id} again`, path };
     case 'outage':
