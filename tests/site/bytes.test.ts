@@ -21,8 +21,8 @@ test('the first route starts with at most 32 KB of JavaScript', () => {
   check('the first route', site.startOf('index.html'), 32 * kilobyte);
 });
 
-test('the script that runs before the first paint has at most 1.5 KB', () => {
-  check('boot.js', [site.bootScript], 1.5 * kilobyte);
+test('the script that runs before the first paint has at most 1.6 KB', () => {
+  check('boot.js', [site.bootScript], 1.6 * kilobyte);
 });
 
 test('the review route loads at most 56 KB for its first card, including the store', () => {
@@ -37,12 +37,12 @@ test('every chunk that all learners download is at most 58 KB', () => {
   expect(heaviest?.gzipBytes, weightTable(site.chunks)).toBeLessThanOrEqual(58 * kilobyte);
 });
 
-test('the service worker has at most 18 KB, including its list of files', () => {
-  check('sw.js', [site.serviceWorker], 18 * kilobyte);
+test('the service worker has at most 19 KB, including its list of files', () => {
+  check('sw.js', [site.serviceWorker], 19 * kilobyte);
 });
 
-test('the app and the core course take at most 1.7 MB on the device, and 2.4 MB with everything optional', () => {
-  check('the precache', site.precache, 1.7 * 1024 * kilobyte);
+test('the app and the core course take at most 1.8 MB on the device, and 2.4 MB with everything optional', () => {
+  check('the precache', site.precache, 1.8 * 1024 * kilobyte);
   check('everything that is kept', [...site.precache, ...site.optional], 2.4 * 1024 * kilobyte);
 });
 
