@@ -25,6 +25,7 @@ const published = [
   { file: 'phone.png', scene: 'today', form: 'phone-light', pixelRatio: 2 },
   { file: 'lesson.png', scene: 'step-table-missed', form: 'phone-light', pixelRatio: 2 },
   { file: 'puzzle.png', scene: election.name, form: 'phone-light', pixelRatio: 2 },
+  { file: 'concept.png', scene: 'concept', form: 'phone-light', pixelRatio: 2 },
   { file: 'card.png', scene: 'review-figure', form: 'phone-light', pixelRatio: 2 },
   { file: 'wide.png', scene: 'today', form: 'wide-light', pixelRatio: 1 },
 ] as const;
