@@ -143,7 +143,7 @@ test(
     await context.clock.setFixedTime(studiedMorning.getTime() + 600_000);
     await open(page, 'check/5.2/#continue');
     await finishCheck(page, '5.2');
-    await expect(page.getByText(/^Well done, you passed!/)).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Passed: 9 of 10' })).toBeVisible();
     await open(page, '');
     await expect(page.getByText('You passed with 9 of 10')).toBeVisible();
   },
