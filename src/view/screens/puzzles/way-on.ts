@@ -12,7 +12,7 @@ export interface WayOn {
   readonly isCourse: boolean;
 }
 
-/** Leads whoever has read the puzzle's section on as the day's plan says, and anybody else to a puzzle that they are ready for. */
+/** Follows the day's plan if the player has read the puzzle's section, and otherwise offers a puzzle that they are ready for. */
 export function wayOn(model: PuzzleModel, day: Day | null, puzzles: readonly PuzzleSummary[]): WayOn {
   const { puzzle, hasRead } = model;
   const { rows } = model.state.value;
