@@ -1,7 +1,7 @@
 /** A phone that runs the real build of a release shares its imports with an updated laptop through sync. */
 import type { Page } from '@playwright/test';
 import { isPresent, textsOf } from '#progress/writing.ts';
-import { IMPORTS_RELEASE, LAST_RELEASE } from '#tests/support/other-commits.ts';
+import { EXTRA_STEPS_RELEASE, IMPORTS_RELEASE, LAST_RELEASE } from '#tests/support/other-commits.ts';
 import { expect, firstMorning, open } from './support/app-test.ts';
 import { test } from './support/devices-test.ts';
 import { gradeCard } from './support/learner.ts';
@@ -18,7 +18,7 @@ const cards = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRol
 /** Each release misreads the first three cards of its file. */
 const files = [
   {
-    release: LAST_RELEASE,
+    release: EXTRA_STEPS_RELEASE,
     name: 'notes.tsv',
     text: [
       'Name a command\tcp <source> <target>\tshell',

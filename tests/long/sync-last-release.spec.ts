@@ -7,6 +7,7 @@ import { firstHalfPrompt } from '#services/study/split-sections.ts';
 import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import {
+  EXTRA_STEPS_RELEASE,
   IMPORTS_RELEASE,
   lacksHistory,
   LAST_RELEASE,
@@ -212,7 +213,7 @@ test(
   },
 );
 
-for (const release of [LAST_RELEASE, IMPORTS_RELEASE, STEPS_RELEASE])
+for (const release of [LAST_RELEASE, EXTRA_STEPS_RELEASE, IMPORTS_RELEASE, STEPS_RELEASE])
   test(
     `${release} exchanges pictures and all that its backup holds, and calls nothing damaged`,
     detailsFor(release),
@@ -239,7 +240,7 @@ for (const release of [LAST_RELEASE, IMPORTS_RELEASE, STEPS_RELEASE])
     },
   );
 
-for (const release of [LAST_RELEASE, IMPORTS_RELEASE, STEPS_RELEASE])
+for (const release of [LAST_RELEASE, EXTRA_STEPS_RELEASE, IMPORTS_RELEASE, STEPS_RELEASE])
   test(
     `${release} follows a place at the cards, and passes on extra steps, places in a text and a finished first half`,
     detailsFor(release),

@@ -1,7 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-export const releases = ['6194620', '4fa14d85', '3c1a735d', '37c2a1b7', 'ac334263', '25a6339a', '46c97dbb'] as const;
+export const releases = [
+  '6194620',
+  '4fa14d85',
+  '3c1a735d',
+  '37c2a1b7',
+  'ac334263',
+  '25a6339a',
+  '46c97dbb',
+  'ca97bc10',
+] as const;
 
 /** A file that a released version has made. `README.md` says how. */
 export const sample = (name: string): string => readFileSync(join(import.meta.dirname, 'samples', name), 'utf8');

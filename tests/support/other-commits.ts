@@ -6,7 +6,9 @@ import { join } from 'node:path';
 import { root } from './built-site.ts';
 
 /** The release that learners' devices run until they update. The bench compares with it. */
-export const LAST_RELEASE = '46c97dbb';
+export const LAST_RELEASE = 'ca97bc10';
+/** The first release with extra steps. Its checks need a right answer for each objective, and it misreads some tables. */
+export const EXTRA_STEPS_RELEASE = '46c97dbb';
 /** The first release that lists imports and updates them. It has no extra steps, and drops some signs from Markdown. */
 export const IMPORTS_RELEASE = '25a6339a';
 /** The first release that teaches in steps. Its design reviews still hold advice on operating. */
@@ -16,7 +18,13 @@ export const PICTURE_RELEASE = '37c2a1b7';
 /** The release before that one. Its cards are plain text, and its service worker prepares no handover. */
 export const PLAIN_TEXT_RELEASE = '3c1a735d';
 /** The releases before the last one whose real builds the tests of a release run. */
-export const OLDER_RELEASES = [IMPORTS_RELEASE, STEPS_RELEASE, PICTURE_RELEASE, PLAIN_TEXT_RELEASE];
+export const OLDER_RELEASES = [
+  EXTRA_STEPS_RELEASE,
+  IMPORTS_RELEASE,
+  STEPS_RELEASE,
+  PICTURE_RELEASE,
+  PLAIN_TEXT_RELEASE,
+];
 /** The oldest release. Its puzzles have another format. */
 export const FIRST_RELEASE = '6194620';
 

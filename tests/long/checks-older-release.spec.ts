@@ -1,0 +1,77 @@
+/** A phone whose release still needs a right answer for each objective, and cannot leave an attempt, syncs with this version. */
+import type { Page } from '@playwright/test';
+import type { Item } from '#content/item.ts';
+import { EXTRA_STEPS_RELEASE } from '#tests/support/other-commits.ts';
+import { expect, open } from '../e2e/support/app-test.ts';
+import { answerItem, canBeMissed, itemsLeft } from '../e2e/support/check-taker.ts';
+import { test } from '../e2e/support/devices-test.ts';
+import { fixDraws } from '../e2e/support/fixed-draw.ts';
+import { button } from '../e2e/support/own-cards.ts';
+import { olderReleases } from '../e2e/support/release-tags.ts';
+import { stored, storedRows } from '../e2e/support/stored.ts';
+import { exchange, join, status } from '../e2e/support/syncing.ts';
+
+test.use({ serviceWorkers: 'block' });
+
+/** Answers all ten, and misses both questions of one objective. */
+async function scoreEight(page: Page, items: readonly Item[]): Promise<void> {
+  const weak = items.find(({ objective }) => items.filter((item) => item.objective === objective).every(canBeMissed));
+  for (const item of items) {
+    await answerItem(page, item, item.objective !== weak?.objective, 'Sure');
+    await page.getByRole('button', { name: /^(Next|See the result)$/ }).click();
+  }
+}
+
+/** Starts a check with the written questions of that release's own bank. */
+async function startInRelease(phone: Page): Promise<readonly Item[]> {
+  let items: readonly Item[] = [];
+  await phone.route('**/content/check-5.1*.json', async (route) => {
+    const bank = (await (await route.fetch()).json()) as { readonly items: readonly Item[] };
+    items = bank.items;
+    await route.fulfill({ json: { ...bank, drills: [] } });
+  });
+  await open(phone, 'check/5.1/');
+  await button(phone, 'Start').click();
+  await expect.poll(() => storedRows(phone, 'check')).toHaveLength(1);
+  const [attempt] = await storedRows(phone, 'check');
+  return attempt!.items.flatMap((id) => items.filter((item) => item.id === id));
+}
+
+test(
+  `${EXTRA_STEPS_RELEASE} agrees on a pass with eight, shows no failure for a left attempt, and its own result counts`,
+  olderReleases,
+  async ({ newDevice, code }) => {
+    const [phone, laptop] = [await newDevice(EXTRA_STEPS_RELEASE), await newDevice()];
+    for (const page of [phone, laptop]) await fixDraws(page.context());
+    const begun = await startInRelease(phone);
+    for (const page of [phone, laptop]) await join(page, code);
+
+    await open(laptop, 'check/5.1/');
+    await button(laptop, 'New attempt').click();
+    await expect.poll(() => storedRows(laptop, 'check')).toHaveLength(2);
+    await scoreEight(laptop, await itemsLeft(laptop, '5.1'));
+    await expect(laptop.getByRole('heading', { name: 'Passed: 8 of 10' })).toBeVisible();
+    await exchange(laptop, phone);
+    await expect(status(phone)).not.toContainText(/damaged|newer version/);
+    await open(laptop, 'check/5.1/');
+    await expect(button(laptop, 'Take it again')).toBeVisible();
+
+    await open(phone, 'check/5.1/');
+    await expect(phone.getByRole('link', { name: /of 10 ·/ })).toHaveText([/^8 of 10 · passed/]);
+    await button(phone, 'Continue').click();
+    await scoreEight(phone, begun);
+    await expect(phone.getByRole('heading', { name: 'Not yet: 8 of 10' })).toBeVisible();
+    await exchange(phone, laptop);
+    expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
+
+    await open(laptop, 'check/5.1/');
+    await laptop.getByRole('link', { name: '8 of 10 · not yet' }).click();
+    await expect(laptop.getByRole('heading', { name: 'Not yet: 8 of 10' })).toHaveAccessibleDescription(
+      /you also needed a right answer for each objective/,
+    );
+    for (const page of [phone, laptop]) {
+      await open(page, 'learn/');
+      await expect(page.getByText('passed, 8 of 10').first()).toBeVisible();
+    }
+  },
+);
