@@ -30,12 +30,11 @@ function chipsWithRoutes({ chips, selected, isPlayed }: BoardControls): readonly
   return !isPlayed && chips.length <= MOST_WITH_ROUTES ? chips : chips.filter(({ key }) => key === selected);
 }
 
-function isBlocked({ from, to, isLost, hasArrived }: BoardMessage, state: BoardState): boolean {
-  if (hasArrived) return false;
+function isBlocked({ from, to, isLost }: BoardMessage, state: BoardState): boolean {
   return isLost === true || state.nodes[to]?.status === 'down' || isCutBetween(state, from, to);
 }
 
-/** Belongs inside the stage. A thin line leads from the sender to the chip, and a thick one from there to each receiver. */
+/** Belongs inside the stage. A solid line is the way that a message has come, so it ends at the chip until the message arrives. */
 export function Routes({ state, seats, places, controls }: MessagesProps) {
   return (
     <>
@@ -45,18 +44,18 @@ export function Routes({ state, seats, places, controls }: MessagesProps) {
         const chip = { at, half: 0 };
         return (
           <g key={key} class={css.routes} data-routes>
-            {at !== sender.at && <Wire from={along(sender, chip, 0)} tip={at} state="dashed" />}
+            {at !== sender.at && <Wire from={along(sender, chip, 0)} tip={at} />}
             {messages.map((message) => {
               const { inbox, place } = seats[message.to] as Seat;
               const hasInbox = deliveryOf(controls.moves, message.key) !== undefined;
-              if (controls.isPlayed || isBlocked(message, state))
-                return (
-                  <g key={message.key} data-stuck={!hasInbox}>
-                    <Wire from={at} tip={inbox} />
-                    {!hasInbox && <Stop at={inbox} isBroken={isBlocked(message, state)} />}
-                  </g>
-                );
-              return <Wire key={message.key} from={at} tip={along(place, chip, 0)} hasArrow />;
+              if (message.hasArrived) return <Wire key={message.key} from={at} tip={along(place, chip, 0)} hasArrow />;
+              if (!controls.isPlayed && !isBlocked(message, state)) return null;
+              return (
+                <g key={message.key} data-stuck={!hasInbox}>
+                  <Wire from={at} tip={inbox} state="dashed" />
+                  {!hasInbox && <Stop at={inbox} isBroken={isBlocked(message, state)} />}
+                </g>
+              );
             })}
           </g>
         );

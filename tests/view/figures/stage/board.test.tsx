@@ -146,6 +146,21 @@ const zoned: BoardState = {
   cuts: [[0, 2]],
 };
 
+test('only a message that has arrived has a line and an arrow to its receiver', () => {
+  const strokesOf = (hasArrived: boolean): number => {
+    const messages = [{ key: 'order', from: 0, to: 1, brief: 'order', noun: 'A’s order', hasArrived }];
+    return render(<Board {...still({ ...zoned, messages })} />).container.querySelectorAll('[data-routes] path').length;
+  };
+  expect([false, true].map(strokesOf)).toEqual([1, 3]);
+});
+
+test('the way that a message has come is solid, and the way that it has yet to go is dashed', () => {
+  show();
+  tap(/Pays/);
+  const lines = [...document.querySelectorAll('[data-routes] path')];
+  expect(lines.map((line) => line.parentElement?.getAttribute('data-state'))).toEqual([null, 'dashed']);
+});
+
 test('a plain view is drawn with its zones, its cuts and its lost messages, and offers no move', () => {
   render(<Board {...still(zoned)} />);
   const zones = [...document.querySelectorAll('[data-zone]')];

@@ -77,8 +77,8 @@ export function LogPicture({ moment }: { readonly moment: Moment }) {
       {hasTerms && losers.length === 0 && (
         <p class={css.legend} aria-hidden="true">
           <span>T = term</span>
-          <span data-sign="filled">
-            <span class={css.spare}>known as </span>committed
+          <span>
+            filled = <span class={css.spare}>known as </span>committed
           </span>
           <span data-sign="dot">match index</span>
         </p>
