@@ -15,8 +15,15 @@ test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 const headline = (page: Page) => page.locator('main').getByText(/^Found/);
 const cards = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
 
-/** Each release misreads the first three cards of its file. */
+/** Each release misreads the first cards of its file. `added` counts those that it takes for a part of another. */
 const files = [
+  {
+    release: LAST_RELEASE,
+    name: 'slides.md',
+    text: '---\ntitle: x\n---\n\n# Lease?\n\n. . .\n\nLock\n\n# Quorum?\n\n. . .\n\nMajority\n\n---\n\nWhat is a WAL?\n\n. . .\n\nA log',
+    answers: ['Lock', 'Majority', 'My log'],
+    added: 1,
+  },
   {
     release: EXTRA_STEPS_RELEASE,
     name: 'notes.tsv',
@@ -60,7 +67,7 @@ async function reviewFirstOf(page: Page, name: string): Promise<void> {
 const textsByKey = async (page: Page) =>
   new Map((await storedRows(page, 'ownCard')).filter(isPresent).map((row) => [row.key, textsOf(row)]));
 
-for (const { release, name, text, answers } of files)
+for (const { release, name, text, answers, added = 0 } of files)
   test(
     `what ${release} imported is found again, and it syncs two decks with the same guids and questions`,
     release === LAST_RELEASE ? {} : olderReleases,
@@ -83,7 +90,8 @@ for (const { release, name, text, answers } of files)
         const [before, schedules] = [await textsByKey(old), await storedRows(old, 'card')];
         await importFile(page, name, text, /^Yes/);
         const after = await textsByKey(page);
-        expect([...after.keys()]).toEqual([...before.keys()]);
+        expect([...after.keys()]).toEqual(expect.arrayContaining([...before.keys()]));
+        expect(after.size).toBe(before.size + added);
         expect(Array.from(after.values(), ({ answer = '' }) => answer).toSorted()).toEqual(answers);
         expect(schedules).toMatchObject([{ reps: 1 }]);
         expect(await storedRows(page, 'card')).toMatchObject(schedules.map(({ card, reps }) => ({ card, reps })));

@@ -19,7 +19,7 @@ export interface IncomingCard {
   /** For a reversed text, the identity that its back has if an earlier reader made a text of its own from it. */
   readonly backIdentity?: string;
   readonly text: CardText;
-  /** What releases up to 46c97dbb made of its row, if they may have dropped quotation marks or words in angle brackets. */
+  /** What earlier releases made of it, if they may have dropped a part of its row or joined it with the next slides. */
   readonly formerText?: Pick<CardText, 'markup' | 'prompt' | 'answer'>;
   /** Whether it names a picture or a sound that did not come with the file. */
   readonly lacksPictures?: boolean;

@@ -402,3 +402,16 @@ test.each([
   const text = Array.from({ length }, (_, index) => `## Term ${index}\nIts meaning`).join('\n');
   expect((await markdownIn(text, {}, name))?.cards).toHaveLength(isDeck ? length : 0);
 });
+
+test.each([
+  [
+    '---\ntitle: x\n---\n\n# Lease?\n\n. . .\n\nLock\n\n# Quorum?\n\n. . .\n\nMost',
+    ['# Lease? → Lock', '# Quorum? → Most'],
+  ],
+  ['# Locks\n## Lease?\n. . .\nLock\n# Votes\n## Quorum?\n. . .\nMost', ['## Lease? → Lock', '## Quorum? → Most']],
+  ['Lease?\n. . .\nLock\n# Quorum?\n. . .\nMost', ['Lease? → Lock', '# Quorum? → Most']],
+  ['# Lease?\n. . .\nLock\n## Why\n. . .\nCrashes', ['# Lease? → Lock\n## Why\n. . .\nCrashes']],
+  ['# Lease?\n. . .\n# Lock\n\n---\n# Quorum?\n. . .\n# Most', ['# Lease? → # Lock', '# Quorum? → # Most']],
+])('a heading begins a slide, unless it is part of an answer (%#)', async (text, cards) => {
+  expect(await sides(text)).toEqual(cards);
+});

@@ -63,7 +63,13 @@ function errorOf(name: string, start: string): FileError | null {
   if (start.startsWith('{"format":"quorum')) return 'backup';
   // A download that fails often leaves the server's message under the name of the deck.
   if (!isBinary && start !== '' && (hasPackageName || /\.zip$/i.test(name))) return 'textAsPackage';
-  return isBinary || /^\s*(?:%PDF|\{\\rtf|<\?xml|<!doctype html>\s*<|<html|\[?\s*\{\s*")/i.test(start)
-    ? 'notTable'
-    : null;
+  return isBinary || isOtherFormat(start.trimStart()) ? 'notTable' : null;
 }
+
+const FORMAT_MARK = /^(?:%PDF|\{\\rtf|<\?xml|<!doctype html>\s*<|<html|\[?\s*\{\s*")/i;
+const CELL_BEFORE_TAB = /^[^\t\r\n]{1,80}\t *[^\s<]/;
+const TAG_BEFORE_SEPARATOR = /^<[^<>]*>[^<\r\n]*(?:[,;|]|::| - )(?!.*<\/html>)/i;
+
+/** A card may ask about the mark of a format, such as `<html>`, and then its answer follows on the same line. */
+const isOtherFormat = (start: string): boolean =>
+  FORMAT_MARK.test(start) && !CELL_BEFORE_TAB.test(start) && !TAG_BEFORE_SEPARATOR.test(start);

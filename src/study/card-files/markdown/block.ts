@@ -33,6 +33,8 @@ export interface Draft {
   /** What an earlier release took for the question, if that was something else. */
   readonly formerQuestion?: string;
   readonly answer: string;
+  /** What an earlier release took for the answer, if it ran on into the next cards. */
+  readonly formerAnswer?: string;
   readonly isReversed?: boolean;
   /** Whether its row has more cells than the head of its table, so that the last ones were joined. */
   readonly isJoined?: boolean;

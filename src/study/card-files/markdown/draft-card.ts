@@ -48,8 +48,9 @@ export async function cardOfDraft(given: Draft, row: Row, reading: DraftReading)
   if (isUnanswered) return { remarks: [{ row, kind: 'noAnswer', card: { ...identities, text } }] };
   const { schedules, unread } = schedulesOf(draft, text, reading);
   const missing = missingWords(draft, text);
+  const formerText = await formerTextOf(draft, reading);
   return {
-    card: { row, ...identities, text, ...(schedules.length > 0 && { schedules }) },
+    card: { row, ...identities, text, ...(formerText && { formerText }), ...(schedules.length > 0 && { schedules }) },
     remarks: [
       ...(lost.length > 0 ? [mediaRemark(row, 'media', lost)] : []),
       ...undrawnRemarks(row, undrawn),
@@ -59,6 +60,16 @@ export async function cardOfDraft(given: Draft, row: Row, reading: DraftReading)
       ...(unread.length > 0 ? [{ row, kind: 'aside', detail: unread.join(' ').slice(0, 300) } as const] : []),
     ],
   };
+}
+
+async function formerTextOf(
+  { question, formerQuestion = question, formerAnswer }: Draft,
+  { findImage, isVault }: DraftReading,
+): Promise<FileCard['formerText']> {
+  if (formerAnswer === undefined) return undefined;
+  const sideOf = (side: string): Promise<string> =>
+    sideMarkdown(side, { findImage, isVault, lost: [], undrawn: [] }, '');
+  return { markup: 'markdown', prompt: await sideOf(formerQuestion), answer: await sideOf(formerAnswer) };
 }
 
 /** The words of a block lack the marks of its list, quotation or heading, so a sign that is among them is none of those. */

@@ -23,10 +23,26 @@ test.each([
   ['download', 'PK\x03\x04\0\0collection.anki21', 'archive'],
   ['team.xlsx', 'PK\x03\x04\0\0', 'workbook'],
   ['quorum.txt', '{"format":"quorum-backup"}', 'backup'],
+  ['cards.tsv', '<html>\n\t<head>\t<title>Sign in, please</title>', 'notTable'],
+  ['cards.csv', '<html>Sorry, not found</html>', 'notTable'],
+  ['cards.xml', '<?xml version="1.0"?>\t<cards>a, b</cards>', 'notTable'],
+  ['cards.txt', '{"front": "a"}, {"front": "b"}', 'notTable'],
   ['cards.pdf', '%PDF-1.7', 'notTable'],
   ['cards.json', '[\n  {"front": "a"}]', 'notTable'],
 ])('%s is recognised', async (name, start, error) => {
   expect(await read(start, name)).toEqual({ ok: false, error });
+});
+
+test.each([
+  '<html>\tRoot element\n<head>\tMetadata',
+  '<html>,Root element\r\n<head>,Metadata',
+  '<html> is what?;The parent of <head>',
+  '<html>::Root element',
+  '<?xml version="1.0"?> | A declaration',
+  '%PDF\tThe start of a PDF',
+  '{"a": 1}\tAn object',
+])('%j is read, although its first question is how another format begins', async (text) => {
+  expect(await read(text, 'cards.txt')).toMatchObject({ ok: true, value: { text } });
 });
 
 test('a file that is too large is refused', async () => {

@@ -119,3 +119,15 @@ test.each([
   expect(await take(services, cards.toReversed(), id)).toMatchObject({ updated: 3, keys: keys.toReversed() });
   expect((await take(fakeServices(), cards)).keys).toEqual(keys);
 });
+
+test.each([
+  ['# Lease?', 'Lock\n\n# Quorum?\n\n. . .\n\nMajority'],
+  ['# Deck\n\n## Lease?', 'Lock\n\n## Quorum?\n\n. . .\n\nMajority'],
+  ['# Name one', 'Lock\n\n# Name one\n\n. . .\n\nMajority'],
+])('slides that ca97bc10 read as one card leave that card to the first of them (%#)', async (prompt, answer) => {
+  const [services, cards] = [fakeServices(), await read(`${prompt}\n\n. . .\n\n${answer}`)];
+  const { id, keys } = await take(services, [storedAs(`${prompt} → ${answer}`)]);
+  expect(await take(services, cards, id)).toMatchObject({ updated: 1, added: 1, keys: [keys[0], expect.any(String)] });
+  expect(await take(services, cards, id)).toMatchObject({ unchanged: 2 });
+  expect(await cardLines(services)).toHaveLength(2);
+});
