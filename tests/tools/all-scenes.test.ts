@@ -1,7 +1,29 @@
 import { expect, test } from 'vitest';
 import { chosenScenes } from '#tools/screenshots/all-scenes.ts';
 
-test.each(['step-predict', 'design-advice', 'design-fix'])('the released name %s still chooses a screen', (name) => {
+test.each([
+  'step-predict',
+  'design-advice',
+  'design-fix',
+  'today-check-is-next',
+  'module-not-begun',
+  'review-ahead',
+  'questions',
+  'you-delete',
+  'settings-sent',
+  'designs',
+  'incident',
+  'incident-run',
+  'incident-changes',
+  'outage-symptoms',
+  'outage-frames',
+  'reader-case',
+  'reader-shards',
+  'reader-blast-radius',
+  'reader-ephemeral-nodes',
+  'reader-commit',
+  'design-steps',
+])('the released name %s still chooses a screen', (name) => {
   expect(chosenScenes([name])).toMatchObject({ ok: true, value: [{ name }] });
 });
 

@@ -24,11 +24,29 @@ export const scenes: readonly Scene[] = [
   ...syncScenes,
 ];
 
-/** Names that a release had, each with the scene that has taken its place. */
+/** Names that a release had, each with the scene that comes nearest today. */
 const formerNames: ReadonlyMap<string, string> = new Map([
   ['step-predict', 'reader-figure'],
   ['design-advice', 'design-alternative'],
   ['design-fix', 'design-compare'],
+  ['today-check-is-next', 'today'],
+  ['module-not-begun', 'module-unfolded'],
+  ['review-ahead', 'cards-cram'],
+  ['questions', 'your-system'],
+  ['you-delete', 'settings-delete'],
+  ['settings-sent', 'settings-save-or-send'],
+  ['designs', 'your-system'],
+  ['incident', 'outage-alert'],
+  ['incident-run', 'outage-evidence'],
+  ['incident-changes', 'outage-ending'],
+  ['outage-symptoms', 'outage-alert'],
+  ['outage-frames', 'outage-verdict'],
+  ['reader-case', 'reader-incident'],
+  ['reader-shards', 'reader-frames'],
+  ['reader-blast-radius', 'reader-screen'],
+  ['reader-ephemeral-nodes', 'reader-screen'],
+  ['reader-commit', 'reader-screen'],
+  ['design-steps', 'design-alternative'],
 ]);
 
 /** The scenes whose names begin with one of the words, or all without a word. Fails with the words that name none. */
