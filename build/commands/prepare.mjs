@@ -21,8 +21,9 @@ if (process.env.npm_package_resolved !== undefined) {
   if (!hasTools) setUp();
   buildPackagedSite();
 } else if (hasTools) {
-  // Only a whole `npm ci` is sure to leave exactly the packages of the lock file.
-  if (process.env.npm_command === 'ci' && !process.env.npm_config_omit) markAsInstalled();
+  // Only a whole `npm ci` is sure to leave exactly the packages of the lock file, and npm runs this in a dry run too.
+  const { npm_command: command, npm_config_omit: omit, npm_config_dry_run: dryRun } = process.env;
+  if (command === 'ci' && !omit && !dryRun) markAsInstalled();
   // A mistake in the sources must not keep anybody from installing the packages, so a failure is only printed.
   run(process.execPath, ['build/run.mjs', 'authoring/commands/write-schemas.ts']);
 }

@@ -42,14 +42,21 @@ test('the packages are installed again only if Node or the lock file has changed
 });
 
 test.each([
-  ['ci', '', false],
-  ['ci', 'optional', true],
-  ['install', '', true],
-])('after npm %s that omits "%s", the packages are installed again: %s', (command, omit, isRepeated) => {
+  ['ci', {}, false],
+  ['ci', { npm_config_omit: 'optional' }, true],
+  ['ci', { npm_config_dry_run: 'true' }, true],
+  ['install', {}, true],
+])('after npm %s with %j, the packages are installed again: %s', (command, options, isRepeated) => {
   const cwd = newProject();
   for (const folder of ['build/commands', 'build/hosting']) cpSync(folder, join(cwd, folder), { recursive: true });
   mkdirSync(join(cwd, 'node_modules/vite'), { recursive: true });
-  const env = { ...process.env, npm_command: command, npm_config_omit: omit, npm_package_resolved: undefined };
+  const env = {
+    ...process.env,
+    npm_command: command,
+    npm_config_omit: '',
+    npm_package_resolved: undefined,
+    ...options,
+  };
   expect(spawnSync(process.execPath, ['build/commands/prepare.mjs'], { cwd, env }).status).toBe(0);
   expect(setUp(cwd, process.versions.node).hasInstalled).toBe(isRepeated);
 });
