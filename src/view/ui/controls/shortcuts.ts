@@ -36,6 +36,8 @@ const isAltGraph = (event: KeyboardEvent): boolean =>
 
 function isPlainPress(event: KeyboardEvent): boolean {
   if (event.defaultPrevented || event.repeat || event.metaKey) return false;
+  // With Shift, an arrow extends the selection.
+  if (event.shiftKey && event.key.startsWith('Arrow')) return false;
   return isAltGraph(event) || (!event.ctrlKey && !event.altKey);
 }
 

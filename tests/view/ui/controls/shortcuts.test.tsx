@@ -42,6 +42,12 @@ test('a shortcut works in upper and lower case, and nothing else reacts to its k
   expect(key(document.body, 'x')).toBe(true);
 });
 
+test('an arrow with Shift extends a selection, so it is no shortcut', () => {
+  render(<Keys />);
+  for (const name of ['ArrowRight', 'U']) key(document.body, name, { shiftKey: true });
+  expect(pressed).toEqual(['u']);
+});
+
 test('keys that are typed into a text field are not shortcuts', () => {
   render(<Keys />);
   for (const name of ['Text', 'Long text'])
