@@ -74,7 +74,7 @@ test('an iPhone gets the steps at once, and once more with a backup when there i
   await open(page, '');
   await expect(line(page).getByText('seven days')).toBeInViewport({ ratio: 1 });
   await button(page, 'Install').tap();
-  await expect(steps).toHaveText([/Save a backup/, /Share/, /new icon/, /Restore a backup/]);
+  await expect(steps).toHaveText([/^Save your progress.*Save a backup/, /Share/, /new icon/, /Restore a backup/]);
   const download = page.waitForEvent('download');
   await button(page, 'Save a backup').tap();
   expect(await (await download).failure()).toBeNull();

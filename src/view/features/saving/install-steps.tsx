@@ -77,7 +77,8 @@ function AppleSteps({ browser, hasProgress }: InstallProps & { readonly browser:
       <ol class={css.steps}>
         {hasProgress && (
           <li>
-            <div class="stack">
+            Save your progress as a file.
+            <div class={`stack ${css.backup}`}>
               <Button isOff={backup.state.value.isBusy} onClick={() => void backup.save()}>
                 Save a backup
               </Button>
