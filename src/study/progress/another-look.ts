@@ -2,6 +2,7 @@
 import type { DeckCard } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
 import type { CardRow, CheckRow, MissedQuestion } from './rows.ts';
+import { isWeak } from './weak-card.ts';
 
 interface Look {
   readonly card: DeckCard;
@@ -9,19 +10,14 @@ interface Look {
 }
 
 const MOST_LOOKS = 3;
-/** Everybody misses a card once. */
-const LEAST_MISSED_DAYS = 2;
 
-/**
- * One card for each step, those that were wrong while sure first, and then the most often missed. A card stays until a
- * day on which it is recalled without a miss, because a retry in the same review comes just after reading the answer.
- */
+/** One card for each step: first those that were wrong while sure, and then the weak ones that were missed most often. */
 export function anotherLook(cards: readonly DeckCard[], rows: ReadonlyMap<string, CardRow>): readonly Look[] {
   const missed = cards
     .flatMap((card) => {
       const row = rows.get(card.id);
-      if (!row?.isMissedOnLastDay || row.isSuspended || row.major < majorOf(card)) return [];
-      return row.isSureAndWrong || row.missedDays >= LEAST_MISSED_DAYS ? [{ card, row }] : [];
+      if (!row || row.isSuspended || row.major < majorOf(card)) return [];
+      return (row.isSureAndWrong && row.isMissedOnLastDay) || isWeak(row) ? [{ card, row }] : [];
     })
     .sort(
       ({ row: one }, { row: other }) =>

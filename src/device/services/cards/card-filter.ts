@@ -1,8 +1,11 @@
 /** Which cards a list or a round of cramming holds. A filter is also the query of an address, so it can be linked to. */
+import type { Deck } from '#content/compiled.ts';
 import { keyOfOwnCard } from '#content/own-card-id.ts';
+import { isWeak } from '#progress/weak-card.ts';
 import type { CardList, ListedCard } from './card-list.ts';
 import { isUnderTag, testOfQuery } from './card-query.ts';
-import { isStarted, OFTEN_MISSED_DAYS } from './card-status.ts';
+import { isStarted } from './card-status.ts';
+import { cardsOfConcept } from './cards-of-concept.ts';
 
 /** An empty value lets every card through. */
 export interface CardFilter {
@@ -37,7 +40,7 @@ const states = {
   missed:
     ({ rows }) =>
     ({ card }) =>
-      (rows.get(card.id)?.missedDays ?? 0) >= OFTEN_MISSED_DAYS,
+      isWeak(rows.get(card.id)),
   edited:
     ({ rows }) =>
     ({ card }) =>
@@ -59,10 +62,20 @@ function originsOf({ card }: ListedCard): readonly string[] {
   return ['course', `section:${card.section ?? ''}`, ...part];
 }
 
+/** The cards that the concept's page lists, or its optional ones if those are asked for, and the learner's own on it. */
+function testOfConcept({ cards, concepts }: Deck, { concept, from }: CardFilter): Test {
+  if (concept === '') return () => true;
+  const part = from === 'optional' ? cards.filter(({ isDeeper }) => isDeeper) : cards;
+  const ofCourse = new Set(cardsOfConcept({ cards: part, concepts }, concept).map(({ id }) => id));
+  const terms = new Set(concepts.filter(({ id, below }) => id === concept || below === concept).map(({ id }) => id));
+  return ({ card }) => ('text' in card ? terms.has(card.concept) : ofCourse.has(card.id));
+}
+
 export function filterCards({ cards, imports, queue }: CardList, filter: CardFilter): readonly ListedCard[] {
-  const { module, concept, tag, from, show } = filter;
+  const { module, tag, from, show } = filter;
   const fitsQuery = testOfQuery(filter.q);
   const isInState = isState(show) ? states[show](queue) : () => true;
+  const isOfConcept = testOfConcept(queue.deck, filter);
   const held = imports.find(({ id }) => from === `import:${id}`)?.keys;
   const isFrom = (listed: ListedCard): boolean =>
     held ? held.has(keyOfOwnCard(listed.card.id)) : from === listed.fromImport || originsOf(listed).includes(from);
@@ -71,7 +84,7 @@ export function filterCards({ cards, imports, queue }: CardList, filter: CardFil
     return (
       listed.isDeleted === (show === 'deleted') &&
       (module === '' || card.module === module) &&
-      (concept === '' || card.concept === concept) &&
+      isOfConcept(listed) &&
       (tag === '' || ('text' in card && card.text.tags.some((own) => isUnderTag(own, tag)))) &&
       (from === '' || isFrom(listed)) &&
       isInState(listed) &&

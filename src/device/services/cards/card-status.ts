@@ -1,6 +1,7 @@
 /** Where a card stands: whether it is in the reviews, when it is due, and how likely the learner is to recall it now. */
 import { majorOf } from '#content/revision.ts';
 import type { CardRow } from '#progress/rows.ts';
+import { isWeak } from '#progress/weak-card.ts';
 import { recallProbability } from '#scheduling/forgetting-curve.ts';
 import { askedOn } from '#scheduling/next-day.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
@@ -12,14 +13,11 @@ export type CardStatus =
   /** `recall` is the probability, from 0 to 1, that the learner would recall the card today. */
   | { readonly kind: 'learning'; readonly dueDay: StudyDay; readonly recall: number };
 
-/** A card counts as often missed once the learner has missed it on this many days. */
-export const OFTEN_MISSED_DAYS = 2;
-
-/** After so many missed days the review suggests editing a card, because asking it again has not helped. */
+/** After so many missed days the review suggests editing a weak card, because asking it again has not helped. */
 const LEECH_DAYS = 5;
 
 export const keepsBeingMissed = (row: CardRow | undefined): row is CardRow =>
-  row !== undefined && row.missedDays >= LEECH_DAYS && row.firstOfDay.at(-1) === false;
+  row !== undefined && row.missedDays >= LEECH_DAYS && isWeak(row);
 
 /** A card becomes new again when its content gets a new major revision. */
 export function statusOf(card: Pick<StudyCard, 'rev'>, row: CardRow | undefined, today: StudyDay): CardStatus {

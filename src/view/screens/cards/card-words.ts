@@ -1,7 +1,8 @@
 import type { Deck } from '#content/compiled.ts';
+import { isWeak } from '#progress/weak-card.ts';
 import { needsChoice } from '#progress/writing.ts';
 import type { CardList, ListedCard } from '#services/cards/card-list.ts';
-import { OFTEN_MISSED_DAYS, statusOf } from '#services/cards/card-status.ts';
+import { statusOf } from '#services/cards/card-status.ts';
 import { deckOf } from '#services/cards/study-card.ts';
 import { dueWords } from '#services/study/returns.ts';
 
@@ -14,7 +15,6 @@ export function aboutCard({ card, isDeleted }: ListedCard, queue: CardList['queu
   const row = rows.get(card.id);
   const status = statusOf(card, row, today);
   const writing = 'text' in card ? card.writing : row?.wording;
-  const missedDays = row?.missedDays ?? 0;
   const outOfReviews = status.kind === 'suspended' ? 'put away' : 'new';
   const standing = row && status.kind === 'learning' ? dueWords(queue, row) : outOfReviews;
   return [
@@ -23,7 +23,7 @@ export function aboutCard({ card, isDeleted }: ListedCard, queue: CardList['queu
     'isDeeper' in card && 'optional',
     row?.reworded && 'edited',
     writing && needsChoice(writing) && 'changed on two devices',
-    missedDays >= OFTEN_MISSED_DAYS && `missed on ${missedDays} days`,
+    row && isWeak(row) && `missed on ${row.missedDays} days`,
     isDeleted ? 'deleted' : standing,
   ]
     .filter(Boolean)

@@ -1,8 +1,9 @@
 /** Which cards a round of cramming asks, and in which order. */
 import { isOwnCardId, partOfOwnCard } from '#content/own-card-id.ts';
+import { isWeak } from '#progress/weak-card.ts';
 import { type CardFilter, filterCards, filterOfQuery, queryOfFilter } from '#services/cards/card-filter.ts';
 import type { CardList, ListedCard } from '#services/cards/card-list.ts';
-import { OFTEN_MISSED_DAYS, statusOf } from '#services/cards/card-status.ts';
+import { statusOf } from '#services/cards/card-status.ts';
 import type { EntryKey, NavigationService } from '#services/device/navigation-service.ts';
 import { keepRound, keptRound } from './kept-rounds.ts';
 
@@ -41,10 +42,7 @@ export function cardsToCram(list: CardList, query: string, ticked: readonly stri
   const rankOf = ({ card }: ListedCard): number => {
     const row = rows.get(card.id);
     const status = statusOf(card, row, today);
-    if (status.kind === 'learning') {
-      const isOftenMissed = (row?.missedDays ?? 0) >= OFTEN_MISSED_DAYS;
-      return status.recall + (isOftenMissed ? 0 : SEEN_RANK);
-    }
+    if (status.kind === 'learning') return status.recall + (isWeak(row) ? 0 : SEEN_RANK);
     if ('isDeeper' in card) return OPTIONAL_RANK;
     // The cards of one text give each other away, so they are kept apart.
     const part = isOwnCardId(card.id) ? partOfOwnCard(card.id) : 'front';

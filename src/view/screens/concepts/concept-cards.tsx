@@ -23,7 +23,7 @@ export function ConceptCards({ concept, model }: { readonly concept: Concept; re
         <ul class="lines">
           {cards.map(({ card, row, status }) => (
             <li key={card.id} class="entry">
-              <a href={href(`/cards/?concept=${card.concept}&card=${card.id}`)}>
+              <a href={href(`/cards/?concept=${concept.id}&card=${card.id}`)}>
                 <CardLine card={card} row={row} />
               </a>
               <p class="quiet">{statusWords({ status, row }, queue)}</p>

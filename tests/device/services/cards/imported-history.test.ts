@@ -217,17 +217,17 @@ test('a text is asked once a day, whether its cards are new or due', async () =>
   expect(new Set(asked).size).toBe(6);
 });
 
-test('a card keeps being missed after five days of misses, until it is recalled', async () => {
+test('a card keeps being missed after five days of misses, until it is no longer weak', async () => {
   const services = fakeServices(content);
   await importNotes(services, [{ fields: ['a', 'b'] }]);
   const [id = ''] = await queued(services);
   const seen = [];
-  for (const given of ['again', 'again', 'again', 'again', 'again', 'good'] as const) {
+  for (const given of ['again', 'again', 'again', 'again', 'again', 'good', 'good', 'good'] as const) {
     await grade(services, id, given);
     services.pass({ days: 1 });
     seen.push(keepsBeingMissed(await valueOf(services.progress.row('card', id))));
   }
-  expect(seen).toEqual([false, false, false, false, true, false]);
+  expect(seen).toEqual([false, false, false, false, true, true, true, false]);
 });
 
 test.each([

@@ -4,8 +4,11 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { answerCram, startCram } from '#scheduling/cram.ts';
 import { cardsScreen } from '#screens/cards/cards-screen.tsx';
+import { cardsToCram } from '#screens/cards/cram-round.ts';
 import { cramScreen } from '#screens/cards/cram-screen.tsx';
+import { conceptScreen } from '#screens/concepts/concept-screen.tsx';
 import { reviewScreen } from '#screens/review/review-screen.tsx';
+import { readCardList } from '#services/cards/card-list.ts';
 import { keepText } from '#services/device/kept-text.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';
 import { deepen } from '#tests/authoring/fixture.ts';
@@ -69,6 +72,28 @@ test('the filters find often missed cards and exactly the cards of today’s rev
   expect(
     (await screen.findAllByRole('cell', { hidden: true })).filter((cell) => cell.textContent === 'again'),
   ).not.toEqual([]);
+});
+
+test('a card that was recalled on three days since its misses is neither often missed nor crammed first', async () => {
+  for (const given of ['again', 'again', 'good', 'good', 'hard'] as const) {
+    await grade(services, 'watch-2', given);
+    services.pass({ days: 1 });
+  }
+  const list = await valueOf(readCardList(services));
+  expect(cardsToCram(list, '?show=missed')).toEqual([]);
+  expect(cardsToCram(list, '').at(-1)).toBe('watch-2');
+});
+
+test('the filter of a key concept holds the cards that its page lists, with those of its terms', async () => {
+  services = fakeServices(fixtureContent(({ cards }) => void Object.assign(cards[0] ?? {}, { concept: 'bridge' })));
+  await importCards(services, [incoming({ prompt: 'Where?', answer: 'Here', concept: 'bridge' })]);
+  await renderScreen(conceptScreen, { concept: 'crossing' }, services);
+  await screen.findByText('3 cards of the course');
+  await open(screen.getByText('Add, edit or cram cards').closest('a')?.getAttribute('href') ?? '');
+  await count('4 cards');
+  expect(lines().filter((line) => line?.includes('Mine'))).toHaveLength(1);
+  await open('/cards/?concept=bridge');
+  await count('2 cards');
 });
 
 test('the filter for today says so if the review has no cards', async () => {

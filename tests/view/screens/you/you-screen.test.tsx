@@ -90,7 +90,7 @@ test('after a long break, the headline agrees with the map', async () => {
   expect(linkIn('The key concepts').textContent).toBe('Crossing fading');
 });
 
-test('a card that is missed on a second day is worth another look, until a day on which it is recalled', async () => {
+test('a card that is missed on a second day is worth another look, until it is no longer weak', async () => {
   await grade(services, 'ferry-needs-two', 'again');
   await open();
   expect(screen.queryByText('Worth another look')).toBeNull();
@@ -100,8 +100,10 @@ test('a card that is missed on a second day is worth another look, until a day o
   const look = await screen.findByRole('link', { name: /You missed it on 2 days\.$/ });
   const card = (await services.content.deck()).cards.find(({ id }) => id === 'ferry-needs-two');
   expect(look.getAttribute('href')).toBe(`/learn/9.1/${card?.paragraph.replace('#', '/#')}`);
-  services.pass({ days: 1 });
-  await grade(services, 'ferry-needs-two');
+  for (const _day of [1, 2, 3]) {
+    services.pass({ days: 1 });
+    await grade(services, 'ferry-needs-two');
+  }
   await waitFor(() => expect(screen.queryByText('Worth another look')).toBeNull());
 });
 
