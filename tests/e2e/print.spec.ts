@@ -65,6 +65,14 @@ test('a fill that says something is printed, although browsers leave out backgro
   await expect(page.locator('[data-committed]').first()).toHaveCSS('print-color-adjust', 'exact');
 });
 
+test('the list of cards prints its cards without its controls, and says how many it leaves out', async ({ page }) => {
+  await open(page, 'cards/');
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.getByRole('list', { name: 'Cards' }).getByRole('button')).toHaveCount(20);
+  await expect(page.getByText(/^These are the first 20 of \d+ cards/)).toBeVisible();
+  await expect(page.getByRole('combobox').or(page.getByRole('link', { name: /^Cram/ }))).toHaveCount(0);
+});
+
 test('a term that opens its meaning is printed as a plain word', async ({ page }) => {
   await open(page, 'questions/review/#kubernetes-controller');
   await page.emulateMedia({ media: 'print' });

@@ -49,6 +49,7 @@ function Picture({ id, description }: CardImageProps) {
     <>
       <button
         type="button"
+        data-print="yes"
         class={css.image}
         {...looks}
         data-fluid={isFluid || undefined}

@@ -32,6 +32,7 @@ export function OrderOfModels({ models, chosen, told, onChoose }: OrderOfModelsP
             <li key={model.id}>
               <button
                 type="button"
+                data-print="yes"
                 data-model={model.id}
                 class={classNames(css.model, implied.has(model.id) && css.implied)}
                 aria-pressed={model.id === chosen?.id}

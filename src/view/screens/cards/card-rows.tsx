@@ -48,7 +48,7 @@ export function CardRows({ found, modules, queue, query, ticked, onPress }: Card
                   {words}
                 </label>
               ) : (
-                <button class={styles.card} type="button" onClick={() => onPress(id)}>
+                <button class={styles.card} type="button" data-print="yes" onClick={() => onPress(id)}>
                   <i data-status={statusOf(listed.card, queue.rows.get(id), queue.today).kind} />
                   {words}
                 </button>
@@ -57,6 +57,11 @@ export function CardRows({ found, modules, queue, query, ticked, onPress }: Card
           );
         })}
       </ul>
+      {next > 0 && (
+        <p class="quiet" data-print="also">
+          These are the first {shown.length} of {found.length} cards. To print more, show more before you print.
+        </p>
+      )}
       {next > 0 && (
         <Button onClick={() => setMore({ query, from: shown.length, to: shown.length + next })}>
           Show {next} more

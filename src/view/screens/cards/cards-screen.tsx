@@ -81,7 +81,7 @@ function CardsView({ data: { modules } }: { readonly data: TrackIndex }) {
         }
       />
       <div class={styles.columns}>
-        <div class={styles.filters}>
+        <div class={styles.filters} data-print="no">
           <FindField isCompact label="Search all cards" value={filter.q} onInput={(q) => change({ q })} />
           <CardFilters modules={modules} list={list} filter={filter} onChange={change} />
         </div>

@@ -104,7 +104,13 @@ function ImportRow({ shown, name, list, isOpen, onShow, onAsk }: ImportRowProps)
   const of = <span class="hidden-text"> {name}</span>;
   return (
     <li>
-      <button class={styles.name} type="button" aria-pressed={isOpen} onClick={() => onShow(isOpen ? '' : from)}>
+      <button
+        class={styles.name}
+        type="button"
+        data-print="yes"
+        aria-pressed={isOpen}
+        onClick={() => onShow(isOpen ? '' : from)}
+      >
         <bdi>{name}</bdi> <span class="quiet">{counts.filter(Boolean).join(' · ')}</span>
       </button>
       <div class={styles.actions}>

@@ -36,7 +36,7 @@ export function KeptReviews({ reviews, model, questions }: KeptReviewsProps) {
         <Sheet tone="list">
           {reviews.map((review) => (
             <div key={review.key} class={styles.kept}>
-              <button type="button" onClick={() => model.open(review)}>
+              <button type="button" data-print="yes" onClick={() => model.open(review)}>
                 <span>{nameOf(review)}</span>
                 <span class="quiet">
                   {questions.filter(({ id }) => textOf(review, id).trim()).length} of {questions.length} answered ·{' '}

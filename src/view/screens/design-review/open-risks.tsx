@@ -54,7 +54,11 @@ const Risks = ({ risks }: { readonly risks: readonly OpenRisk[] }) => (
   <ul class={`box lines ${styles.risks}`}>
     {risks.map(({ question, text }) => (
       <li key={text}>
-        <button type="button" onClick={() => document.getElementById(answerFieldId(question))?.focus()}>
+        <button
+          type="button"
+          data-print="yes"
+          onClick={() => document.getElementById(answerFieldId(question))?.focus()}
+        >
           <WithCode text={text} />
         </button>
       </li>

@@ -83,6 +83,7 @@ export function FindingSteps(playback: Playback) {
         <li key={index}>
           <button
             type="button"
+            data-print="yes"
             aria-current={index + 1 === playback.player.until ? 'step' : undefined}
             onClick={() => goToStep(playback, index + 1)}
           >

@@ -73,7 +73,7 @@ function Events({ model, progress: { setUp, run } }: HistoryPartProps) {
     <ol class={past.events} aria-label="Latest events">
       {events.map(({ kind, text, at, index }) => (
         <li key={index} data-kind={kind}>
-          <button type="button" onClick={() => (model.seek(index), announce(text))}>
+          <button type="button" data-print="yes" onClick={() => (model.seek(index), announce(text))}>
             {at > 0 && <span class="quiet">{timeText(at, setUp.entry)} </span>}
             {text}
           </button>

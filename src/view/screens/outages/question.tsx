@@ -48,6 +48,7 @@ export function Question({ model, moment, question }: QuestionProps) {
           <button
             key={option.id}
             type="button"
+            data-print="yes"
             aria-current={option === open || undefined}
             data-tone={answer !== undefined && toneOf(option, answer)}
             onClick={() => tap(option)}

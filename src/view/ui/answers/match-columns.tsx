@@ -48,6 +48,7 @@ export function MatchColumns({ cards, matches, onMatch }: MatchColumnsProps) {
             key={id}
             id={elementId(side, id)}
             type="button"
+            data-print="yes"
             class={optionCss.option}
             name={side}
             value={id}

@@ -27,7 +27,7 @@ export function TryList({ options, onTap, hasKeys = false }: TryListProps) {
     <div class={css.options} role="group" aria-label="Your answer">
       {options.map(({ id, text, isRight, isMarked, reason }, index) => (
         <div key={id} class={css.option} data-right={isRight} data-option>
-          <button type="button" disabled={!onTap} aria-pressed={isMarked} onClick={() => onTap?.(id)}>
+          <button type="button" data-print="yes" disabled={!onTap} aria-pressed={isMarked} onClick={() => onTap?.(id)}>
             {isMarked !== undefined && <span class={css.box}>{isMarked && <Icon name="check" />}</span>}
             <span class={css.text}>
               {isRight !== undefined && <span class="hidden-text">{isRight ? 'Right: ' : 'Wrong: '}</span>}

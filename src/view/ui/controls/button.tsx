@@ -27,6 +27,7 @@ export function Button({ children, variant = 'plain', href, elementRef, ...rest 
       <a
         class={look}
         href={href}
+        data-print="no"
         onClick={rest.onClick}
         aria-describedby={rest.describedBy}
         ref={elementRef as Ref<HTMLAnchorElement>}

@@ -60,7 +60,7 @@ function StepLine({ step, index, isCurrent = false, onChoose }: StepLineProps) {
   return (
     <li aria-current={isCurrent ? 'step' : undefined}>
       {onChoose ? (
-        <button type="button" onClick={() => onChoose(index)}>
+        <button type="button" data-print="yes" onClick={() => onChoose(index)}>
           {words}
         </button>
       ) : (

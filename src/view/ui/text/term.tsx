@@ -25,6 +25,7 @@ export function Term({ children, meaning, href }: TermProps) {
       <button
         class={css.term}
         type="button"
+        data-print="yes"
         aria-expanded={isOpen}
         aria-controls={meaningId}
         onClick={() => setOpen(!isOpen)}

@@ -45,7 +45,7 @@ export function ComparisonPart({ comparison, onOpen, onBreakingRun }: Comparison
             <ol class={css.entries}>
               {entries[each].map((entry) => (
                 <li key={entry.at}>
-                  <button type="button" onClick={() => onOpen(each, entry)}>
+                  <button type="button" data-print="yes" onClick={() => onOpen(each, entry)}>
                     {entry.text}
                   </button>
                 </li>

@@ -51,7 +51,12 @@ export function Timelines({ comparison, entries, found, onOpen }: TimelinesProps
       <p class={css.topic}>{topicOf(setUp).title}. Tap to watch.</p>
       {(['own', 'changed'] as const).map((side) => (
         <div key={side} class={css.run}>
-          <button type="button" class={css.name} onClick={() => onOpen(side, firstFaultOf(comparison[side]))}>
+          <button
+            type="button"
+            data-print="yes"
+            class={css.name}
+            onClick={() => onOpen(side, firstFaultOf(comparison[side]))}
+          >
             <span class="hidden-text">Watch: </span>
             {runNames[side]}
             <Icon name="chevron" />
