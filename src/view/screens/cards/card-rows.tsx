@@ -58,7 +58,7 @@ export function CardRows({ found, modules, queue, query, ticked, onPress }: Card
         })}
       </ul>
       {next > 0 && (
-        <p class="quiet" data-print="also">
+        <p class={`quiet ${styles.onPaper}`}>
           These are the first {shown.length} of {found.length} cards. To print more, show more before you print.
         </p>
       )}
