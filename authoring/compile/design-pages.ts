@@ -57,14 +57,13 @@ function withoutSteps({ steps: _steps, untriedWhen: _untriedWhen, ...shown }: Ch
 
 /** One link for each model and each section that explains one of its answers. */
 export const designLinks = (course: Course): readonly DesignLink[] =>
-  course.designs.flatMap(({ value: { id, title, summary, question, lessons } }) =>
+  course.designs.flatMap(({ value: { id, title, summary, lessons } }) =>
     allSections(course)
       .filter(({ value }) => Object.values(lessons).includes(value.id))
       .map(({ value }) => ({
         id,
         title,
         summary,
-        ...(question && { question }),
         module: value.module,
         section: value.id,
       })),

@@ -99,7 +99,7 @@ export interface DesignPage extends Omit<DesignText, '$schema' | 'words' | 'less
 }
 
 /** Where a section leads to a design model. Pages link to the model with this alone, and load nothing of it. */
-export interface DesignLink extends Pick<DesignText, 'id' | 'title' | 'summary' | 'question'> {
+export interface DesignLink extends Pick<DesignText, 'id' | 'title' | 'summary'> {
   readonly module: string;
   readonly section: string;
 }

@@ -119,7 +119,7 @@ export const designText = z.strictObject({
   ...schemaKey,
   id: slug.describe('The id of the model in src/simulation/design/catalog.ts. The address of the page contains it.'),
   title: shared.title,
-  question: z.string().optional().describe('The question with which Today offers the model. The default is its title.'),
+  question: z.string().optional().describe('Accepted for older courses, and not shown.'),
   summary: markup.describe('What the model is about, in one sentence.'),
   drawing: drawing.optional(),
   version: z
@@ -162,7 +162,7 @@ export const designText = z.strictObject({
   lessons: z
     .record(z.string().min(1), slug)
     .describe(
-      'For each question of the model, the id of the section that explains its answer. That section links back, and Today suggests the model to its readers.',
+      'For each question of the model, the id of the section that explains its answer. That section links back.',
     ),
   incidents: z
     .array(incident)

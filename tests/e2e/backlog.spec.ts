@@ -37,15 +37,15 @@ test('the review and Today say how many more cards are due, and the learner can 
 
   await openReview(page);
   await gradeAll(15);
-  await expect(page.getByText('Done for now')).toBeVisible();
-  await expect(page.getByText('2 more cards are due.')).toBeVisible();
-  await page.getByRole('link', { name: 'Stop here', exact: true }).click();
-  await expect(page.getByText('2 more cards are due.')).toBeVisible();
+  await expect(page.getByText('Done for today')).toBeVisible();
+  await expect(page.getByText('2 more cards are due,')).toBeVisible();
+  await page.getByRole('link', { name: 'Done', exact: true }).click();
+  await expect(page.getByText('2 more cards are due,')).toBeVisible();
   await page.getByRole('link', { name: 'Keep reviewing' }).click();
   await expect(counter(page)).toHaveText('1 of 2');
   await open(page, 'review/');
   await button(page, 'Keep reviewing').click();
   await gradeAll(2);
-  await expect(page.getByText('Today’s cards are done')).toBeVisible();
+  await expect(page.getByText('Done for today')).toBeVisible();
   await expect(button(page, 'Keep reviewing')).toBeHidden();
 });

@@ -80,13 +80,13 @@ test('a senior tests out of two modules, skips a section, takes a note, finishes
   await open(page, 'learn/5.2/');
   await expect(page.getByText(/^You passed this module with 10 of 10/)).toBeVisible();
   await tap(page, 'See what is next');
-  await expect(heading(page, 'You passed with 10 of 10')).toBeVisible();
-  await expect(page.getByRole('link', { name: 'Go on' })).toHaveAttribute('href', /learn\/5\.3\//);
-  await tap(page, /Today’s review/);
+  await expect(page.getByRole('link', { name: /^The course \d checks? \(done/ })).toBeVisible();
+  await expect(page.getByRole('link', { name: /^The next section/ })).toHaveAttribute('href', /learn\/5\.3\//);
+  await tap(page, /new cards/);
   await expect(openCard(page)).toBeVisible();
 
   await open(page, '');
-  await tap(page, 'Go on');
+  await tap(page, /^The next section/);
   await sectionIsOpen(page);
   await tap(page, 'Skip section');
   await page.getByText('More on this section').tap();
@@ -156,12 +156,11 @@ test('somebody fails a check, works through the mistakes, meets them again next 
   }
   for (const item of missed) await answerRight(page, item);
   await expect(heading(page, '3 of 3 right this time')).toBeFocused();
-  await tap(page, 'Stop here');
+  await tap(page, 'Done for today');
   await expect(heading(page, 'Today').first()).toBeVisible();
 
   await context.clock.setFixedTime(morningAfter(1));
   await open(page, '');
-  await expect(page.getByText(/^Today’s review starts with the 3 questions that you missed/)).toBeVisible();
   await tap(page, /^Review \d+ cards/);
   const left = new Map(missed.map((item) => [beginningOf(item), item]));
   while (left.size > 0) {
@@ -175,8 +174,8 @@ test('somebody fails a check, works through the mistakes, meets them again next 
   await open(page, 'check/5.1/');
   await takeCheck(page, '5.1');
   await open(page, '');
-  await expect(heading(page, 'You passed with 10 of 10')).toBeVisible();
-  await expect(page.getByRole('link', { name: 'Go on' })).toHaveAttribute('href', /learn\/5\.2\//);
+  await expect(page.getByRole('link', { name: /^The course \d checks? \(done/ })).toBeVisible();
+  await expect(page.getByRole('link', { name: /^The next section/ })).toHaveAttribute('href', /learn\/5\.2\//);
 });
 
 test('the result names the idea of a missed twin, and leads to the step that teaches it', async ({ page }) => {

@@ -9,7 +9,11 @@ import { restoreFinished } from './support/studied-weeks.ts';
 test.use({ viewport: { width: 360, height: 740 } });
 
 const title = (page: Page) => page.getByRole('heading', { level: 1 });
-const mainButton = (page: Page) => page.locator('[data-foot] a').filter({ hasNotText: 'Stop here' }).last();
+const mainButton = (page: Page) =>
+  page
+    .locator('[data-foot] a')
+    .filter({ hasNotText: /Stop here|Done for today/ })
+    .last();
 const question = (page: Page) => page.getByRole('link', { name: /^A question to ask/ });
 
 async function expectQuestionInView(page: Page) {

@@ -221,6 +221,6 @@ test('somebody who has only written a card finds its review in the first paint, 
   await daysRemembered(page);
   await page.route(/\/assets\//, () => {});
   await page.goto('', { waitUntil: 'commit' });
-  await expect(page.getByRole('link', { name: /Today’s review/ })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Review 1 card' })).toBeVisible();
   await expect(page.getByRole('group', { name: 'Your answer' })).toBeHidden();
 });

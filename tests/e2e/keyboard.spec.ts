@@ -44,9 +44,9 @@ test('a learner can answer the first question, read a section and get to its car
   await readByKeys(page, steps.slice(0, mainSteps));
   await expect(sectionsRead(page)).toBeVisible();
   await expect(heading(page)).toBeFocused();
-  await press(page, link(page, 'Stop here'));
+  await press(page, link(page, 'Done for today'));
   await expect(page.getByRole('heading', { level: 1, name: 'Today' })).toBeFocused();
-  await press(page, link(page, 'Review'));
+  await press(page, link(page, 'A first review'));
   await expect(openCard(page).and(page.locator(':focus-within'))).toBeVisible();
 });
 

@@ -69,8 +69,8 @@ async function firstDay(page: Page): Promise<void> {
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
   await expect(page).toHaveURL(new RegExp(`${section}$`));
   await readSection(page, section);
-  await page.getByRole('link', { name: 'Stop here' }).click();
-  await expect(page.getByRole('heading', { name: moduleContent('5.1').sections[1]!.title })).toBeVisible();
+  await page.getByRole('link', { name: 'Done for today' }).click();
+  await expect(page.getByRole('link', { name: moduleContent('5.1').sections[1]!.title })).toBeVisible();
   await expect(page.getByText('Your first day', { exact: true })).toBeVisible();
 }
 
@@ -78,7 +78,7 @@ async function secondDay(context: BrowserContext, page: Page): Promise<void> {
   // At half past three in the night, it is still the previous study day, so its cards are not due again.
   await context.clock.setFixedTime(new Date('2026-03-03T03:30:00+01:00'));
   await open(page, '');
-  await expect(page.getByRole('link', { name: 'Today’s review' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Done for today' })).toBeVisible();
   const byNight = await cardsOffered(page);
   await context.clock.setFixedTime(new Date('2026-03-03T04:30:00+01:00'));
   await open(page, '');
@@ -91,9 +91,9 @@ async function secondDay(context: BrowserContext, page: Page): Promise<void> {
   await expect(page.getByText('2 days of study', { exact: true })).toBeVisible();
 }
 
-/** Reads the number of cards from "7 cards · 3 min" on Today. */
+/** Reads the number of cards from "Review 7 cards" or "7 new cards" on Today. */
 async function cardsOffered(page: Page): Promise<number> {
-  const words = await page.getByText(/^(Review )?\d+ cards? · \d+ min ?$/).textContent();
+  const words = await page.getByText(/^(Review \d+|\d+ new) cards? ?$/).textContent();
   return Number.parseInt(words?.replace('Review ', '') ?? '', 10);
 }
 

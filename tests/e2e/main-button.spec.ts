@@ -15,6 +15,8 @@ test.use({ viewport: { width: 360, height: 740 }, contextOptions: { reducedMotio
 const MAIN = `main .${cssNames(root, false)('go', join(root, 'src/view/ui/controls/button.module.css'))}`;
 const PAGES_A_DAY = 8;
 const MOST_DAYS = 10;
+const MONTH_DAYS = 30;
+const CLOSING = '/learn/5.3/six-questions-for-a-checkout/';
 const MOST_PRESSES_ON_A_PAGE = 150;
 
 /** What the learner has met, each in its order. */
@@ -82,7 +84,7 @@ async function passCheck(page: Page, module: string, mistakes: number): Promise<
     await putTogether(page, item, true);
     for (const label of ['Check', 'Next']) await mainButton(page).filter({ hasText: label }).click();
   }
-  await expect(mainButton(page)).toHaveText(`Try check ${module} again`);
+  await expect(mainButton(page)).toHaveText('New attempt');
   await passAMinute(page);
   await passCheck(page, module, 0);
 }
@@ -90,16 +92,13 @@ async function passCheck(page: Page, module: string, mistakes: number): Promise<
 const passAMinute = async (page: Page): Promise<void> =>
   page.clock.setFixedTime((await page.evaluate(() => Date.now())) + 60_000);
 
-const isPastTheCourse = (page: Page): boolean => pathOf(page).startsWith('/outages/');
-
 /** Goes on from Today for so many pages, unless the app calls it a day before. */
 async function studyForADay(page: Page, met: Met, pages: number): Promise<void> {
   for (let count = 0; count < pages; count++) {
     await passAMinute(page);
     await goOn(page);
-    if (isPastTheCourse(page)) return;
     const [, kind, module = ''] = pathOf(page).split('/');
-    if (kind === '') return expect(page.getByRole('heading', { name: /^(Done|Enough) for today$/ })).toBeVisible();
+    if (kind === '') return expect(page.getByRole('heading', { name: 'Done for today' })).toBeVisible();
     met.pages.push(pathOf(page));
     if (kind === 'learn') await playSection(page, met);
     else if (kind === 'review') await pressToTheEnding(page);
@@ -136,27 +135,29 @@ test('on the first day, the main button leads past the offer to install, two sec
   expect(met.pages).toEqual(pagesOf('5.1').slice(0, 2));
   expect(met.puzzles).not.toEqual([]);
   await open(page, '');
-  await expect(mainButton(page)).toHaveAttribute('href', pagesOf('5.1')[2]!);
+  await expect(page.getByRole('link', { name: /^The next section/ })).toHaveAttribute('href', pagesOf('5.1')[2]!);
+  await expect(mainButton(page)).toHaveCount(0);
 });
 
 test(
-  'the main button leads through the whole course, and to nothing twice',
+  'the main button leads through the whole course and a month after it, to nothing twice and to nothing optional',
   { tag: ['@walk', '@release'] },
   async ({ page }) => {
+    test.slow();
     const met = await firstDay(page);
-    for (let day = 1; !isPastTheCourse(page); day++) {
-      expect(day).toBeLessThan(MOST_DAYS);
+    for (let day = 1, daysAfter = 0; daysAfter < MONTH_DAYS; day++) {
+      if (met.pages.includes(CLOSING)) daysAfter++;
+      expect(day - daysAfter).toBeLessThan(MOST_DAYS);
       await page.clock.setFixedTime(morningAfter(day));
       await open(page, '');
       await page.locator('[data-visitor=returning]').waitFor();
-      await studyForADay(page, met, PAGES_A_DAY);
+      if (await page.getByRole('heading', { name: 'Nothing is due' }).isVisible())
+        await expect(mainButton(page)).toHaveCount(0);
+      else await studyForADay(page, met, PAGES_A_DAY);
     }
     const modules = ['5.1', '5.2', '5.3'];
     expect(met.pages).toContain('/review/');
-    expect(met.pages.filter((path) => path !== '/review/')).toEqual([
-      ...modules.flatMap(pagesOf),
-      '/learn/5.3/six-questions-for-a-checkout/',
-    ]);
+    expect(met.pages.filter((path) => path !== '/review/')).toEqual([...modules.flatMap(pagesOf), CLOSING]);
     const withPuzzle = modules
       .map(moduleContent)
       .flatMap(({ sections, practice }) =>
@@ -168,11 +169,7 @@ test(
       10,
     ]);
 
-    // Neither Today nor the record leads back into the course.
-    const outage = pathOf(page);
-    for (const path of ['', 'you/finished/']) {
-      await open(page, path);
-      await expect(mainButton(page)).toHaveAttribute('href', outage);
-    }
+    await open(page, 'you/finished/');
+    await expect(mainButton(page)).toHaveText('Done');
   },
 );

@@ -37,8 +37,7 @@ for (const [{ id }, details] of walk(outages, keysOf))
     await expect(page.getByRole('link', { name: /✓ finished/ })).toHaveAttribute('href', new RegExp(`/${id}/$`));
   });
 
-/** It is the first tile while cards are due, and otherwise the main step. */
-const offer = (page: Page) => page.getByRole('link', { name: /^(This week’s real outage|Take the call)/ });
+const offer = (page: Page) => page.getByRole('link', { name: /^This week’s real outage/ });
 
 async function openWeek(page: Page, week: number): Promise<string> {
   await page.context().clock.setFixedTime(now.at + week * 7 * DAY_MS);
@@ -53,12 +52,13 @@ test('after the course, Today offers an outage, and the next one only in the nex
   const seen = await openWeek(page, 0);
   await offer(page).click();
   await playOutage(page);
+  await expect(page.getByRole('link', { name: /^Review \d+ cards/ })).toBeVisible();
   await page.getByRole('link', { name: 'All outages' }).click();
   await expect(page.getByRole('link', { name: /✓ finished/ })).toBeVisible();
   await open(page, 'practise/');
   await expect(page.getByText('1 of 12 finished')).toBeVisible();
   await page.getByRole('link', { name: 'Today', exact: true }).click();
-  await expect(page.getByRole('list', { name: 'Other steps' })).toBeVisible();
+  await expect(page.getByRole('list', { name: 'If you have time' })).toBeVisible();
   await expect(offer(page)).toHaveCount(0);
   expect(await openWeek(page, 1)).not.toBe(seen);
 });

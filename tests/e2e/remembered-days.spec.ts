@@ -9,7 +9,7 @@ import { looksOf } from './support/looks.ts';
 import { restoreStudiedWeeks, storeStudiedWeeks, studiedMorning } from './support/studied-weeks.ts';
 import { join, syncNow } from './support/syncing.ts';
 
-const reviewButton = (page: Page) => page.locator('main section a[href*="review/"]').first();
+const reviewButton = (page: Page) => page.locator('main section div > a[href*="review/"]').first();
 const remembered = (page: Page) => page.locator('[data-remembered] > *');
 const keptDays = (page: Page) => page.evaluate(() => localStorage.getItem('quorum.days'));
 const logRead = (page: Page) => page.locator('[data-visitor=returning]').waitFor();
@@ -33,7 +33,7 @@ const STACK = '[data-visitor] > :last-child .stack';
 const RING = '[viewBox^="-120"]';
 /** The course's drawings and the path through the course come later, into room that is kept for them. */
 const STEPS = `header :not(div), ${STACK} :is(section, p, h2, a, b, ${RING}, ${RING} *)`;
-const WORDS = `header, ${STACK} :is(p, h2, section a, b, .kicker, ${RING} text)`;
+const WORDS = `header, ${STACK} :is(p, h2, section div > a, .quiet, b, .kicker, ${RING} text)`;
 
 /** Returns the text of the button, having checked that the app shows just what the first paint has shown. */
 async function expectSameAfterStart(page: Page): Promise<string> {
@@ -42,7 +42,7 @@ async function expectSameAfterStart(page: Page): Promise<string> {
   const first = await looksOf(page, STEPS);
   const words = await page.locator(WORDS).allTextContents();
   // A day that is done may have no button.
-  const [label = ''] = await page.locator(`${STACK} section a`).allInnerTexts();
+  const [label = ''] = await page.locator(`${STACK} section div > a`).allInnerTexts();
   await startApp();
   await logRead(page);
   expect(await looksOf(page, STEPS)).toEqual(first);
@@ -82,7 +82,7 @@ test.describe('after three weeks of study', () => {
     await page.addInitScript(() =>
       document.addEventListener('DOMContentLoaded', () => {
         const count = document.querySelector('[data-remembered] svg text')?.textContent;
-        const label = document.querySelector('[data-remembered] a')?.textContent;
+        const label = document.querySelector('[data-remembered] div > a')?.textContent;
         sessionStorage.setItem('parsed', `${count}: ${label}`);
       }),
     );

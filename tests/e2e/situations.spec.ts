@@ -21,14 +21,14 @@ test('a finished learner sees what a weekly review costs, chooses it, and is lef
   await page.context().clock.setFixedTime(now.at + 4 * DAY_MS);
   await open(page, '');
   await expect(page.getByText('Your next review is on Monday 23 March')).toBeVisible();
-  await expect(page.getByRole('link', { name: 'Take the call' })).toBeInViewport();
+  await expect(page.getByRole('link', { name: 'This week’s real outage' })).toBeVisible();
   await page.getByRole('link', { name: /^Review \d+ cards? now/ }).tap();
   await expect(openCard(page)).toBeVisible();
 
   await page.context().clock.setFixedTime(now.at + 5 * DAY_MS);
   await open(page, '');
-  await expect(page.getByRole('heading', { name: 'Your weekly review' })).toBeVisible();
-  await expect(page.getByRole('list', { name: 'Other steps' }).getByRole('link').first()).toContainText('real outage');
+  await expect(page.getByRole('link', { name: /^Review \d+ cards$/ })).toBeVisible();
+  await expect(page.getByRole('list', { name: 'If you have time' })).toContainText('real outage');
   await tab(page, 'You');
   await expect(page.getByRole('link', { name: /^Course record/ })).toContainText('finished');
 });

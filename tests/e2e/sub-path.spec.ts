@@ -35,7 +35,7 @@ test('a learner gets from the first question to a review, and every request stay
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
   await expect(page).toHaveURL(`${site.url}learn/5.1/two-machines-is-enough/`);
   await readSection(page);
-  await page.getByRole('link', { name: 'Stop here' }).click();
+  await page.getByRole('link', { name: 'Done for today' }).click();
   await expect(page).toHaveURL(site.url);
   await page.getByRole('link', { name: 'Review' }).click();
   await expect(page).toHaveURL(`${site.url}review/`);

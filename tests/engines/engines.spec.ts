@@ -43,19 +43,19 @@ test(
     await readSection(screen);
     await expect.poll(async () => (await logOf(screen)).map(({ kind }) => kind)).toContain('sectionRead');
 
-    await screen.tap('link', 'Stop here');
+    await screen.tap('link', 'Done for today');
     await expect.poll(() => isInstalled(screen)).toBe(true);
 
     await site.close();
     await device.restartBrowser();
     await screen.open(site.url);
-    await screen.tap('link', /Today’s review/);
+    await screen.tap('link', /new cards/);
     let graded = 0;
     do {
       await gradeCard(screen);
       graded++;
     } while (await screen.has('button', 'Show answer'));
-    await screen.waitForText('Today’s cards are done');
+    await screen.waitForText('Done for today');
 
     await device.restartBrowser();
     await screen.open(site.url);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
 import { DAY_MS } from '#scheduling/study-day.ts';
-import { firstHalfPrompt } from '#services/study/split-sections.ts';
+import { firstHalfPrompt } from '#progress/split-sections.ts';
 import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import {
@@ -20,6 +20,7 @@ import { startGarage } from '#tests/support/sync/garage.ts';
 import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { reasonToSkip } from '#tests/support/sync/install-servers.ts';
 import { expect, open } from '../e2e/support/app-test.ts';
+import { takeCheckMissingOne } from '../e2e/support/check-taker.ts';
 import { deeperSections } from '../e2e/support/course.ts';
 import { test } from '../e2e/support/devices-test.ts';
 import { answerAnyhow, atStep, gradeCard, openReview, sectionIsOpen, turnPage } from '../e2e/support/learner.ts';
@@ -312,3 +313,25 @@ test(
     }
   },
 );
+
+test('the last release and this version agree on what is done and passed', async ({
+  page: laptop,
+  newDevice,
+  code,
+}) => {
+  const phone = await newDevice(LAST_RELEASE);
+  for (const page of [laptop, phone]) await join(page, code);
+  await open(laptop, 'check/5.1/');
+  await takeCheckMissingOne(laptop, '5.1');
+  await open(phone, 'learn/5.2/agreeing-on-one-value/');
+  await sectionIsOpen(phone);
+  await button(phone, 'Skip section').click();
+  await phone.getByText('1 of 9 sections done').waitFor();
+  await exchange(laptop, phone);
+  await exchange(phone, laptop);
+  for (const page of [laptop, phone]) {
+    await open(page, 'you/');
+    const modules = page.getByRole('list', { name: 'Modules' }).getByRole('link');
+    await expect(modules).toContainText([/7 of 7.*passed/i, /1 of 9.*1 skipped/]);
+  }
+});

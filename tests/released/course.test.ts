@@ -16,6 +16,7 @@ import type { ContentService } from '#services/content/content-service.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';
 import { createLearner } from '#tests/support/learner.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { standingFrom } from '#tests/support/standing.ts';
 import { linesOf, releases, sample } from './samples.ts';
 
 const files = compile(parsedCourse(join(import.meta.dirname, '../..')));
@@ -35,9 +36,8 @@ test('a module that was passed in a release is not offered again', () => {
   expect(new Set(passes.map(({ module }) => module))).toEqual(new Set(['5.1', '5.2', '5.3']));
   const { modules } = files.get('track') as TrackIndex;
   const firstTwo = passes.filter(({ module }) => module !== '5.3');
-  expect(nextStep(modules, read, firstTwo)).toMatchObject({ module: { id: '5.3' } });
-  // Only the deeper sections are left, which have no number.
-  expect(nextStep(modules, read, passes)).toMatchObject({ kind: 'section', number: null });
+  expect(nextStep(modules, standingFrom(modules, read, firstTwo))).toMatchObject({ module: { id: '5.3' } });
+  expect(nextStep(modules, standingFrom(modules, read, passes))).toBeNull();
 });
 
 test('an outage that was finished in a release stays finished', () => {
@@ -119,7 +119,7 @@ test.each<[string, number]>([
   ['two-phase-set-for-blocked-users', 1],
   ['cart-with-a-row-each', 1],
 ])('the card %s has left the core, and keeps its schedule although its new section is unread', async (card, major) => {
-  const content = { deck: async () => deck } as ContentService;
+  const content = { deck: async () => deck, track: async () => files.get('track') } as ContentService;
   const learner = createLearner(content, { at: Date.UTC(2026, 11, 26, 12), offset: 0 });
   learner.goTo(30);
   await learner.grade(card, major, 'recall', 'good');
@@ -131,7 +131,7 @@ test.each<[string, number]>([
 });
 
 test('every card of a deeper section keeps its schedule, so it does not matter which of them were in the core', async () => {
-  const learner = createLearner({ deck: async () => deck } as ContentService, {
+  const learner = createLearner({ deck: async () => deck, track: async () => files.get('track') } as ContentService, {
     at: Date.UTC(2026, 11, 26),
     offset: 0,
   });

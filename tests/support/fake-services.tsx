@@ -8,7 +8,6 @@ import type { ContentService } from '#services/content/content-service.ts';
 import { removeAllVisits } from '#services/device/visits.ts';
 import { createJournal } from '#services/journal/journal.ts';
 import type { ProgressStore, StorageError } from '#services/study/progress-service.ts';
-import { withSplitSections } from '#services/study/split-sections.ts';
 import { ServicesContext, type Services } from '#services/services.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { memoryImages } from '#tests/support/images.ts';
@@ -55,10 +54,7 @@ export function fakeServices(content: ContentService = fixtureContent()): FakeSe
   const savedFiles: { name: string; text: string }[] = [];
   const wasEmptied = signal(false);
   const progress = breakable(
-    withSplitSections(
-      createMemoryStore(() => `token${++token}`),
-      content,
-    ),
+    createMemoryStore(() => `token${++token}`),
     () => error,
   );
   const openJournal = () =>

@@ -87,7 +87,16 @@ export const readingScenes: readonly Scene[] = [
     name: 'today-reviewed',
     path: '',
     study: (learner) => learner.review(),
-    shows: /^(Today’s cards are done|Done for today)$/,
+    shows: /minutes? left$/,
+  },
+  {
+    name: 'today-done',
+    path: '',
+    study: async (learner, { module }) => {
+      await learner.review();
+      await learner.read(module, module.module.sections[4] ?? '');
+    },
+    shows: 'Done for today',
   },
   {
     name: 'today-after-failed-check',
@@ -101,7 +110,7 @@ export const readingScenes: readonly Scene[] = [
         missed: [1, 3, 5, 8],
       });
     },
-    shows: 'Another go at what you missed',
+    shows: 'Try check 5.1 again',
   },
   {
     name: 'today-after-pause',

@@ -7,6 +7,7 @@ const kinds: { readonly [Kind in SubjectKind]: true } = {
   prompt: true,
   concept: true,
   check: true,
+  courseOrder: true,
   practice: true,
   puzzle: true,
   day: true,

@@ -5,7 +5,6 @@
 import { asksTheSame, drawCheck, variantOf } from './check-draw.ts';
 import { checkResult, type CheckResult } from './check-result.ts';
 import { itemsOnMainSteps } from './main-items.ts';
-import { isOpenAttempt } from './open-attempt.ts';
 import { withOpeningsApart } from './openings.ts';
 import type { Confidence } from './response.ts';
 import { oneOfEachTwin, withoutTwinsOf, withTwinIds } from './twins.ts';
@@ -44,13 +43,12 @@ const ATTEMPTS_REMEMBERED = 3;
 /** All attempts ask drills of the same level, so that their scores can be compared. */
 const DRILL_LEVEL = 2;
 
-/** All attempts at the check of one module, newest first. */
-export function attemptsAt(module: string, rows: readonly CheckAttempt[]): readonly CheckAttempt[] {
-  return rows.filter((row) => row.module === module).sort((one, other) => other.startedAt - one.startedAt);
-}
-
-export const openAttempt = (attempts: readonly CheckAttempt[]) =>
-  attempts.find((attempt) => isOpenAttempt(attempt, attempts));
+/**
+ * `attempts` are those of one module, newest first. An unfinished attempt is left once a later one has started. Nothing is
+ * stored for that, because an older release would show a failure. If such a release finishes it after all, its result counts.
+ */
+export const openAttempt = ([latest]: readonly CheckAttempt[]): CheckAttempt | undefined =>
+  latest?.result === null ? latest : undefined;
 
 /**
  * Starts an attempt with items that are drawn from the bank. Items of the last attempts are only used if there are not

@@ -1,4 +1,5 @@
 import type { Confidence } from './response.ts';
+import { CHECK_ITEMS } from './check-size.ts';
 
 /** How many of the ten items must be right to pass a check. */
 export const PASS_RIGHT = 8;
@@ -28,3 +29,6 @@ export function checkOutcome(answer: {
   if (!answer.isRight) return 'again';
   return answer.confidence !== 'guess' && answer.isIntroduced && answer.isDue ? 'good' : null;
 }
+
+export const canStillPass = ({ answers }: { readonly answers: readonly { readonly isRight: boolean }[] }): boolean =>
+  answers.filter(({ isRight }) => !isRight).length <= CHECK_ITEMS - PASS_RIGHT;

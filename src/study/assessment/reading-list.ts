@@ -15,12 +15,14 @@ const NEAR_MISS_RIGHT = PASS_RIGHT - 2;
 
 /**
  * After a near miss, a section can be skipped if it was asked about and every answer was right, and all others are to be
- * read. After any other result, the list has the sections with a miss. Questions on what is now an extra step say nothing.
+ * read. After any other result, or once the module is passed, the list has the sections with a miss.
+ * Questions on what is now an extra step say nothing.
  */
 export function readingListAfter(
   attempt: CheckAttempt,
   bank: CheckBank,
   unread: readonly { readonly id: string; readonly title: string }[],
+  isModulePassed = false,
 ): ReadingList {
   const answers = attempt.answers.flatMap(({ item, isRight }) => {
     const head = headOf(item, bank);
@@ -32,7 +34,8 @@ export function readingListAfter(
     missed: answers.filter(({ section, isRight }) => section === id && !isRight).length,
   }));
   const { right, passed } = resultOf(attempt);
-  if (passed || right < NEAR_MISS_RIGHT) return { toRead: sections.filter(({ missed }) => missed > 0), toSkip: [] };
+  if (passed || isModulePassed || right < NEAR_MISS_RIGHT)
+    return { toRead: sections.filter(({ missed }) => missed > 0), toSkip: [] };
   const toSkip = sections
     .filter(({ id, missed }) => missed === 0 && answers.some(({ section }) => section === id))
     .map(({ id }) => id);

@@ -33,14 +33,12 @@ export function anotherLook(cards: readonly DeckCard[], rows: ReadonlyMap<string
 
 /** The question that was asked in the card's place, if a miss of that has made it worth another look. */
 export function questionBehind(
-  { card, isSureAndWrong, lastDay }: CardRow,
+  { card, isSureAndWrong, knownDay }: CardRow,
   checks: readonly CheckRow[],
   missed: readonly MissedQuestion[],
 ): Pick<MissedQuestion, 'item' | 'module'> | undefined {
-  // A question returns on the day after its miss, and the log only has the card's grade for that.
-  if (!isSureAndWrong) return missed.findLast((each) => each.card === card && each.day + 1 >= (lastDay ?? 0));
+  if (!isSureAndWrong) return missed.findLast((each) => each.card === card && each.day >= knownDay);
   return checks
-    .toSorted((one, other) => one.startedAt - other.startedAt)
     .flatMap(({ module, answers, missedCards = [] }) =>
       answers
         .filter(({ isRight }) => !isRight)

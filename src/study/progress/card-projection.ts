@@ -36,6 +36,7 @@ const forgotten = {
   daysKnown: 0,
   missedDays: 0,
   isMissedOnLastDay: false,
+  isToRetry: false,
   rememberedSpans: [],
   retention: 1,
   misses: { real: 0, expected: 0 },
@@ -58,6 +59,8 @@ export const cardProjection: Projection<'card'> = {
     card,
     major: 0,
     ...forgotten,
+    knownDay: 0,
+    reviewDay: null,
     isSuspended: false,
     buriedUntil: null,
     reworded: null,
@@ -102,13 +105,14 @@ function resetIfRevised(row: CardRow, major: number): CardRow {
 /** Every field is written out, because a spread here would take a third of the time of a replay. */
 function graded(
   before: CardRow,
-  event: EventHead & { readonly major: number },
+  event: EventHead & { readonly major: number; readonly during?: string },
   outcome: GradeOutcome,
   memory: Memory,
   isSureAndWrong: boolean,
 ): CardRow {
   const day = studyDayOf(event);
   const isSuccess = outcome.grade !== 'again';
+  const isReview = event.during === 'review';
   const seenDay = lastSeenDay(before, day);
   const isNewDay = seenDay === null || day > seenDay || isImpossible(seenDay, day);
   const lastDay = isNewDay ? day : seenDay;
@@ -131,6 +135,9 @@ function graded(
     daysKnown: daysKnownAfter(before.daysKnown, outcome.grade, isNewDay),
     missedDays: before.missedDays + (isSuccess || wasMissedOnThisDay ? 0 : 1),
     isMissedOnLastDay: !isSuccess || wasMissedOnThisDay,
+    knownDay: isNewDay && isSuccess ? day : Math.min(before.knownDay, lastDay),
+    reviewDay: isReview ? day : before.reviewDay,
+    isToRetry: isReview ? !isSuccess : before.isToRetry,
     rememberedSpans: spansAfter(before.rememberedSpans, lastDay, after.stability),
     retention: outcome.retention,
     misses: missesAfter(before, day, isSuccess),

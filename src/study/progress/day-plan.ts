@@ -1,160 +1,110 @@
-/** Decides what a learner should do next today, and why. Today and the endings only put the decision into words. */
-import type { StudyDay } from '#scheduling/study-day.ts';
-import type { Deadline } from './deadline.ts';
-import { isClosingStep, isDeeperStep, type CourseStep } from './next-step.ts';
-import type { ListedOutage } from './outages.ts';
-import { FEW_CARDS, reviewStepOf, type ReviewStep } from './review-step.ts';
+/**
+ * A day is a list of at most two tasks: the review, and the course. Nothing that the learner studies opens a task again
+ * once it is done. `docs/internals/today.md` has the same rules in words.
+ */
+import { CHECK_ITEMS } from '#assessment/check-size.ts';
+import { minutesForCards } from '#scheduling/review-time.ts';
+import { studyDayOf } from '#scheduling/study-day.ts';
+import { deadlineOf, type Deadline, type DeadlineRequest } from './deadline.ts';
+import { nextStep, pathOfStep, sectionStep, type CourseStep } from './next-step.ts';
+import { isBackFromPause, isStudied } from './recent-days.ts';
 import type { DayRow } from './rows.ts';
-import { PATIENCE_DAYS, dayFactsOf, type FinishedCheck, type PlanRequest, type DayFacts } from './day-facts.ts';
+import type { Settings } from './settings.ts';
+import { isWeekly } from './weekly-review.ts';
 
-type CourseReason =
-  | { readonly kind: 'leftOpen'; readonly day: StudyDay }
-  | { readonly kind: 'passed'; readonly check: FinishedCheck }
-  | { readonly kind: 'deadline'; readonly deadline: Deadline }
-  | { readonly kind: 'fits'; readonly minutes: number }
-  | { readonly kind: 'closing' | 'next' };
-
-export type BestStep =
-  | { readonly kind: 'welcome'; readonly hasStarted: boolean }
-  | ReviewStep
-  | { readonly kind: 'course'; readonly step: CourseStep; readonly reason: CourseReason }
-  | { readonly kind: 'justPassed' | 'justFailed' | 'retry'; readonly check: FinishedCheck }
-  | { readonly kind: 'outage'; readonly outage: ListedOutage }
-  | { readonly kind: 'enough'; readonly done: DayRow }
-  | { readonly kind: 'practice'; readonly isCourseDone: boolean };
-
-export interface DayPlan extends Pick<DayFacts, 'course' | 'failed' | 'deadline' | 'outage'> {
-  readonly best: BestStep;
-  /** Where the ending of a section, a puzzle or a check leads. */
-  readonly onward: BestStep;
+interface PlanRequest extends DeadlineRequest {
+  readonly settings: Settings;
+  readonly hasOwnCards: boolean;
+  readonly cards: {
+    /** How many cards the review would ask now, without retries, and whether any card that was begun is due. */
+    readonly waiting: number;
+    readonly hasDue: boolean;
+    /** How many were graded in a review today, and how many were postponed. */
+    readonly reviewed: number;
+    readonly postponed: number;
+  };
 }
 
-interface Facts extends DayFacts {
-  readonly review: ReviewStep | null;
+export type OpenTask = { readonly minutes: number } & (
+  | { readonly kind: 'review'; readonly cards: number; readonly isPart: boolean; readonly isWelcome: boolean }
+  /** Only a deadline asks for more steps after this one. */
+  | { readonly kind: 'course'; readonly step: CourseStep; readonly moreSteps: number }
+);
+
+export type Task =
+  | OpenTask
+  | { readonly kind: 'reviewDone'; readonly cards: number }
+  | { readonly kind: 'courseDone'; readonly sections: number; readonly checks: number };
+
+export interface DayPlan {
+  readonly tasks: readonly Task[];
+  /** The main button takes the first of these. */
+  readonly open: readonly OpenTask[];
+  /** The way on through the course, whether or not the day asks for it. */
+  readonly step: CourseStep | null;
+  /** Somebody who only studies their own cards is not asked to take the course. */
+  readonly isCourseAsked: boolean;
+  readonly deadline: Deadline | null;
 }
 
-type Rule = (facts: Facts) => BestStep | null;
-
-/** The first rule that applies decides. `docs/internals/today.md` explains them in the same order. */
-const rules: readonly Rule[] = [
-  leftOpenToday,
-  failedToday,
-  passedToday,
-  enoughCards,
-  welcomeBack,
-  dueCards,
-  towardsDeadline,
-  closeCourse,
-  weeksOutage,
-  retrySoon,
-  onAfterPass,
-  enoughForToday,
-  onWithCourse,
-  newCards,
-  retryLater,
-];
-
-/** Whoever is working on the course goes on with it, and is not led back to a result that they have just seen. */
-const onwardRules: readonly Rule[] = [
-  retryLatest,
-  onWithCore,
-  closeCourse,
-  ...rules.filter((rule) => rule !== failedToday && rule !== passedToday),
-];
+export const FEW_CARDS = 5;
+const QUESTIONS_PER_MINUTE = 2;
 
 export function dayPlan(request: PlanRequest): DayPlan {
-  const facts = dayFactsOf(request);
-  const { course, failed, deadline, outage, usual, latest } = facts;
-  const all = { ...facts, review: reviewStepOf(request, usual, latest) };
-  return { course, failed, deadline, outage, best: firstStep(rules, all), onward: firstStep(onwardRules, all) };
+  const { modules, standing, days, hasOwnCards, now } = request;
+  const done = days.find(({ day }) => day === studyDayOf(now));
+  const deadline = deadlineOf(request);
+  const urgent = deadline?.module && nextStep([deadline.module], standing);
+  const step = urgent ?? nextStep(modules, standing) ?? closingStep(request);
+  const hasTakenStep = days.some((row) => row.sectionsRead + row.checksFinished > 0);
+  const isCourseAsked = !hasOwnCards || hasTakenStep || deadline !== null;
+  const tasks = [reviewTask(request, done, deadline), courseTask(isCourseAsked ? step : null, done, deadline)].filter(
+    (task) => task !== null,
+  );
+  return { tasks, open: tasks.filter((task) => 'minutes' in task), step, isCourseAsked, deadline };
 }
 
-function firstStep(among: readonly Rule[], facts: Facts): BestStep {
-  for (const rule of among) {
-    const step = rule(facts);
-    if (step) return step;
+function reviewTask(request: PlanRequest, done: DayRow | undefined, deadline: Deadline | null): Task | null {
+  const { waiting, hasDue, reviewed, postponed } = request.cards;
+  const today = studyDayOf(request.now);
+  const isBack = isBackFromPause(request.days, today, isWeekly(request.settings, today));
+  const cards = isBack ? Math.min(waiting, FEW_CARDS - reviewed - postponed) : waiting;
+  const hasWorked = done !== undefined && isStudied(done);
+  if (cards > 0 && (hasDue || !hasWorked || deadline !== null)) {
+    const isWelcome = isBack && !hasWorked;
+    return { kind: 'review', cards, minutes: minutesForCards(cards), isPart: cards < waiting, isWelcome };
   }
-  return { kind: 'practice', isCourseDone: !facts.course && !facts.failed };
+  return reviewed > 0 ? { kind: 'reviewDone', cards: reviewed } : null;
 }
 
-function leftOpenToday(facts: Facts): BestStep | null {
-  const { course, openDay, today } = facts;
-  if (!course || openDay !== today || welcomeBack(facts)) return null;
-  return { kind: 'course', step: course, reason: { kind: 'leftOpen', day: today } };
+function courseTask(step: CourseStep | null, done: DayRow | undefined, deadline: Deadline | null): Task | null {
+  const [sections, checks] = [done?.sectionsRead ?? 0, done?.checksFinished ?? 0];
+  const owed = Math.max(1 - sections - checks, deadline?.leftToday ?? 0);
+  if (!step || owed === 0) return sections + checks > 0 ? { kind: 'courseDone', sections, checks } : null;
+  const more = stepsAfter(step, deadline?.steps ?? []).slice(0, owed - 1);
+  const minutes = [step, ...more].reduce((sum, each) => sum + minutesForStep(each), 0);
+  return { kind: 'course', step, moreSteps: more.length, minutes };
 }
 
-function failedToday({ failed, latest, today, hasReadOn, done }: Facts): BestStep | null {
-  const hasPractised = (done?.questions ?? 0) > 0;
-  if (failed?.day !== today || failed !== latest || hasReadOn || hasPractised) return null;
-  return { kind: 'justFailed', check: failed };
+function stepsAfter(step: CourseStep, steps: readonly CourseStep[]): readonly CourseStep[] {
+  const index = steps.findIndex((each) => pathOfStep(each) === pathOfStep(step));
+  return [...steps.slice(index + 1), ...steps.slice(0, index)];
 }
 
-function passedToday({ passed, today, hasReadOn }: Facts): BestStep | null {
-  return passed?.day === today && !hasReadOn ? { kind: 'justPassed', check: passed } : null;
+/** The closing section is asked for once, so it is optional from the day after the learner began it. */
+function closingStep({ modules, standing, now }: PlanRequest): CourseStep | null {
+  const module = modules.find(({ deeper }) => deeper.some(({ isClosing }) => isClosing));
+  const section = module?.deeper.find(({ isClosing }) => isClosing);
+  if (!module || !section || standing.known.has(section.id)) return null;
+  const row = standing.sections.find((each) => each.section === section.id);
+  return (row?.firstDay ?? Infinity) < studyDayOf(now) ? null : sectionStep(module, section, standing);
 }
 
-function welcomeBack({ review, isAfterPause, done }: Facts): BestStep | null {
-  return review && isAfterPause ? { kind: 'welcome', hasStarted: (done?.graded ?? 0) > 0 } : null;
-}
-
-/** This learner has spent the usual minutes on cards, so the rest of a long review is no longer urged on them. */
-function enoughCards({ review, done, minutesLeft }: Facts): BestStep | null {
-  if (!review || !done || minutesLeft > 0) return null;
-  return done.graded >= FEW_CARDS && done.sectionsRead + done.checksFinished === 0 ? { kind: 'enough', done } : null;
-}
-
-function dueCards({ review }: Facts): BestStep | null {
-  return review?.reason.kind === 'new' ? null : review;
-}
-
-function towardsDeadline({ deadline, course: step }: Facts): BestStep | null {
-  if (!deadline || deadline.leftToday === 0 || step?.kind !== 'section') return null;
-  return { kind: 'course', step, reason: { kind: 'deadline', deadline } };
-}
-
-function closeCourse({ course: step }: Facts): BestStep | null {
-  return step && isClosingStep(step) ? { kind: 'course', step, reason: { kind: 'closing' } } : null;
-}
-
-function weeksOutage({ outage }: Facts): BestStep | null {
-  return outage ? { kind: 'outage', outage } : null;
-}
-
-function retrySoon({ failed, hasReadOn, today }: Facts): BestStep | null {
-  if (!failed || hasReadOn || today - failed.day > PATIENCE_DAYS) return null;
-  return failed.hasUnread ? null : { kind: 'retry', check: failed };
-}
-
-function onAfterPass({ course, passed, today, hasReadOn }: Facts): BestStep | null {
-  if (!course || course.isBegun || !passed || today - passed.day > 1 || hasReadOn) return null;
-  return { kind: 'course', step: course, reason: { kind: 'passed', check: passed } };
-}
-
-function enoughForToday({ done, minutesLeft, review }: Facts): BestStep | null {
-  return done && minutesLeft <= 0 && !review ? { kind: 'enough', done } : null;
-}
-
-/** A step that is too long for what is left of the usual minutes comes after the new cards. */
-function onWithCourse({ course: step, needsChange, openDay, usual, minutesLeft, review }: Facts): BestStep | null {
-  if (!step || needsChange) return null;
-  if (openDay !== null) return { kind: 'course', step, reason: { kind: 'leftOpen', day: openDay } };
-  if (usual !== null && step.kind === 'section' && step.section.minutes <= minutesLeft)
-    return { kind: 'course', step, reason: { kind: 'fits', minutes: usual } };
-  return usual === null || !review ? { kind: 'course', step, reason: { kind: 'next' } } : null;
-}
-
-function newCards({ review }: Facts): BestStep | null {
-  return review;
-}
-
-function retryLater({ failed, needsChange }: Facts): BestStep | null {
-  return failed && !needsChange ? { kind: 'retry', check: failed } : null;
-}
-
-function retryLatest(facts: Facts): BestStep | null {
-  return facts.failed === facts.latest ? retrySoon(facts) : null;
-}
-
-function onWithCore({ course: step }: Facts): BestStep | null {
-  return step && !isDeeperStep(step) ? { kind: 'course', step, reason: { kind: 'next' } } : null;
+/** What is left of a step, in whole minutes. */
+export function minutesForStep(step: CourseStep): number {
+  if (step.kind === 'check')
+    return Math.max(1, Math.ceil((CHECK_ITEMS - (step.open?.answers.length ?? 0)) / QUESTIONS_PER_MINUTE));
+  const { minutes, steps } = step.section;
+  // The cards at the end count as one more step.
+  return minutes - Math.floor((minutes * (step.at ?? 0)) / (steps + 1));
 }

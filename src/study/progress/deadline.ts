@@ -1,27 +1,27 @@
-/** How far the reading is, measured against the date that the learner has set under "Ready by". */
+/** How far the course is, measured against the date that the learner has set under "Ready by". */
 import type { ModuleSummary } from '#content/compiled.ts';
 import { studyDayOf, type Instant, type StudyDay } from '#scheduling/study-day.ts';
-import { knownSections } from './known-sections.ts';
+import { checkStep, sectionStep, type CourseStep } from './next-step.ts';
 import { studiedDays } from './recent-days.ts';
-import type { CheckRow, DayRow, SectionRow } from './rows.ts';
+import type { DayRow } from './rows.ts';
 import type { Settings } from './settings.ts';
+import type { Standing } from './standing.ts';
 
 export interface Deadline {
   readonly day: StudyDay;
   /** `null` for the whole course. */
   readonly module: ModuleSummary | null;
-  /** How many of its core sections are neither read nor covered by a pass. */
-  readonly unread: number;
-  /** How many of them to read today, so that the remaining days share the rest evenly. */
+  /** Its core sections that are not done and its checks that are not passed, in the order of the course. */
+  readonly steps: readonly CourseStep[];
+  /** How many of them to take today, so that the remaining days share the rest evenly. */
   readonly leftToday: number;
-  /** Whether they will be read in time if the learner goes on as in the last week. */
+  /** Whether they will be done in time if the learner goes on as in the last week. */
   readonly isPaceEnough: boolean;
 }
 
-interface DeadlineRequest {
+export interface DeadlineRequest {
   readonly modules: readonly ModuleSummary[];
-  readonly sections: readonly SectionRow[];
-  readonly checks: readonly CheckRow[];
+  readonly standing: Standing;
   readonly days: readonly DayRow[];
   readonly settings: Pick<Settings, 'readyBy' | 'readyByModule'>;
   readonly now: Instant;
@@ -30,35 +30,46 @@ interface DeadlineRequest {
 const PACE_DAYS = 7;
 
 /** `null` if no date is set, or if it has passed. */
-export function deadlineOf({ modules, sections, checks, days, settings, now }: DeadlineRequest): Deadline | null {
+export function deadlineOf({ modules, standing, days, settings, now }: DeadlineRequest): Deadline | null {
   const today = studyDayOf(now);
   const wanted = modules.filter(({ id }) => [id, ''].includes(settings.readyByModule));
   if (settings.readyBy < today || wanted.length === 0) return null;
   const ids = wanted.flatMap((module) => module.sections.map(({ id }) => id));
-  const known = knownSections(modules, sections, checks);
-  const unread = ids.filter((id) => !known.has(id)).length;
+  const steps = wanted.flatMap((module) =>
+    module.sections
+      .filter(({ id }) => !standing.known.has(id))
+      .map((section) => sectionStep(module, section, standing))
+      .concat(checkStep(module, standing) ?? []),
+  );
+  const times = [
+    ...standing.sections.filter((row) => row.isRead && ids.includes(row.section)).map(({ lastAt }) => lastAt),
+    ...standing.checks
+      .filter((row) => wanted.some(({ id }) => id === row.module))
+      .flatMap(({ result }) => result?.at ?? []),
+  ];
   // A section's row only tells its last visit, and a day's row does not tell the module, so the smaller count is taken.
-  const readSince = (first: StudyDay): number =>
+  const takenSince = (first: StudyDay): number =>
     Math.min(
-      sections.filter(
-        (row) => row.isRead && ids.includes(row.section) && studyDayOf({ ...now, at: row.lastAt }) >= first,
-      ).length,
-      days.reduce((sum, row) => sum + (row.day >= first ? row.sectionsRead : 0), 0),
+      times.filter((at) => studyDayOf({ ...now, at }) >= first).length,
+      days.reduce(
+        (sum, row) => sum + (row.day >= first && row.day <= today ? row.sectionsRead + row.checksFinished : 0),
+        0,
+      ),
     );
-  const readToday = readSince(today);
+  const takenToday = takenSince(today);
   const daysLeft = settings.readyBy - today + 1;
-  // Today counts as a day that is still to come until a section has been read.
-  const lastDay = readToday > 0 ? today : today - 1;
+  // Today counts as a day that is still to come until a step has been taken.
+  const lastDay = takenToday > 0 ? today : today - 1;
   const firstDay = Math.max(
     lastDay - PACE_DAYS + 1,
     Math.min(lastDay, ...studiedDays(days, today).map(({ day }) => day)),
   );
-  const perDay = readSince(firstDay) / (lastDay - firstDay + 1);
+  const perDay = takenSince(firstDay) / (lastDay - firstDay + 1);
   return {
     day: settings.readyBy,
     module: settings.readyByModule === '' ? null : (wanted[0] ?? null),
-    unread,
-    leftToday: Math.max(0, Math.ceil((unread + readToday) / daysLeft) - readToday),
-    isPaceEnough: perDay * (settings.readyBy - lastDay) >= unread,
+    steps,
+    leftToday: Math.max(0, Math.ceil((steps.length + takenToday) / daysLeft) - takenToday),
+    isPaceEnough: perDay * (settings.readyBy - lastDay) >= steps.length,
   };
 }

@@ -7,11 +7,10 @@ export const isAddedSince = ({ addedAt }: SectionSummary, at: number): boolean =
   addedAt !== undefined && at < addedAt + DAY_MS;
 
 /**
- * How late an unread section is offered to somebody who has finished the course. The closing section comes first,
- * then what was added since, then steps, then texts, and last the topic of the first visit.
+ * How late an unread section is offered to somebody who has finished the course. What was added since comes first,
+ * then steps, then texts, and last the topic of the first visit.
  */
 export function familiarityOf(section: SectionSummary, finishedAt: number): number {
-  if (section.isClosing) return -1;
   if (isAddedSince(section, finishedAt)) return 0;
   if (section.isFamiliar) return 3;
   return section.isText ? 2 : 1;

@@ -8,7 +8,7 @@ export interface ModuleProgress {
   readonly minutesLeft: number;
 }
 
-/** `known` are the learner's `knownSections`. */
+/** `known` are the known sections of the learner's standing. */
 export function moduleProgress({ sections, minutes }: ModuleSummary, known: ReadonlySet<string>): ModuleProgress {
   const left = sections.filter(({ id }) => !known.has(id));
   const done = sections.length - left.length;

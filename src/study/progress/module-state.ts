@@ -1,9 +1,8 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import { knownSections } from './known-sections.ts';
 import { moduleProgress, type ModuleProgress } from './module-progress.ts';
 import { stepInModule, type CourseStep } from './next-step.ts';
-import { isPassed } from './passed-checks.ts';
-import type { CheckRow, SectionRow } from './rows.ts';
+import type { CheckRow } from './rows.ts';
+import type { Standing } from './standing.ts';
 
 export interface ModuleState extends ModuleProgress {
   readonly module: ModuleSummary;
@@ -18,27 +17,27 @@ export interface ModuleState extends ModuleProgress {
 /** `durableConcepts` are the ids of all concepts that are durable. */
 export function moduleState(
   module: ModuleSummary,
-  sections: readonly SectionRow[],
-  checks: readonly CheckRow[],
-  durableConcepts: ReadonlySet<string>,
-  played: ReadonlySet<string> = new Set(),
+  standing: Standing,
+  durableConcepts: ReadonlySet<string> = new Set(),
 ): ModuleState {
+  const { sections, checks, known } = standing;
+  const isPassed = standing.passed.has(module.id);
   const rows = new Map(sections.map((row) => [row.section, row]));
-  const progress = moduleProgress(module, knownSections([module], sections, checks));
+  const progress = moduleProgress(module, known);
   const isBegun = module.sections.some(({ id }) => rows.has(id));
   const best = checks
     .filter((check) => check.module === module.id && check.result !== null)
     .map((check) => check.result as NonNullable<CheckRow['result']>)
-    .filter(({ passed }) => passed || !isPassed(checks, module.id))
+    .filter(({ passed }) => passed || !isPassed)
     .reduce<ModuleState['best']>((top, result) => (top === null || result.right > top.right ? result : top), null);
   const state = () => {
     if (module.keyConcepts.length > 0 && module.keyConcepts.every((concept) => durableConcepts.has(concept)))
       return 'durable';
-    if (isPassed(checks, module.id)) return 'passed';
+    if (isPassed) return 'passed';
     if (module.status === 'outline') return 'outline';
     if (progress.done === module.sections.length) return 'read';
     return isBegun ? 'started' : 'new';
   };
-  const next = stepInModule(module, sections, checks, played);
-  return { module, next, state: state(), ...progress, isPassed: isPassed(checks, module.id), best };
+  const next = stepInModule(module, standing);
+  return { module, next, state: state(), ...progress, isPassed, best };
 }

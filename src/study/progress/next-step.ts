@@ -1,131 +1,100 @@
-/** Chooses the one thing to do next, from what the learner has read and passed. */
+/** Chooses the next step of the course, from what the learner has read and passed. */
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
-import { canStillPass, isOpenAttempt } from '#assessment/open-attempt.ts';
-import { isUnderWay } from './begun-sections.ts';
-import { familiarityOf } from './familiarity.ts';
-import { finishingPass, isPassed } from './passed-checks.ts';
+import { canStillPass } from '#assessment/check-result.ts';
 import type { CheckRow, SectionRow } from './rows.ts';
+import { byTurn, lastWorkIn, type Standing } from './standing.ts';
 
-export type NextStep =
+export type CourseStep =
   | {
       readonly kind: 'section';
       readonly module: ModuleSummary;
       readonly section: SectionSummary;
       /** The number of the section within its module, from 1, or `null` for a deeper section. */
       readonly number: number | null;
-      /** The screen that was left open, from 0. It is 0 if the section has not been started. */
-      readonly screen: number;
-      /** Several steps may share a screen. This is missing if an older version has saved the place. */
-      readonly stepIndex?: number;
-      readonly isBegun: boolean;
+      /** The step at which the learner has left it, from 0, or `null` if it is not open. */
+      readonly at: number | null;
     }
-  | { readonly kind: 'check'; readonly module: ModuleSummary; readonly isBegun: boolean }
-  /** Everything that can be read has been read, and every check is passed. */
-  | { readonly kind: 'done' };
+  | { readonly kind: 'check'; readonly module: ModuleSummary; readonly open: CheckRow | undefined };
 
-export type CourseStep = Exclude<NextStep, { kind: 'done' }>;
+export const pathOfStep = (step: CourseStep): string =>
+  step.kind === 'section' ? `/learn/${step.module.id}/${step.section.id}/` : `/check/${step.module.id}/`;
 
 /**
- * The core section or check that the learner worked on last, if it is unfinished. Otherwise, the next step in the module
- * in which they have read last. A pass covers its whole module, and the course goes on after it, so earlier modules that
- * were left out come last. Deeper sections are optional, so they never change this order, and are only suggested when all
- * of it is done: the one that the learner is in the middle of, or else the least familiar, where `passedBy` of them give
- * way to later ones.
+ * An open check if the learner has read nothing since, and otherwise the next step of the module in which they have read
+ * last. After a pass the course goes on with the next module, so earlier ones that were left out come later, and a failed
+ * check comes last. `null` once the core is done.
  */
-export function nextStep(
-  modules: readonly ModuleSummary[],
-  sections: readonly SectionRow[],
-  checks: readonly CheckRow[],
-  passedBy = 0,
-  played: ReadonlySet<string> = new Set(),
-): NextStep {
-  const readable = modules.filter((module) => module.status === 'complete');
-  const all = readable.flatMap((module) => placesIn(module, sections, played));
-  const core = all.filter(({ number }) => number !== null);
-  const workedAt = Math.max(0, ...core.map((place) => place.workedAt));
-  const attempt = checks.find(
-    (check) => check.startedAt > workedAt && isOpenAttempt(check, checks) && !isPassed(checks, check.module),
+export function nextStep(modules: readonly ModuleSummary[], standing: Standing): CourseStep | null {
+  const first = currentModule(modules, standing);
+  const steps = [...modules.slice(first), ...modules.slice(0, first)].flatMap(
+    (module) => stepInModule(module, standing) ?? [],
   );
-  const attempted = readable.find(({ id }) => id === attempt?.module);
-  if (attempted) return { kind: 'check', module: attempted, isBegun: true };
-  const latest = latestSincePass(core, checks);
-  const open = latest.find(({ row }) => !row?.isRead);
-  if (open) return stepTo(open);
-  const last = latest.find(({ module }) => !isPassed(checks, module.id));
-  const first = last ? readable.indexOf(last.module) : readable.findLastIndex(({ id }) => isPassed(checks, id)) + 1;
-  for (const module of [...readable.slice(first), ...readable.slice(0, first)]) {
-    const step = stepInModule(module, sections, checks, played);
-    if (step) return step;
-  }
-  const finishedAt = finishingPass(checks)?.result?.at ?? Infinity;
-  const hasPassedAll = checks.every(({ module }) => isPassed(checks, module));
-  const [visited] = all.filter((place) => place.workedAt >= 0).sort((one, other) => other.workedAt - one.workedAt);
-  const left = all
-    .filter(({ number, row }) => number === null && !row?.isRead)
-    // The closing section is offered once, and only when every check is passed.
-    .filter((place) => !place.section.isClosing || (place.row ? place === visited : hasPassedAll))
-    .sort((one, other) => familiarityOf(one.section, finishedAt) - familiarityOf(other.section, finishedAt));
-  const deeper = left.find((place) => place === visited) ?? left[passedBy % left.length];
-  return deeper ? stepTo(deeper) : { kind: 'done' };
+  return steps.find((step) => !isPassedBy(step, standing)) ?? steps[0] ?? null;
 }
 
-/** The main button leads to the section that closes the course until the learner has opened it. */
-export const isClosingStep = (step: NextStep): boolean =>
-  step.kind === 'section' && step.section.isClosing === true && !step.isBegun;
+function currentModule(modules: readonly ModuleSummary[], standing: Standing): number {
+  const { open, passed, readingTurn } = standing;
+  const attempt = [...open.values()].sort(byTurn).findLast(({ module }) => !passed.has(module));
+  const attempted = modules.findIndex(({ id }) => id === attempt?.module && attempt.turn > readingTurn);
+  if (attempted >= 0) return attempted;
+  const reading = modules.findIndex((module) => placeIn(module, standing)?.turn === readingTurn);
+  return reading >= 0 ? reading : modules.findLastIndex(({ id }) => passed.has(id)) + 1;
+}
 
-export const isDeeperStep = (step: NextStep): boolean => step.kind === 'section' && step.number === null;
+/** Nothing is locked, so the course leads past a failed check until the learner studies its module again. */
+function isPassedBy(step: CourseStep, standing: Standing): boolean {
+  if (step.kind !== 'check' || step.open) return false;
+  const readTurn = lastWorkIn(step.module, standing)?.turn ?? 0;
+  return standing.checks.some(({ module, result, turn }) => module === step.module.id && result && turn > readTurn);
+}
 
 /**
  * An open check, if the learner has read nothing since. Otherwise, the section that is open or follows the one read last,
  * then those that were left out, and then the check.
  */
-export function stepInModule(
-  module: ModuleSummary,
-  sections: readonly SectionRow[],
-  checks: readonly CheckRow[],
-  played: ReadonlySet<string>,
-): CourseStep | null {
-  if (module.status !== 'complete' || isPassed(checks, module.id)) return null;
-  const places = placesIn(module, sections, played);
-  const core = places.filter(({ number }) => number !== null);
-  const elsewhere = sections.filter((row) => !places.some((place) => place.row === row));
-  const readAt = Math.max(0, ...core.map(({ workedAt }) => workedAt), ...elsewhere.map(({ lastAt }) => lastAt));
-  const attempt = checks.find((check) => check.module === module.id && isOpenAttempt(check, checks));
-  if (attempt && attempt.startedAt > readAt) return { kind: 'check', module, isBegun: true };
-  const latest = latestSincePass(core, checks);
-  // A reading list skips several sections at once, which says nothing about where the learner is.
-  const later = latest.length === 1 ? core.slice(core.findIndex((place) => latest.includes(place))) : [];
-  const unread = [...latest, ...later, ...core].find(({ row }) => !row?.isRead);
-  if (unread) return stepTo(unread);
-  const isBegun = attempt !== undefined && canStillPass(attempt);
-  return module.items > 0 ? { kind: 'check', module, isBegun } : null;
+export function stepInModule(module: ModuleSummary, standing: Standing): CourseStep | null {
+  if (module.status !== 'complete' || standing.passed.has(module.id)) return null;
+  const open = standing.open.get(module.id);
+  if (open && open.turn > standing.readingTurn) return { kind: 'check', module, open };
+  const place = placeIn(module, standing);
+  const isHere = place !== undefined && !isFromReadingList(place, standing);
+  const later = isHere ? module.sections.slice(module.sections.findIndex(({ id }) => id === place.section)) : [];
+  const unread = [...later, ...module.sections].find(({ id }) => !standing.known.has(id));
+  return unread ? sectionStep(module, unread, standing) : checkStep(module, standing);
 }
 
-interface Place extends Pick<Extract<NextStep, { kind: 'section' }>, 'module' | 'section' | 'number'> {
-  readonly row: SectionRow | undefined;
-  /** It is -1 if the learner has at most looked at the section. */
-  readonly workedAt: number;
+/** What follows a section for somebody who reads it again, in the order of the course. */
+export function successorOf(section: string, modules: readonly ModuleSummary[], standing: Standing): CourseStep | null {
+  const stepsTo = (module: ModuleSummary, sections: readonly SectionSummary[]): CourseStep[] =>
+    sections.filter(({ isClosing }) => !isClosing).map((each) => sectionStep(module, each, standing));
+  const core = modules.flatMap((module) => stepsTo(module, module.sections).concat(checkStep(module, standing) ?? []));
+  for (const steps of [core, ...modules.map((module) => stepsTo(module, module.deeper))]) {
+    const index = steps.findIndex((step) => step.kind === 'section' && step.section.id === section);
+    if (index >= 0) return steps[index + 1] ?? null;
+  }
+  return null;
 }
 
-const placesIn = (module: ModuleSummary, rows: readonly SectionRow[], played: ReadonlySet<string>): readonly Place[] =>
-  [...module.sections, ...module.deeper].map((section, index) => {
-    const row = rows.find((each) => each.section === section.id);
-    const workedAt = row && (row.isRead || isUnderWay(section, row, played)) ? row.lastAt : -1;
-    return { module, section, number: index < module.sections.length ? index + 1 : null, row, workedAt };
-  });
-
-function latestSincePass(places: readonly Place[], checks: readonly CheckRow[]): readonly Place[] {
-  const passedAt = Math.max(0, ...checks.map(({ result }) => (result?.passed ? result.at : 0)));
-  const latestAt = Math.max(passedAt, ...places.map(({ workedAt }) => workedAt));
-  return places.filter(({ workedAt }) => workedAt === latestAt);
+export function sectionStep(module: ModuleSummary, section: SectionSummary, { sections }: Standing): CourseStep {
+  const row = sections.find((each) => each.section === section.id && !each.isRead);
+  // A place that an older version has saved may lie beyond today's steps.
+  const at = row ? Math.min(row.stepIndex ?? row.screen, section.steps) : null;
+  return { kind: 'section', module, section, number: module.sections.indexOf(section) + 1 || null, at };
 }
 
-const stepTo = ({ module, section, number, row }: Place): CourseStep => ({
-  kind: 'section',
-  module,
-  section,
-  number,
-  screen: row?.screen ?? 0,
-  ...(row?.stepIndex !== undefined && { stepIndex: row.stepIndex }),
-  isBegun: row !== undefined,
-});
+/** `null` if the module has no check that is still to be passed. */
+export function checkStep(module: ModuleSummary, standing: Standing): CourseStep | null {
+  if (module.items === 0 || standing.passed.has(module.id)) return null;
+  const open = standing.open.get(module.id);
+  return { kind: 'check', module, open: open && canStillPass(open) ? open : undefined };
+}
+
+/** A pass closes whatever was left open before it. */
+function placeIn(module: ModuleSummary, standing: Standing): Standing['sections'][number] | undefined {
+  const row = lastWorkIn(module, standing);
+  return row && standing.checks.some(({ result, turn }) => result?.passed && turn > row.turn) ? undefined : row;
+}
+
+/** A reading list skips several sections at once, which says nothing about where the learner is. */
+const isFromReadingList = ({ isSkipped, lastAt }: SectionRow, { sections }: Standing): boolean =>
+  isSkipped === true && sections.filter((row) => row.isSkipped && row.lastAt === lastAt).length > 1;

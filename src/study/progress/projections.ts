@@ -1,6 +1,7 @@
 import type { Memory } from '#scheduling/memory.ts';
 import { cardProjection } from './card-projection.ts';
 import { calibrationProjection, checkProjection } from './check-projection.ts';
+import { courseOrderProjection } from './course-order-projection.ts';
 import { dayProjection } from './day-projection.ts';
 import type { ProgressEvent } from './event.ts';
 import { importsProjection } from './imports-projection.ts';
@@ -19,6 +20,7 @@ const projections: { readonly [Kind in SubjectKind]: Projection<Kind> } = {
   prompt: promptProjection,
   concept: conceptProjection,
   check: checkProjection,
+  courseOrder: courseOrderProjection,
   practice: practiceProjection,
   day: dayProjection,
   puzzle: puzzleProjection,

@@ -1,14 +1,19 @@
+import { studyDayOf } from '#scheduling/study-day.ts';
 import type { Projection } from './projection.ts';
 
 export const sectionProjection: Projection<'section'> = {
   initial: (section) => ({ section, module: '', screen: 0, isRead: false, lastAt: 0 }),
   on: {
-    sectionReached: ({ step: _left, stepIndex: _leftIndex, ...row }, { module, screen, step, stepIndex, at }) => ({
+    sectionReached: (
+      { step: _left, stepIndex: _leftIndex, ...row },
+      { module, screen, step, stepIndex, at, offset },
+    ) => ({
       ...row,
       module,
       screen,
       ...(step !== undefined && { step }),
       ...(stepIndex !== undefined && { stepIndex }),
+      ...(!row.isRead && { firstDay: row.firstDay ?? studyDayOf({ at, offset }) }),
       lastAt: at,
     }),
     sectionRead: ({ section, screen }, { module, at }) => ({ section, module, screen, isRead: true, lastAt: at }),

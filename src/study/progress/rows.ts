@@ -28,6 +28,11 @@ export interface CardRow extends CardMemory, ReviewCard, DurabilityCard, GrownCa
   readonly missedDays: number;
   /** Whether any grade on `lastDay` was Again. */
   readonly isMissedOnLastDay: boolean;
+  /** The last study day whose first grade was not Again, or 0. It outlasts a reset, because it has closed missed questions. */
+  readonly knownDay: StudyDay;
+  /** The study day of the last grade in a review, and whether that grade was Again. */
+  readonly reviewDay: StudyDay | null;
+  readonly isToRetry: boolean;
   /** The learner's own wording, and the major revision that it was written for, which is 0 if that is not known. */
   readonly reworded: { readonly prompt: string; readonly answer: string; readonly major: number } | null;
   /** A copy of the card's row of the kind `wording`, so that a review needs to read only one row. */
@@ -71,6 +76,8 @@ export interface SectionRow {
   readonly isRead: boolean;
   /** Present if it is only marked as known. */
   readonly isSkipped?: true;
+  /** The study day on which the learner began it. It is dropped when they finish it. */
+  readonly firstDay?: StudyDay;
   /** UTC ms of the last visit. */
   readonly lastAt: number;
 }
@@ -89,6 +96,14 @@ export interface CheckRow extends CheckAttempt {
   readonly logged?: readonly LoggedAnswer[];
   /** The cards that return because of wrong answers. Absent while there are none. */
   readonly missedCards?: readonly string[];
+}
+
+/** In both lists, the latest comes last. */
+export interface CourseOrderRow {
+  /** The subjects of sections and attempts, by their last event. */
+  readonly worked: readonly string[];
+  /** The ids of attempts, by their start. */
+  readonly started: readonly string[];
 }
 
 export interface DayRow {
@@ -147,7 +162,7 @@ export type SettingsRow = Settings;
 
 /**
  * The type of row for each kind of subject. A subject is `<kind>:<key>`. `ownDeck`, `imports`, `practice`,
- * `calibration` and `settings` have one row each, with the key `all`.
+ * `courseOrder`, `calibration` and `settings` have one row each, with the key `all`.
  */
 export interface Rows extends Record<WritingKind, WritingRow> {
   card: CardRow;
@@ -155,6 +170,7 @@ export interface Rows extends Record<WritingKind, WritingRow> {
   prompt: PromptRow;
   concept: ConceptRow;
   check: CheckRow;
+  courseOrder: CourseOrderRow;
   ownDeck: OwnDeckRow;
   imports: ImportsRow;
   practice: PracticeRow;

@@ -18,18 +18,18 @@ const subjects: SubjectsOfKind = {
   cardBuried: ({ card }) => [`card:${card}`],
   cardReset: ({ card }) => [`card:${card}`],
   cardReworded: ({ card }) => [`card:${card}`, `wording:${card}`],
-  sectionReached: ({ section }) => [`section:${section}`],
-  sectionRead: (event) => [`section:${event.section}`, dayOf(event)],
-  sectionMarked: ({ section }) => [`section:${section}`],
+  sectionReached: ({ section }) => [`section:${section}`, 'courseOrder:all'],
+  sectionRead: (event) => [`section:${event.section}`, 'courseOrder:all', dayOf(event)],
+  sectionMarked: ({ section }) => [`section:${section}`, 'courseOrder:all'],
   promptAnswered: ({ prompt }) => [`prompt:${prompt}`],
   conceptKept: ({ concept }) => [`concept:${concept}`],
   conceptDropped: ({ concept }) => [`concept:${concept}`],
-  checkStarted: ({ attempt }) => [`check:${attempt}`],
+  checkStarted: ({ attempt }) => [`check:${attempt}`, 'courseOrder:all'],
   checkAnswered: (event) => {
-    const answered: Subject[] = [`check:${event.attempt}`, 'calibration:all', 'practice:all'];
+    const answered: Subject[] = [`check:${event.attempt}`, 'courseOrder:all', 'calibration:all', 'practice:all'];
     return event.outcome === null ? answered : [...answered, `card:${event.card}`, dayOf(event)];
   },
-  checkFinished: (event) => [`check:${event.attempt}`, dayOf(event)],
+  checkFinished: (event) => [`check:${event.attempt}`, 'courseOrder:all', dayOf(event)],
   questionAnswered: (event) => ['practice:all', dayOf(event)],
   drillAnswered: (event) => ['practice:all', dayOf(event)],
   puzzlePredicted: (event) => {

@@ -2,6 +2,7 @@
  * Chooses among the learner's own cards, of which an import can bring thousands that are all due. A text is asked once a
  * day, because its cards give each other away, and the course keeps half of the day however many own cards wait.
  */
+import { isBuried } from './next-day.ts';
 import { isDueOn, type ReviewCard } from './queue.ts';
 import type { StudyDay } from './study-day.ts';
 
@@ -25,7 +26,8 @@ export function dueOwnCards(
   today: StudyDay,
   most: number,
 ): { readonly due: readonly ReviewCard[]; readonly busyTexts: ReadonlySet<string> } {
-  const busyTexts = new Set(rows.filter(({ lastDay }) => lastDay === today).map(({ card }) => textOf(card)));
+  const met = rows.filter(({ lastDay, buriedUntil }) => lastDay === today || isBuried(buriedUntil, today));
+  const busyTexts = new Set(met.map(({ card }) => textOf(card)));
   const due: ReviewCard[] = [];
   const take = (row: ReviewCard): void => {
     if (!busyTexts.has(textOf(row.card))) due.push(row);

@@ -1,6 +1,8 @@
 /** How long we expect an answer to take when we plan a review. */
 export const SECONDS_PER_CARD = 20;
 
+export const minutesForCards = (count: number): number => Math.ceil((count * SECONDS_PER_CARD) / 60);
+
 const LONGEST_GRADE_MS = 60_000;
 
 /**

@@ -7,7 +7,7 @@ import type { QueuedCard } from './queue.ts';
 import { countedMs, hasTimeForCard } from './review-time.ts';
 
 /** How many other cards come before a card that was graded Again returns. */
-const OTHERS_BEFORE_RETURN = 3;
+export const OTHERS_BEFORE_RETURN = 3;
 
 /** What the learner did to move the session on. */
 export type SessionStep =

@@ -31,7 +31,7 @@ export function createServices(): RunningServices {
   const journal = createJournal({ name: storageName('journal'), storage: () => localStorage, newToken });
   const device = createBrowserDevice();
   const log = lazyProgress(() =>
-    import('./open-progress.ts').then(({ openProgress }) => openProgress(device.compareLog, content)),
+    import('./open-progress.ts').then(({ openProgress }) => openProgress(device.compareLog)),
   );
   const images = lazyService(() =>
     import('#storage/image-store.ts').then(({ openImageStore }) => openImageStore(storageName('imageDatabase'))),

@@ -1,14 +1,12 @@
-import type { ContentService } from '#services/content/content-service.ts';
 import { forgetDays } from '#services/device/remembered-days.ts';
 import { storageName } from '#services/device/storage-names.ts';
-import { withSplitSections } from '#services/study/split-sections.ts';
 import { browserDependencies } from '#storage/browser-dependencies.ts';
 import { createIndexedDbStore } from '#storage/indexeddb-store.ts';
 import type { ProgressStore, StoreSummary } from '#storage/progress-store.ts';
 import { rebuildFraction } from './rebuild-fraction.ts';
 
 /** The store for this device's log. `onOpened` is called with a summary of the log each time the database is opened. */
-export function openProgress(onOpened: (log: StoreSummary) => void, content: ContentService): ProgressStore {
+export function openProgress(onOpened: (log: StoreSummary) => void): ProgressStore {
   const store = createIndexedDbStore({
     ...browserDependencies,
     name: storageName('database'),
@@ -30,5 +28,5 @@ export function openProgress(onOpened: (log: StoreSummary) => void, content: Con
     },
   });
   store.subscribe(forgetDays);
-  return withSplitSections(store, content);
+  return store;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { CheckBank } from '#content/compiled.ts';
-import { nextItem, openAttempt, startAttempt, attemptsAt, type CheckAnswer } from '#assessment/check-attempt.ts';
+import { nextItem, openAttempt, startAttempt, type CheckAnswer } from '#assessment/check-attempt.ts';
 import type { CheckRow } from '#progress/rows.ts';
 import { readingListAfter } from '#assessment/reading-list.ts';
 import { itemOf } from './sample-items.ts';
@@ -53,12 +53,6 @@ test('an item that was removed from the bank is skipped', () => {
   ).toBeUndefined();
 });
 
-test('the attempts at a module are listed with the newest first', () => {
-  const old = attempt({ attempt: 'old', startedAt: 1 });
-  const recent = attempt({ attempt: 'recent', startedAt: 2 });
-  expect(attemptsAt('5.2', [old, attempt({ module: '5.1' }), recent])).toEqual([recent, old]);
-});
-
 test('a later attempt asks a missed question itself, and its twin only once it was answered rightly', () => {
   const twinOf = (id: string, other: string) => ({ ...itemOf(id, 'lead'), twin: { id: other, answer: '' } });
   const twins = { ...bank, items: [twinOf('clear', 'fog'), twinOf('fog', 'clear')] };
@@ -70,13 +64,13 @@ test('a later attempt asks a missed question itself, and its twin only once it w
 test('a finished attempt is not open', () => {
   const finished = attempt({ result: { right: 4, of: 4, passed: false, at: 5 } });
   const open = attempt({ attempt: 'open' });
-  expect(openAttempt([finished, open])).toBe(open);
+  expect(openAttempt([open, finished])).toBe(open);
   expect(openAttempt([finished])).toBeUndefined();
 });
 
 test('an unfinished attempt is left once a later one has started, and does not come back when that one ends', () => {
   const [left, later] = [attempt({ attempt: 'left' }), attempt({ startedAt: 2000 })];
-  expect(openAttempt([left, later])).toBe(later);
+  expect(openAttempt([later, left])).toBe(later);
   expect(openAttempt([{ ...later, result: { right: 4, of: 10, passed: false, at: 3000 } }, left])).toBeUndefined();
 });
 

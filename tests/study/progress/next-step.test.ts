@@ -3,6 +3,7 @@ import type { ModuleSummary } from '#content/compiled.ts';
 import { moduleState } from '#progress/module-state.ts';
 import { nextStep } from '#progress/next-step.ts';
 import type { CheckRow, SectionRow } from '#progress/rows.ts';
+import { standingFrom } from '#tests/support/standing.ts';
 
 const moduleOf = (id: string, sections: readonly string[], change: Partial<ModuleSummary> = {}): ModuleSummary => ({
   id,
@@ -17,6 +18,21 @@ const moduleOf = (id: string, sections: readonly string[], change: Partial<Modul
   items: 20,
   ...change,
 });
+const next = (...given: Parameters<typeof standingFrom>) => nextStep(given[0], standingFrom(...given));
+const stateOf = (
+  module: ModuleSummary,
+  sections: readonly SectionRow[],
+  checks: readonly CheckRow[],
+  durable: ReadonlySet<string>,
+) => moduleState(module, standingFrom([module], sections, checks), durable);
+const miss = {
+  item: '',
+  objective: '',
+  response: { kind: 'single', chosen: '' },
+  isRight: false,
+  score: 0,
+  confidence: 'sure',
+} as const;
 const one = moduleOf('5.1', ['a', 'b']);
 const two = moduleOf('5.2', ['c']);
 const outline = moduleOf('5.3', [], { status: 'outline', items: 0 });
@@ -34,93 +50,86 @@ const check = (module: string, right: number | null): CheckRow => ({
   attempt: `${module}-${right}`,
   module,
   items: [],
-  answers: [],
-  startedAt: 0,
+  answers: [miss],
+  startedAt: 1,
   result: right === null ? null : { right, of: 10, passed: right >= 8, at: 0 },
 });
 
 test('the first step is the first section', () => {
-  expect(nextStep(modules, [], [])).toMatchObject({
+  expect(next(modules, [], [])).toMatchObject({
     kind: 'section',
     module: one,
     number: 1,
-    screen: 0,
-    isBegun: false,
+    at: null,
   });
 });
 
 test('a section that the learner has begun comes first, and the latest of them if there are several', () => {
   const rows = [read('a'), open('b', 2, 10), open('c', 1, 20)];
-  expect(nextStep(modules, rows, [])).toMatchObject({
+  expect(next(modules, rows, [])).toMatchObject({
     kind: 'section',
     section: { id: 'c' },
-    screen: 1,
-    isBegun: true,
+    at: 1,
   });
-  expect(nextStep(modules, rows.slice(0, 2), [])).toMatchObject({ section: { id: 'b' }, number: 2, screen: 2 });
+  expect(next(modules, rows.slice(0, 2), [])).toMatchObject({ section: { id: 'b' }, number: 2, at: 2 });
 });
 
 test('a look at the first screen of another section does not replace the learner’s place', () => {
-  expect(nextStep(modules, [read('a'), open('c', 0, 20)], [])).toMatchObject({ section: { id: 'b' }, isBegun: false });
+  expect(next(modules, [read('a'), open('c', 0, 20)], [])).toMatchObject({ section: { id: 'b' }, at: null });
 });
 
 test('a section that was left open waits for its turn once the learner has read another one', () => {
   const rows = [open('c', 2, 10), { ...read('a'), lastAt: 20 }];
-  expect(nextStep(modules, rows, [])).toMatchObject({ section: { id: 'b' } });
-  expect(nextStep(modules, [...rows, read('b')], [check('5.1', 9)])).toMatchObject({
+  expect(next(modules, rows, [])).toMatchObject({ section: { id: 'b' } });
+  expect(next(modules, [...rows, read('b')], [check('5.1', 9)])).toMatchObject({
     section: { id: 'c' },
-    screen: 2,
-    isBegun: true,
+    at: 2,
   });
 });
 
 test('a check that was left open comes first until the learner reads on, even if sections are unread', () => {
   const begun = { ...check('5.1', null), startedAt: 30 };
-  expect(nextStep(modules, [read('a')], [begun])).toEqual({ kind: 'check', module: one, isBegun: true });
-  expect(nextStep(modules, [read('a'), open('b', 1, 40)], [begun])).toMatchObject({ section: { id: 'b' } });
+  expect(next(modules, [read('a')], [begun])).toEqual({ kind: 'check', module: one, open: expect.anything() });
+  expect(next(modules, [read('a'), open('b', 1, 40)], [begun])).toMatchObject({ section: { id: 'b' } });
 });
 
 test('after that comes the first unread section, then the check of the module, then the next module', () => {
-  expect(nextStep(modules, [read('a')], [])).toMatchObject({ kind: 'section', section: { id: 'b' }, isBegun: false });
-  expect(nextStep(modules, [read('a'), read('b')], [])).toEqual({ kind: 'check', module: one, isBegun: false });
-  expect(nextStep(modules, [read('a'), read('b')], [check('5.1', 4), check('5.1', null)])).toEqual({
+  expect(next(modules, [read('a')], [])).toMatchObject({ kind: 'section', section: { id: 'b' }, at: null });
+  expect(next(modules, [read('a'), read('b')], [])).toEqual({ kind: 'check', module: one, open: undefined });
+  expect(next(modules, [read('a'), read('b')], [check('5.1', 4), check('5.1', null)])).toEqual({
     kind: 'check',
     module: one,
-    isBegun: true,
+    open: expect.anything(),
   });
-  expect(nextStep(modules, [read('a'), read('b')], [check('5.1', 8), check('5.1', 3)])).toMatchObject({
+  expect(next(modules, [read('a'), read('b')], [check('5.1', 8), check('5.1', 3)])).toMatchObject({
     kind: 'section',
     module: two,
   });
 });
 
 test('a module without a check is done once it is read', () => {
-  expect(nextStep([moduleOf('5.1', ['a'], { items: 0 }), two], [read('a')], [])).toMatchObject({
+  expect(next([moduleOf('5.1', ['a'], { items: 0 }), two], [read('a')], [])).toMatchObject({
     kind: 'section',
     module: two,
   });
 });
 
 test('the course is done when every complete module is read and its check passed', () => {
-  expect(nextStep(modules, [read('a'), read('b'), read('c')], [check('5.1', 9), check('5.2', 10)])).toEqual({
-    kind: 'done',
-  });
+  expect(next(modules, [read('a'), read('b'), read('c')], [check('5.1', 9), check('5.2', 10)])).toBeNull();
 });
 
-test('a deeper section is only suggested once everything else is done, and never takes the place of the core', () => {
+test('a deeper section is never the next step', () => {
   const [deeper] = moduleOf('5.1', ['d']).sections;
   const deepened = [{ ...one, deeper: deeper ? [deeper] : [] }, two, outline];
-  const step = (rows: readonly SectionRow[], checks: readonly CheckRow[] = []) => nextStep(deepened, rows, checks);
+  const step = (rows: readonly SectionRow[], checks: readonly CheckRow[] = []) => next(deepened, rows, checks);
   const core = [read('a'), read('b'), read('c')];
   const passed = [check('5.1', 9), check('5.2', 10)];
   expect(step([])).toMatchObject({ section: { id: 'a' } });
   expect(step([read('a'), open('d', 1, 9)])).toMatchObject({ section: { id: 'b' } });
-  expect(step([open('c', 1, 5), open('d', 1, 9)])).toMatchObject({ section: { id: 'c' }, isBegun: true });
+  expect(step([open('c', 1, 5), open('d', 1, 9)])).toMatchObject({ section: { id: 'c' }, at: 1 });
   expect(step([open('d', 1, 9)], [{ ...check('5.2', null), startedAt: 5 }])).toMatchObject({ kind: 'check' });
-  expect(step([...core, open('d', 1, 9)], passed)).toMatchObject({ section: { id: 'd' }, isBegun: true });
   expect(step([read('a'), read('b')])).toMatchObject({ kind: 'check' });
-  expect(step(core, passed)).toMatchObject({ section: { id: 'd' }, number: null, isBegun: false });
-  expect(step([...core, read('d')], passed)).toEqual({ kind: 'done' });
+  expect(step([...core, open('d', 1, 9)], passed)).toBeNull();
 });
 
 test.each<[string, readonly SectionRow[], readonly CheckRow[], readonly string[]]>([
@@ -131,20 +140,20 @@ test.each<[string, readonly SectionRow[], readonly CheckRow[], readonly string[]
   ['passed', [read('a')], [check('5.1', 8), check('5.1', 2)], []],
   ['durable', [read('a'), read('b')], [], ['5.1-concept']],
 ])('a module can be %s', (state, sections, checks, durable) => {
-  expect(moduleState(one, sections, checks, new Set(durable)).state).toBe(state);
+  expect(stateOf(one, sections, checks, new Set(durable)).state).toBe(state);
 });
 
 test('an outline stays an outline until its key concepts are durable', () => {
-  expect(moduleState(outline, [], [], new Set()).state).toBe('outline');
-  expect(moduleState(outline, [], [], new Set(['5.3-concept'])).state).toBe('durable');
+  expect(stateOf(outline, [], [], new Set()).state).toBe('outline');
+  expect(stateOf(outline, [], [], new Set(['5.3-concept'])).state).toBe('durable');
 });
 
 test('a module without key concepts is never durable', () => {
-  expect(moduleState(moduleOf('5.1', ['a'], { keyConcepts: [] }), [], [], new Set()).state).toBe('new');
+  expect(stateOf(moduleOf('5.1', ['a'], { keyConcepts: [] }), [], [], new Set()).state).toBe('new');
 });
 
 test('the state of a module has the number of sections read and the best finished check', () => {
-  const state = moduleState(
+  const state = stateOf(
     one,
     [read('a'), open('b'), read('c')],
     [check('5.1', 4), check('5.1', 6), check('5.1', null), check('5.2', 9)],
@@ -155,60 +164,34 @@ test('the state of a module has the number of sections read and the best finishe
 
 test('a pass covers its whole module, and the course goes on after it', () => {
   const three = [one, two, moduleOf('5.3', ['e'])];
-  expect(nextStep(three, [], [check('5.2', 10)])).toMatchObject({ section: { id: 'e' } });
-  expect(nextStep(three, [], [check('5.1', 8)])).toMatchObject({ section: { id: 'c' } });
-  expect(nextStep(three, [], [check('5.2', 10), check('5.3', 9)])).toMatchObject({ section: { id: 'a' } });
-  expect(nextStep(three, [], [check('5.1', 8), check('5.2', 10), check('5.3', 9)])).toEqual({ kind: 'done' });
+  expect(next(three, [], [check('5.2', 10)])).toMatchObject({ section: { id: 'e' } });
+  expect(next(three, [], [check('5.1', 8)])).toMatchObject({ section: { id: 'c' } });
+  expect(next(three, [], [check('5.2', 10), check('5.3', 9)])).toMatchObject({ section: { id: 'a' } });
+  expect(next(three, [], [check('5.1', 8), check('5.2', 10), check('5.3', 9)])).toBeNull();
 });
 
 test('a pass closes a section that was left open, but a learner who goes back to an earlier module stays there', () => {
   const three = [one, two, moduleOf('5.3', ['e'])];
   const passed = (module: string) => ({ ...check(module, 9), result: { right: 9, of: 10, passed: true, at: 20 } });
-  expect(nextStep(three, [open('a', 2, 10)], [passed('5.1')])).toMatchObject({ section: { id: 'c' } });
-  expect(nextStep(three, [{ ...read('a'), lastAt: 30 }], [passed('5.2')])).toMatchObject({ section: { id: 'b' } });
-});
-
-test('the closing section comes first once every check is passed, and is not urged again on whoever has left it', () => {
-  const section = { title: '', minutes: 4, steps: 6, cards: 2 };
-  const course = moduleOf('5.1', ['a'], {
-    deeper: [
-      { ...section, id: 'other' },
-      { ...section, id: 'closing', isClosing: true },
-    ],
-  });
-  const passed = [check('5.1', 9)];
-  expect(nextStep([course], [read('a')], [])).toMatchObject({ kind: 'check' });
-  expect(nextStep([{ ...course, items: 0 }], [read('a')], [check('5.1', 5)])).toMatchObject({
-    section: { id: 'other' },
-  });
-  expect(nextStep([course], [], passed)).toMatchObject({ section: { id: 'closing' } });
-  expect(nextStep([course], [open('closing', 2)], passed)).toMatchObject({ section: { id: 'closing' }, isBegun: true });
-  expect(nextStep([course], [open('closing', 0)], passed)).toMatchObject({ section: { id: 'other' } });
+  expect(next(three, [open('a', 2, 10)], [passed('5.1')])).toMatchObject({ section: { id: 'c' } });
+  expect(next(three, [{ ...read('a'), lastAt: 30 }], [passed('5.2')])).toMatchObject({ section: { id: 'b' } });
 });
 
 test('a check is not offered to be finished once it was left, or if it is lost and the learner has studied since', () => {
-  const miss = {
-    item: '',
-    objective: '',
-    response: { kind: 'single', chosen: '' },
-    isRight: false,
-    score: 0,
-    confidence: 'sure',
-  } as const;
   const withMisses = (length: number): CheckRow => ({
     ...check('5.1', null),
     answers: Array.from({ length }, () => miss),
   });
-  const after = (...checks: CheckRow[]) => nextStep(modules, [read('a'), read('b')], checks);
-  expect(after(withMisses(2))).toMatchObject({ kind: 'check', isBegun: true });
-  expect(after(withMisses(3))).toMatchObject({ kind: 'check', isBegun: false });
-  expect(after({ ...withMisses(0), startedAt: 1 }, { ...check('5.1', 5), startedAt: 2 })).toMatchObject({
-    isBegun: false,
+  const after = (...checks: CheckRow[]) => next(modules, [read('a'), { ...read('b'), lastAt: 9 }], checks);
+  expect(after(withMisses(2))).toMatchObject({ kind: 'check', open: expect.anything() });
+  expect(after(withMisses(3))).toMatchObject({ kind: 'check', open: undefined });
+  expect(after({ ...withMisses(1), startedAt: 1 }, { ...check('5.1', 5), startedAt: 2 })).toMatchObject({
+    open: undefined,
   });
 });
 
 test('whoever begins in the middle of a later module reads on there, and then what they left out of it', () => {
   const course = [one, moduleOf('5.2', ['c', 'd', 'e'])];
-  expect(nextStep(course, [read('d')], [])).toMatchObject({ section: { id: 'e' } });
-  expect(nextStep(course, [read('d'), { ...read('e'), lastAt: 1 }], [])).toMatchObject({ section: { id: 'c' } });
+  expect(next(course, [read('d')], [])).toMatchObject({ section: { id: 'e' } });
+  expect(next(course, [read('d'), { ...read('e'), lastAt: 1 }], [])).toMatchObject({ section: { id: 'c' } });
 });

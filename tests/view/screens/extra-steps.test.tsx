@@ -8,9 +8,7 @@ import { learnScreen } from '#screens/learn/learn-screen.tsx';
 import { moduleScreen } from '#screens/module/module-screen.tsx';
 import { createMixedModel } from '#screens/practise/mixed-model.ts';
 import { loadCardDrills } from '#screens/review/load-card-drills.ts';
-import { otherWords } from '#screens/today/other-steps.ts';
-import { bestWords } from '#features/day/step-words.ts';
-import { readToday, type Day } from '#features/day/read-day.ts';
+import { readToday, type Day } from '#services/study/read-day.ts';
 import { filterCards, noFilter } from '#services/cards/card-filter.ts';
 import { readCardList } from '#services/cards/card-list.ts';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
@@ -108,18 +106,18 @@ test('the mixed five ask the questions and drills of an extra step once it is pl
   expect(await taughtIn()).toContain('two-harbours#letter-and-reply');
 });
 
-test('neither a review nor Today has the drill of an extra step before it is played', async () => {
+test('no review has the drill of an extra step before it is played', async () => {
   await append(...read);
   await grade('ferry-needs-two');
-  const drills = async (): Promise<readonly number[]> => {
+  const drills = async (): Promise<number> => {
     const queue = await valueOf(todaysQueue(services));
     const entries = ['water-is-between', 'ferry-needs-two'].map((card) => ({ ...queue.entries[0]!, card }));
     const inReview = await loadCardDrills(services, { ...queue, entries });
-    return [inReview.length, (await today()).offers.filter(({ kind }) => kind === 'drill').length];
+    return inReview.length;
   };
-  expect(await drills()).toEqual([0, 0]);
+  expect(await drills()).toBe(0);
   await append(playedOne);
-  expect(await drills()).toEqual([1, 1]);
+  expect(await drills()).toBe(1);
 });
 
 test.each([
@@ -142,23 +140,6 @@ test('Learn counts them too', async () => {
   await append(...read);
   await renderScreen(learnScreen, {}, services);
   expect(await screen.findByText('read · 3 extra steps')).toBeTruthy();
-});
-
-test('Today offers unplayed extra steps only after the course', async () => {
-  const offered = async () => {
-    const day = await today();
-    return [bestWords(day), ...otherWords(day)].filter(({ title }) => title === 'The fine print');
-  };
-  await append(...read, playedOne);
-  expect(await offered()).toEqual([]);
-  await append(...passed);
-  const offer = { kicker: '9.1 · 2 extra steps', action: ['Start', '/learn/9.1/two-harbours/#extra-steps'] };
-  expect(await offered()).toMatchObject([offer]);
-  await append({ kind: 'settingChanged', name: 'newCardsPerDay', value: 0 });
-  services.pass({ days: 3 });
-  expect(bestWords(await today())).toMatchObject(offer);
-  await append(...playedOthers);
-  expect(await offered()).toEqual([]);
 });
 
 test('a section is in progress once its first step is answered, but not if an older version has only opened it', async () => {

@@ -4,8 +4,8 @@ import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { majorOf } from '#content/revision.ts';
-import { readToday, type Day } from '#features/day/read-day.ts';
-import { bestWords, pathOfStep } from '#features/day/step-words.ts';
+import { readToday, type Day } from '#services/study/read-day.ts';
+import { taskWords } from '#features/day/step-words.ts';
 import type { Params, Screen } from '#features/page/screen.ts';
 import type { EventBody } from '#progress/event.ts';
 import { checkScreen } from '#screens/check/check-screen.tsx';
@@ -24,6 +24,9 @@ import { append } from '#tests/support/studying.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
 import { readCourse } from '#tools/screenshots/studied-weeks.ts';
 import buttonStyles from '#ui/controls/button.module.css';
+import { pathOfStep } from '#progress/next-step.ts';
+import { todayScreen } from '#screens/today/today-screen.tsx';
+import { createLessonModel } from '#screens/lesson/lesson-model.ts';
 
 const { content } = await readCourse(root);
 const [{ modules }, deck] = await Promise.all([content.track(), content.deck()]);
@@ -43,7 +46,14 @@ async function show<Data>(shown: Screen<Data>, params: Params = {}, fragment = '
   await renderScreen(shown, params, services);
 }
 
-async function showEnding(place: Place): Promise<void> {
+async function finish(place: Place): Promise<void> {
+  cleanup();
+  history.replaceState(null, '', '/');
+  const data = (await lessonScreen.load(place, content))!;
+  const model = createLessonModel(services, data.content, data.section);
+  await model.load('');
+  model.finish();
+  await model.retry();
   await show(lessonScreen, place, '#summary');
   await holds(() => expect(text()).toMatch(/sections (read|done)/));
 }
@@ -56,7 +66,16 @@ async function log(...events: readonly EventBody[]): Promise<void> {
 /** Without a score, the attempt stays open. */
 async function takeCheck(module: string, right?: number): Promise<string> {
   const attempt = `attempt-${services.newSeed()}`;
-  await log({ kind: 'checkStarted', attempt, module, items: [] });
+  await log({ kind: 'checkStarted', attempt, module, items: ['one', 'two'] });
+  const answer = { item: 'one', objective: 'one', card: 'one', major: 1, isRight: true, score: 1, outcome: null };
+  await log({
+    kind: 'checkAnswered',
+    attempt,
+    module,
+    ...answer,
+    response: { kind: 'single', chosen: 'a' },
+    confidence: 'sure',
+  });
   if (right !== undefined) await log({ kind: 'checkFinished', attempt, module, right, of: 10, passed: right >= 8 });
   return attempt;
 }
@@ -89,7 +108,7 @@ async function review(actions: readonly CardAction[], mostCards?: number): Promi
 
 const anyPlace = fc.constantFrom(...places);
 const anyDay = fc.record({
-  daysLater: fc.constantFrom(1, 1, 1, 1, 0, 4, 20),
+  daysLater: fc.constantFrom(1, 1, 1, 1, 0, 4, 20, -1 / 24, -30),
   work: fc.constantFrom('none', 'none', 'read', 'begin', 'skip', 'pass', 'fail', 'leave'),
   place: anyPlace,
   actions: fc.array(fc.constantFrom(...cardActions), { maxLength: 5 }),
@@ -114,25 +133,40 @@ async function expectReviewToAgree(model: ReviewModel): Promise<string> {
   const View = () => <ReviewOver model={model} queue={model.state.value.queue!} modules={modules} />;
   await show({ load: async () => null, title: () => 'Review', View });
   const day = await dayNow();
-  const { title, action: [, path] = ['', '/'] } = bestWords(day);
-  expect(text().includes('Done for today')).toBe(title === 'Done for today');
-  expect(text().includes('Done for now')).toBe(day.queue!.entries.length + day.moreDue > 0);
-  if (path.startsWith('/review/')) expect(mainButton()?.textContent).toMatch(/card|Five more/);
-  else await holds(() => expect(mainPath()).toBe(path));
-  return title === 'Done for today' ? 'done' : day.plan.best.kind;
+  const [task] = day.plan.open;
+  expect(text().includes('Done for today')).toBe(day.isDone);
+  if (day.queue!.entries.length + day.left.due + day.left.toRetry > 0)
+    expect(text()).not.toMatch(/cards are done|Nothing is due/);
+  if (day.left.due > 0) expect(text()).toContain(`${day.left.due} more card`);
+  if (task?.kind === 'review') expect(mainButton()?.textContent).toContain(taskWords(task, day.rows).label);
+  else expect(mainPath()).toBe(task ? taskWords(task, day.rows).path : '/');
+  return task?.kind ?? 'done';
 }
 
-async function expectCourseToAgree(finished: Place): Promise<void> {
-  const { plan, passed } = await dayNow();
-  await showEnding(finished);
-  for (const module of passed) expect(mainPath()).not.toContain(`/check/${module}/`);
-  expect(mainPath()).not.toContain(finished.section);
-  if (!plan.course || passed.has(plan.course.module.id)) return;
-  const path = pathOfStep(plan.course);
-  expect(mainPath()).toContain(path);
+/** Finishes a section, and returns whether it was read for the first time or again. */
+async function expectEndingToAgree(place: Place): Promise<string> {
+  const isAgain = (await dayNow()).rows.known.has(place.section);
+  await finish(place);
+  const { plan, rows, isDone } = await dayNow();
+  for (const module of rows.passed) expect(mainPath()).not.toContain(`/check/${module}/`);
+  const successor = places[places.indexOf(place) + 1];
+  if (!isAgain) expect(mainPath()).toContain(pathOfStep(plan.step!));
+  else if (successor?.module !== place.module && !rows.passed.has(place.module))
+    expect(mainPath()).toContain(`/check/${place.module}/`);
+  else if (successor) expect(mainPath()).toBe(`/learn/${successor.module}/${successor.section}/`);
+  screen.getByRole('link', { name: isDone ? 'Done for today' : 'Stop here' });
+  return isAgain ? 'again' : 'first';
+}
+
+async function expectCourseToAgree(): Promise<void> {
+  const { plan, rows } = await dayNow();
+  if (!plan.step || rows.isCoursePassed) return;
+  const path = pathOfStep(plan.step);
+  await show(todayScreen);
+  await holds(() => expect(document.querySelector(`section li [href^="${path}"]`)).not.toBeNull());
   await show(learnScreen);
   await holds(() => expect(document.querySelector('[data-next]')?.getAttribute('href')).toBe(path));
-  await show(moduleScreen, { module: plan.course.module.id });
+  await show(moduleScreen, { module: plan.step.module.id });
   await holds(() => expect(mainPath()).toBe(path));
   await show(youScreen);
   await holds(() => expect(text()).toContain('Course record'));
@@ -151,12 +185,12 @@ test('after any history, the endings, Learn, the module and You lead where Today
         await workOn(work, place);
         met.add(await expectReviewToAgree(await review(actions, mostCards)));
       }
-      await log({ kind: 'sectionRead', ...last });
-      await expectCourseToAgree(last);
+      await expectCourseToAgree();
+      met.add(await expectEndingToAgree(last));
     }),
     { seed: 1, numRuns: sampleOrWhole(12, 40), endOnFailure: true },
   );
-  expect([...met]).toEqual(expect.arrayContaining(['done', 'course', 'welcome', 'justPassed', 'justFailed']));
+  expect([...met]).toEqual(expect.arrayContaining(['done', 'course', 'review', 'first', 'again']));
 });
 
 test('a check that is open in a half-read module comes next on every screen, until the learner reads on', async () => {
@@ -165,10 +199,11 @@ test('a check that is open in a half-read module comes next on every screen, unt
   await takeCheck('5.1');
   await show(moduleScreen, { module: '5.1' });
   await holds(() => expect(mainPath()).toBe('/check/5.1/'));
-  await expectCourseToAgree(places[0]!);
-  await log({ kind: 'sectionRead', ...places[1]! });
-  await expectCourseToAgree(places[1]!);
-  expect((await dayNow()).plan.course?.kind).toBe('section');
+  await log({ kind: 'sectionReached', ...places.at(-1)!, screen: 0 });
+  await expectCourseToAgree();
+  await expectEndingToAgree(places[1]!);
+  await expectCourseToAgree();
+  expect((await dayNow()).plan.step?.kind).toBe('section');
 });
 
 test('a pass and the last section of its module both lead to the next module, and the sections count as done', async () => {
@@ -177,25 +212,49 @@ test('a pass and the last section of its module both lead to the next module, an
   const path = `/learn/5.3/${modules[2]!.sections[0]!.id}/`;
   await show(checkScreen, { module: '5.2' }, `#${await takeCheck('5.2', 10)}`);
   await holds(() => expect(mainPath()).toBe(path));
-  await log({ kind: 'sectionRead', ...ofModule.at(-1)! });
-  await showEnding(ofModule.at(-1)!);
+  await finish(ofModule.at(-1)!);
   expect(mainPath()).toBe(path);
   screen.getByText(`${ofModule.length} of ${ofModule.length} sections done`);
 });
 
-test('the ending of a review and Today count the new cards among those that are left', async () => {
+test('after the course, a module can be read again in order', async () => {
   services = fakeServices(content);
-  await log({ kind: 'sectionRead', ...places[0]! }, { kind: 'sectionRead', ...places[1]! });
+  for (const { id } of modules) await takeCheck(id, 9);
+  await finish(places[2]!);
+  expect(mainPath()).toBe(`/learn/5.1/${places[3]!.section}/`);
+});
+
+test('the ending of a review and Today both offer the new cards that are left', async () => {
+  services = fakeServices(content);
+  await takeCheck('5.1', 9);
   services.pass({ days: 1 });
-  for (let day = 0; day < 3; day++) {
-    await review([], 2);
-    services.pass({ days: 1 });
-  }
-  await expectReviewToAgree(await review([], 5));
-  const day = await dayNow();
-  const { entries } = day.queue!;
-  expect(entries.some(({ isNew }) => isNew)).toBe(true);
-  for (const words of [text(), bestWords(day).reason]) expect(words).toContain(`${entries.length} more cards are due`);
+  await expectReviewToAgree(await review([], 4));
+  expect(text()).toContain('6 new cards are ready');
+  await show(todayScreen);
+  await screen.findByRole('link', { name: /6 new cards/ });
+});
+
+test('a review that runs out of time says that a missed card is left, and can go on with it', async () => {
+  services = fakeServices(content);
+  await log({ kind: 'sectionRead', ...places[0]! }, { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 });
+  const model = await review(['again']);
+  await expectReviewToAgree(model);
+  expect(text()).toContain('You have 1 card to retry.');
+  await show(todayScreen);
+  expect((await screen.findByRole('link', { name: /1 card to retry/ })).getAttribute('href')).toBe('/review/#more');
+  await model.goOn();
+  expect(model.state.value.session.waiting).toHaveLength(1);
+});
+
+test('an attempt without an answer is listed nowhere', async () => {
+  services = fakeServices(content);
+  await takeCheck('5.1', 6);
+  await log({ kind: 'checkStarted', attempt: 'look', module: '5.1', items: ['one'] });
+  await show(courseEndScreen);
+  await screen.findByText('1 attempt');
+  await show(checkScreen, { module: '5.1' });
+  await screen.findByRole('button', { name: 'Take it again' });
+  expect(text()).not.toContain('answered');
 });
 
 test('skipped sections are called done, and never read', async () => {
@@ -204,7 +263,6 @@ test('skipped sections are called done, and never read', async () => {
   await show(moduleScreen, { module: '5.1' });
   await screen.findByText('Every section is done, so only the check is left.');
   screen.getByText('done · ready for the check');
-  expect(bestWords(await dayNow()).kicker).toBe('5.1 · All sections done');
 });
 
 test('one missed card after a pass does not mean that much is fading', async () => {
@@ -218,13 +276,12 @@ test('one missed card after a pass does not mean that much is fading', async () 
   expect(text()).not.toContain('Much of what you have learned is fading');
 });
 
-test('the record leads on even if the closing section was read before the last check', async () => {
+test('the record leads to nothing optional if the closing section was read before the last check', async () => {
   services = fakeServices(content);
   await log({ kind: 'sectionRead', module: '5.3', section: modules[2]!.deeper.find(({ isClosing }) => isClosing)!.id });
   for (const { id } of modules) await takeCheck(id, 9);
-  expect(bestWords(await dayNow()).action?.[1]).toBe('/you/finished/');
   await show(courseEndScreen);
-  await holds(() => expect(mainPath()).toContain('/outages/'));
+  await holds(() => expect(mainPath()).toBe('/'));
 });
 
 test.each([undefined, 6])(
@@ -234,11 +291,9 @@ test.each([undefined, 6])(
     services.pass({ days: 365 });
     await takeCheck('5.1', right);
     services.pass({ days: -365 });
+    await takeCheck('5.1');
     await show(checkScreen, { module: '5.1' });
-    fireEvent.click(await screen.findByRole('button', { name: /^(New attempt|Take it again)$/ }));
-    await waitFor(async () => expect(bestWords(await dayNow()).kicker).toBe('5.1 · 0 of 10 answered'));
-    await show(checkScreen, { module: '5.1' });
-    await screen.findByText('Check in progress: 0 of 10 answered.');
+    await screen.findByText('Check in progress: 1 of 2 answered.');
   },
 );
 

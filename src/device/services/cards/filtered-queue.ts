@@ -15,6 +15,7 @@ import { returningQuestions, withReturning } from '#services/study/missed-questi
 import { importedDueDays, newOwnCards } from '#services/study/own-deck.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
+import { withRetries } from '#services/study/retries.ts';
 import { type CardFilter, filterCards, filterOfQuery, pageOfFilter, queryOfFilter } from './card-filter.ts';
 import { type CardList, type ListedCard, readCardList } from './card-list.ts';
 import { deckOf } from './study-card.ts';
@@ -43,11 +44,13 @@ const candidatesByList = new WeakMap<CardList, Candidates>();
 
 function candidatesOf(list: CardList): Candidates {
   const { cards, queue } = list;
+  const isNewToday = (row: CardRow | undefined): boolean =>
+    row?.memory === null ? queue.postponed.includes(row) : row?.introducedDay === queue.today;
   const candidates = candidatesByList.get(list) ?? {
     studied: [...queue.rows.values()].filter(({ isOnlyImported }) => !isOnlyImported),
     importedDue: [...importedDueDays(queue)].filter(([, day]) => day <= queue.today),
     unseen: new Set(queue.ownToStart()),
-    introduced: cards.filter(({ card }) => queue.rows.get(card.id)?.introducedDay === queue.today),
+    introduced: cards.filter(({ card }) => isNewToday(queue.rows.get(card.id))),
   };
   candidatesByList.set(list, candidates);
   return candidates;
@@ -85,14 +88,14 @@ export function filteredQueue(list: CardList, filter: CardFilter, found = filter
     lastStudyDay: null,
   });
   const isAtLimit = introducedToday + entries.filter(({ isNew }) => isNew).length >= settings.newCardsPerDay;
-  return {
+  return withRetries({
     ...whole,
     entries,
     missed,
     dueBy: today,
     leftMs: settings.reviewMinutesPerDay * 60_000,
     filter: { query: queryOfFilter(filter), origin: pageOfFilter(filter), ids, isAtLimit },
-  };
+  });
 }
 
 /**

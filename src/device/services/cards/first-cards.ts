@@ -5,6 +5,7 @@ import type { Services } from '#services/services.ts';
 import { ownCardsIn } from '#services/study/own-deck.ts';
 import { readSettings } from '#services/study/settings.ts';
 import { queueOfDay } from '#services/study/todays-queue.ts';
+import { noStanding } from '#progress/standing.ts';
 import { type CardList, listOwnCards } from './card-list.ts';
 
 /** Its `queue` knows only the rows of these cards. */
@@ -34,12 +35,11 @@ export async function readFirstCards(
     Promise.all(Array.from(new Set(ids.map(keyOfOwnCard)), (key) => progress.row('ownCard', key))),
     Promise.all(ids.map((id) => progress.row('card', id))),
   ]);
-  const none = { sections: [], prompts: [], concepts: [], puzzles: [], days: [], checks: [], practice: undefined };
+  const none = { ...noStanding, concepts: [], puzzles: [], days: [], practice: undefined };
   const queue = queueOfDay(
     deck,
     {
       ...none,
-      played: new Set(),
       settings,
       ownDeck: { groups: [{ version: '', cards: ids }], deleted: [] },
       cardRows: rows.flatMap((row) => (row.ok && row.value) || []),

@@ -22,6 +22,3 @@ export function countDueCards(queue: TodaysQueue): number {
   const own = dueOwnCards({ rows: ownRows, imported: importedDueDays(queue), textOf: keyOfOwnCard }, today, Infinity);
   return [...ofCourse, ...own.due].filter((row) => isDueBy(row, dueBy, today)).length;
 }
-
-/** Also counts the new cards of the day's review, which only has room for them once it holds the due ones. */
-export const countCardsLeft = (queue: TodaysQueue): number => Math.max(countDueCards(queue), queue.entries.length);

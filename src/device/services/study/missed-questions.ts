@@ -4,16 +4,20 @@ import { isBuried } from '#scheduling/next-day.ts';
 import type { QueuedCard } from '#scheduling/queue.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 
-/** The questions that were missed before today, and whose cards have not been graded on a later day. */
+/**
+ * The questions that were missed before today, and whose cards have not been known at the first try on a later day. A review
+ * only logs the card's grade, so Again counts as another miss, and `day` is that of the latest.
+ */
 export function returningQuestions(
   missed: readonly MissedQuestion[],
   rows: ReadonlyMap<string, CardRow>,
   today: StudyDay,
 ): readonly MissedQuestion[] {
-  return missed.filter(({ card, day }) => {
-    const row = rows.get(card);
-    if (!row || row.isSuspended || isBuried(row.buriedUntil, today)) return false;
-    return day < today && (row.lastDay ?? Infinity) <= day;
+  return missed.flatMap((question) => {
+    const row = rows.get(question.card);
+    if (!row || row.isSuspended || isBuried(row.buriedUntil, today) || row.knownDay > question.day) return [];
+    const day = Math.max(question.day, row.lastDay ?? Infinity);
+    return day < today ? { ...question, day } : [];
   });
 }
 

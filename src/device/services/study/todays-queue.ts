@@ -7,10 +7,9 @@ import type { Deck, DeckCard } from '#content/compiled.ts';
 import { isOwnCardId, keyOfOwnCard } from '#content/own-card-id.ts';
 import { majorOf } from '#content/revision.ts';
 import type { Settings } from '#progress/settings.ts';
-import { isPassed } from '#progress/passed-checks.ts';
 import { isTaught } from '#progress/played-steps.ts';
 import type { CardRow, MissedQuestion } from '#progress/rows.ts';
-import { isBackFromPause } from '#progress/usual-minutes.ts';
+import { isBackFromPause } from '#progress/recent-days.ts';
 import { isWeekly, lastReviewDay, reviewMinutesOn } from '#progress/weekly-review.ts';
 import { newCardsToday } from '#scheduling/new-cards.ts';
 import { isImpossible, isBuried, isDueBy } from '#scheduling/next-day.ts';
@@ -18,7 +17,7 @@ import { dueOwnCards, roomForOwnCards } from '#scheduling/own-cards-today.ts';
 import { forgettingRatio } from '#scheduling/own-forgetting.ts';
 import { isDueOn, type QueuedCard, reviewQueue, slotsOf } from '#scheduling/queue.ts';
 import { newCardsOn } from '#scheduling/ready-by.ts';
-import { hasTimeForCard, SECONDS_PER_CARD } from '#scheduling/review-time.ts';
+import { hasTimeForCard, minutesForCards, SECONDS_PER_CARD } from '#scheduling/review-time.ts';
 import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
 import type { StorageError } from '#storage/progress-store.ts';
 import { returningQuestions, withReturning, withReturningPlaced } from './missed-questions.ts';
@@ -30,6 +29,10 @@ export interface TodaysQueue {
   readonly entries: readonly QueuedCard[];
   /** Questions from earlier days that are asked in place of their cards. */
   readonly missed: readonly MissedQuestion[];
+  /** Whether any card that was begun is due, even if there is no room for it. */
+  readonly hasDue: boolean;
+  /** The cards that were put off until tomorrow. They keep their places in the day, so that no others come instead. */
+  readonly postponed: readonly CardRow[];
   /** How long the review takes, in minutes, rounded up. */
   readonly minutes: number;
   /** What is left of the day's minutes. */
@@ -71,7 +74,7 @@ export async function todaysQueue(
   services: Pick<Services, 'content' | 'progress' | 'clock'>,
   cards?: CardsRead,
 ): Promise<Result<TodaysQueue, StorageError>> {
-  const [deck, rows] = await Promise.all([services.content.deck(), readStudyRows(services.progress, cards)]);
+  const [deck, rows] = await Promise.all([services.content.deck(), readStudyRows(services, cards)]);
   return rows.ok ? ok(queueOfDay(deck, rows.value, studyDayOf(services.clock.now()))) : rows;
 }
 
@@ -79,7 +82,7 @@ export async function todaysQueue(
 export async function queueForGoingOn(
   services: Pick<Services, 'content' | 'progress' | 'clock'>,
 ): Promise<Result<TodaysQueue, StorageError>> {
-  const [deck, rows] = await Promise.all([services.content.deck(), readStudyRows(services.progress)]);
+  const [deck, rows] = await Promise.all([services.content.deck(), readStudyRows(services)]);
   if (!rows.ok) return rows;
   const today = studyDayOf(services.clock.now());
   const rest = queueOfDay(deck, rows.value, today);
@@ -89,7 +92,7 @@ export async function queueForGoingOn(
 
 /** An extra queue has the day's minutes once more and no new cards, and does not wait for a weekly review. */
 export function queueOfDay(deck: Deck, studyRows: StudyRows, today: StudyDay, { isExtra = false } = {}): TodaysQueue {
-  const { ownDeck, cardRows, sections, played, concepts, puzzles, days, checks, practice } = studyRows;
+  const { ownDeck, cardRows, sections, played, concepts, puzzles, days, passed, practice } = studyRows;
   const settings = { ...studyRows.settings, reviewMinutesPerDay: reviewMinutesOn(studyRows.settings, today) };
   const dueBy = isExtra ? today : lastReviewDay(settings, today);
   const cards = new Map(deck.cards.map((card) => [card.id, card]));
@@ -109,7 +112,6 @@ export function queueOfDay(deck: Deck, studyRows: StudyRows, today: StudyDay, { 
     keptConcepts.has(card.concept) ||
     cardsFromPuzzles.has(card.id) ||
     (rows.get(card.id)?.major ?? 0) > 0;
-  const passed = new Set(checks.map(({ module }) => module).filter((id) => isPassed(checks, id)));
   const isTestedOut = (card: DeckCard) => card.section !== undefined && !card.isDeeper && passed.has(card.module);
   const missed = returningQuestions(practice?.missed ?? [], rows, today).filter(({ day }) => day < dueBy);
   const returning = new Set(missed.map(({ card }) => card));
@@ -122,10 +124,14 @@ export function queueOfDay(deck: Deck, studyRows: StudyRows, today: StudyDay, { 
   const toStart = unseen.filter((card) => !card.isDeeper || isStudied(card));
   const ownRows = [...rows.values()].filter(({ card, isOnlyImported }) => isOwnCardId(card) && !isOnlyImported);
   const courseRows = deck.cards.flatMap(({ id }) => rows.get(id) ?? []);
+  const postponed = [...courseRows, ...ownRows].filter(
+    (row) => isBuried(row.buriedUntil, today) && row.lastDay !== today,
+  );
+  const cardMs = SECONDS_PER_CARD * 1000;
   const time = {
     settings,
     // Quick answers do not make room for more cards, or a finished review would fill up again.
-    spentMsToday: Math.max(spentMsToday, (spent?.graded ?? 0) * SECONDS_PER_CARD * 1000),
+    spentMsToday: Math.max(spentMsToday, (spent?.graded ?? 0) * cardMs) + (isExtra ? 0 : postponed.length * cardMs),
     secondsPerCard: SECONDS_PER_CARD,
   };
   const imported = importedDueDays({ ownDeck, rows });
@@ -133,9 +139,10 @@ export function queueOfDay(deck: Deck, studyRows: StudyRows, today: StudyDay, { 
   const mostNewOwn = Math.min(settings.newCardsPerDay, slotsOf(time) - own.due.length);
 
   const isPlanned = ({ module }: DeckCard) => [module, ''].includes(settings.readyByModule);
-  const isOfToday = (row: CardRow | undefined) => row?.introducedDay === today;
+  const postponedNew = postponed.filter(({ card, memory, major }) => !memory || major < majorOf(cards.get(card) ?? {}));
+  const isOfToday = (row: CardRow | undefined) => row && (row.introducedDay === today || postponedNew.includes(row));
   const ownToday = ownRows.filter(isOfToday).length;
-  const courseToday = Math.max(0, (todaysRow?.introduced ?? 0) - ownToday);
+  const courseToday = Math.max(0, (todaysRow?.introduced ?? 0) + postponedNew.length - ownToday);
   const unplannedToday = deck.cards.filter((card) => !isPlanned(card) && isOfToday(rows.get(card.id))).length;
   const introducedToday = Math.max(0, courseToday - unplannedToday);
   const toLearn = toStart.filter(isPlanned).length;
@@ -165,13 +172,14 @@ export function queueOfDay(deck: Deck, studyRows: StudyRows, today: StudyDay, { 
     (row) => row.major >= majorOf(cards.get(row.card) ?? {}) && isDueBy(row, dueBy, today),
   );
   const ownWaiting = own.due.filter((row) => isDueBy(row, dueBy, today));
-  const isRestDay = dueBy < today && ![...ofCourse, ...ownWaiting].some((row) => isDueOn(row, today));
+  const hasDue = [...ofCourse, ...ownWaiting].some((row) => isDueOn(row, today));
+  const isRestDay = dueBy < today && !hasDue;
   const newCards = isExtra || isRestDay ? [] : offeredCards;
   const newOwn = newCards.filter(isOwnCardId);
   const ownRoom = roomForOwnCards({
     wholeDay: slotsOf({ ...time, spentMsToday: 0 }),
     left: slotsOf(time),
-    courseDone: isExtra ? 0 : courseRows.filter(({ lastDay }) => lastDay === today).length,
+    courseDone: isExtra ? 0 : courseRows.filter((row) => row.lastDay === today || postponed.includes(row)).length,
     courseWaiting: ofCourse.filter((row) => isDueOn(row, today)).length + newCards.length - newOwn.length,
   });
   const ownDue = ownWaiting.slice(0, ownRoom);
@@ -193,11 +201,12 @@ export function queueOfDay(deck: Deck, studyRows: StudyRows, today: StudyDay, { 
   const isBack = isBackFromPause(days, today, isWeekly(settings, today));
   const entries = hasTimeForCard(leftMs) ? withReturningPlaced(queue, returning, isBack) : [];
   const forgetting = forgettingRatio(cardRows);
-  const minutes = Math.ceil((entries.length * SECONDS_PER_CARD) / 60);
   return {
     entries,
     missed,
-    minutes,
+    hasDue,
+    postponed,
+    minutes: minutesForCards(entries.length),
     leftMs,
     forgetting,
     toStart: toStart.map(({ id }) => id),

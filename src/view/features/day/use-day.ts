@@ -1,20 +1,17 @@
-import { keepLoading, stateOf, useWatched } from '#features/page/screen-model.ts';
+import { keepLoading, latestLoad, stateOf, useWatched } from '#features/page/screen-model.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { Services } from '#services/services.ts';
-import { readToday, type Day } from './read-day.ts';
+import { readToday, type Day } from '#services/study/read-day.ts';
 
 /** The day as Today would show it now. It is `undefined` while it loads, and `null` if the log is empty or cannot be read. */
 export const useDay = (): Day | null | undefined => useWatched(createDayModel).state.value.day;
 
 function createDayModel(services: Services) {
   const { state, set } = stateOf<{ readonly day?: Day | null }>({});
-  /** A load that began earlier but ends later has older data, so it shows nothing. */
-  let loads = 0;
-  const load = async (): Promise<void> => {
-    const turn = ++loads;
+  const load = latestLoad(async (isLatest) => {
     const track = await services.content.track().catch(nullIfUnavailable);
     const read = track && (await readToday(services, track.modules));
-    if (turn === loads) set({ day: read?.ok ? read.value.dayAt(services.clock.now()) : null });
-  };
+    if (isLatest()) set({ day: read?.ok ? read.value.dayAt(services.clock.now()) : null });
+  });
   return { state, watch: () => keepLoading(services.progress, load) };
 }

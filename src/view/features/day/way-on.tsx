@@ -1,64 +1,91 @@
+/** Where the endings lead. Those inside the course go on through it, and all others only to what the day still asks for. */
 import type { VNode } from 'preact';
-import { isDeeperStep } from '#progress/next-step.ts';
+import { minutesForStep } from '#progress/day-plan.ts';
+import { successorOf, type CourseStep } from '#progress/next-step.ts';
 import { href } from '#services/device/navigation-service.ts';
+import type { Day } from '#services/study/read-day.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
-import type { Day } from './read-day.ts';
-import { bestWords } from './step-words.ts';
+import { Icon } from '#ui/styles/icon.tsx';
+import { stepWords, taskWords, type Way } from './step-words.ts';
 import css from './way-on.module.css';
 
-/** A step of the day's plan on the main button of an ending. */
-export interface WayOn {
-  readonly label: string;
-  readonly note?: string | undefined;
-  readonly path: string;
+export interface WayOn extends Way {
+  readonly minutes?: number;
+  /** Set if it leads to a step of the course. */
+  readonly step?: CourseStep;
 }
 
 const DONE: WayOn = { label: 'Done', path: '/' };
 
-export function wayOn(day: Day | null, best = day?.plan.onward): WayOn {
-  if (!day || !best) return DONE;
-  const { title, kicker, action } = bestWords(day, best);
-  if (!action) return DONE;
-  const [label, path] = action;
-  switch (best.kind) {
-    case 'course': {
-      const { step } = best;
-      if (step.kind === 'check') return { label: title, note: `Module ${step.module.id}`, path };
-      const size = `${isDeeperStep(step) ? 'Optional' : 'Next section'} · ${step.section.minutes} min`;
-      return { label: title, note: step.isBegun ? 'Continue this section' : size, path };
-    }
-    case 'review': {
-      // Beside a second button, the minutes do not fit on the same line.
-      const [cards = label, minutes] = label.split(' · ');
-      return { label: cards, note: minutes, path };
-    }
-    case 'retry':
-      return { label: `Try check ${best.check.module.id} again`, path };
-    case 'outage':
-      return { label: 'Play this week’s outage', path };
-    case 'practice':
-      return { label: title, note: kicker, path };
-    default:
-      return { label, path };
-  }
+/** The same way as Today's main button. */
+export function wayThroughDay(day: Day | null): WayOn {
+  const task = day?.plan.open[0];
+  if (!day || !task) return DONE;
+  return task.kind === 'course' ? wayTo(task.step, day) : { ...taskWords(task, day.rows), minutes: task.minutes };
 }
 
-interface WayOnFootProps {
+/** The course is self-paced, so it goes on even when the day is done. */
+export const wayThroughCourse = (day: Day | null): WayOn =>
+  day?.plan.step ? wayTo(day.plan.step, day) : wayThroughDay(day);
+
+/** Whoever reads a section again, or one that a pass covers, reads on in order. */
+export function wayAfterSection(day: Day, section: string, wasRead: boolean): WayOn {
+  const { modules, rows } = day;
+  const isCovered = modules.some(
+    ({ id, sections }) => rows.passed.has(id) && sections.some((each) => each.id === section),
+  );
+  const successor = wasRead || isCovered ? successorOf(section, modules, rows) : null;
+  return successor ? wayTo(successor, day) : wayThroughCourse(day);
+}
+
+function wayTo(step: CourseStep, { rows }: Day): WayOn {
+  const { title, path } = stepWords(step, rows);
+  return { label: title, path, step, minutes: minutesForStep(step) };
+}
+
+/** The quiet way back to Today, unless the main button leads there already. */
+export function StopButton({
+  day,
+  way,
+}: {
+  readonly day: Day | null | undefined;
+  readonly way?: Way | undefined;
+}): VNode | null {
+  if (way === DONE) return null;
+  return (
+    <Button variant="quiet" href={href('/')}>
+      {day?.isDone && <Icon name="check" />}
+      {day?.isDone ? 'Done for today' : 'Stop here'}
+    </Button>
+  );
+}
+
+interface WayOnProps {
   readonly way: WayOn;
   /** Takes the place of the link if the step is taken on the page that is already open. */
   readonly onClick?: (() => void) | undefined;
 }
 
-export const WayOnFoot = ({ way, onClick }: WayOnFootProps): VNode => (
+export const WayOnButton = ({ way: { label, path, step, minutes }, onClick }: WayOnProps): VNode => (
+  <Button variant="go" href={onClick ? undefined : href(path)} onClick={onClick}>
+    <span class={css.words}>
+      {label}{' '}
+      {minutes && (
+        <small>
+          {step?.kind === 'section' && `${step.at === null ? 'Next section' : 'Continue'} · `}
+          {minutes} min
+        </small>
+      )}
+    </span>
+  </Button>
+);
+
+export const WayOnFoot = ({ day, ...props }: WayOnProps & { readonly day: Day }): VNode => (
   <Foot isOneRow>
     <div class={`buttons ${css.ways}`}>
-      {way !== DONE && <Button href={href('/')}>Stop here</Button>}
-      <Button variant="go" href={onClick ? undefined : href(way.path)} onClick={onClick}>
-        <span>
-          {way.label} {way.note && <small>{way.note}</small>}
-        </span>
-      </Button>
+      <StopButton day={day} way={props.way} />
+      <WayOnButton {...props} />
     </div>
   </Foot>
 );

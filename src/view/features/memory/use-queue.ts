@@ -1,7 +1,7 @@
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { Services } from '#services/services.ts';
 import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
-import { keepLoading, stateOf, useWatched } from '#features/page/screen-model.ts';
+import { keepLoading, latestLoad, stateOf, useWatched } from '#features/page/screen-model.ts';
 
 /**
  * Today's queue, kept up to date, for a screen that says when something comes back. It is `null` while the log or the
@@ -11,11 +11,9 @@ export const useQueue = (): TodaysQueue | null => useWatched(watchQueue).state.v
 
 function watchQueue(services: Services) {
   const { state, set } = stateOf<{ readonly queue: TodaysQueue | null }>({ queue: null });
-  let loads = 0;
-  const load = async (): Promise<void> => {
-    const turn = ++loads;
+  const load = latestLoad(async (isLatest) => {
     const read = await todaysQueue(services).catch(nullIfUnavailable);
-    if (turn === loads) set({ queue: read?.ok ? read.value : null });
-  };
+    if (isLatest()) set({ queue: read?.ok ? read.value : null });
+  });
   return { state, watch: () => keepLoading(services.progress, load) };
 }

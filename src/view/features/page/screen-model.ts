@@ -35,6 +35,15 @@ export function keepLoading(
   };
 }
 
+/** A load that began earlier but ends later has older data, so it asks `isLatest` before it shows anything. */
+export function latestLoad(load: (isLatest: () => boolean) => Promise<void>): () => Promise<void> {
+  let loads = 0;
+  return () => {
+    const turn = ++loads;
+    return load(() => turn === loads);
+  };
+}
+
 /** Creates the model of a screen, and lets it watch the log for as long as the screen is open. */
 export function useWatched<Model extends { readonly watch: () => () => void }>(
   create: (services: Services) => Model,

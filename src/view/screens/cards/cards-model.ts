@@ -7,7 +7,7 @@ import { type FirstCards, readFirstCards } from '#services/cards/first-cards.ts'
 import type { Services } from '#services/services.ts';
 import { newVersion } from '#services/study/new-version.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
-import { keepLoading } from '#features/page/screen-model.ts';
+import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import type { CardChange } from './card-changes.ts';
 
@@ -37,16 +37,14 @@ export function createCardsModel(services: Services) {
   const queue = createWriteQueue(services, (failure) => (error.value = failure));
 
   let own: CardList['own'] | undefined;
-  let loads = 0;
-  const load = async () => {
-    const turn = ++loads;
+  const load = latestLoad(async (isLatest) => {
     await queue.leftoversWritten;
-    if (turn === 1) first.value = await readFirstCards(services);
+    if (first.value === null && list.value === null) first.value = await readFirstCards(services);
     const read = await readCardList(services, own);
-    if (turn !== loads) return;
+    if (!isLatest()) return;
     if (!read.ok) error.value = read.error;
     else [list.value, own] = [read.value, read.value.own];
-  };
+  });
 
   const write = (events: readonly EventBody[], after: Outcome): Promise<unknown> => {
     isWriting.value = true;

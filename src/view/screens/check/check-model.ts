@@ -3,7 +3,6 @@ import { computed } from '@preact/signals';
 import type { Confidence } from '#assessment/response.ts';
 import type { CheckBank, SectionSummary } from '#content/compiled.ts';
 import type { Item } from '#content/item.ts';
-import { passedModules } from '#progress/passed-checks.ts';
 import type { CheckRow } from '#progress/rows.ts';
 import { loadDrills } from '#services/content/load-drills.ts';
 import { visitRecord } from '#services/device/visits.ts';
@@ -13,8 +12,8 @@ import { withKey } from '#features/item/kinds.ts';
 import { firstHalvesEnded } from '#features/modules/first-halves.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { keepLoading, stateOf } from '#features/page/screen-model.ts';
-import { attemptsAt, nextItem, openAttempt, startAttempt, withSubstitutes } from '#assessment/check-attempt.ts';
-import { withPossibleStarts } from '#progress/possible-times.ts';
+import { nextItem, openAttempt, startAttempt, withSubstitutes } from '#assessment/check-attempt.ts';
+import { readStanding } from '#services/study/read-standing.ts';
 import {
   answerItem,
   answerVariant,
@@ -65,27 +64,26 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
     const { attempts, attempt } = state.value;
     if (attempts === null) return;
     if (attempt === null) return readAttempts();
-    const stored = await progress.row('check', attempt.attempt);
+    const standing = await readStanding(services);
+    const stored = standing.ok && standing.value.checks.find((each) => each.attempt === attempt.attempt);
     // An answer that is still on its way changes the log, and so leads here again.
-    if (!stored.ok || !stored.value || state.value.unkept > 0) return;
-    if (state.value.attempt?.attempt === attempt.attempt) apply(reducer(state.value, stored.value, clock.now().at));
+    if (!stored || state.value.unkept > 0) return;
+    if (state.value.attempt?.attempt === attempt.attempt) apply(reducer(state.value, stored, clock.now().at));
   };
 
   const readAttempts = async () => {
-    const [rows, read, days] = await Promise.all([
-      progress.rows('check'),
-      progress.rows('section'),
-      progress.rows('day'),
-    ]);
-    if (read.ok)
-      set({ readSections: new Set(read.value.filter(({ isRead }) => isRead).map(({ section }) => section)) });
+    const [standing, days] = await Promise.all([readStanding(services), progress.rows('day')]);
     // The learner can take a check even if the log cannot be read. A notice explains the error.
-    if (!rows.ok) return set({ attempts: [], error: rows.error });
-    const attempts = attemptsAt(module, withPossibleStarts(rows.value, clock.now().at)).map((row) =>
-      withSubstitutes(row, bank),
-    );
-    const history = { checks: rows.value, days: days.ok ? days.value : [] };
-    set({ attempts, history, passedModules: passedModules(rows.value), error: null });
+    if (!standing.ok) return set({ attempts: [], error: standing.error });
+    const { sections: rows, checks, passed } = standing.value;
+    const attempts = checks.filter((row) => row.module === module).map((row) => withSubstitutes(row, bank));
+    set({
+      attempts: attempts.toReversed(),
+      history: { checks, days: days.ok ? days.value : [] },
+      passedModules: passed,
+      readSections: new Set(rows.filter(({ isRead }) => isRead).map(({ section }) => section)),
+      error: null,
+    });
   };
 
   const follow = (fragment: string) => set(openFragment(state.value, fragment));

@@ -88,9 +88,11 @@ function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, others } 
       */}
       {isSaving && <p class="quiet">Saving your answers.</p>}
       {finished && page === 'result' && (
-        <AttemptResult key={finished.attempt} bank={bank} unread={unread} model={model} attempt={finished} />
+        <AttemptResult key={finished.attempt} unread={unread} model={model} attempt={finished} />
       )}
-      {finished && page === 'retry' && <RetryMissed key={finished.attempt} model={model} attempt={finished} />}
+      {finished && page === 'retry' && (
+        <RetryMissed key={finished.attempt} unread={unread} model={model} attempt={finished} />
+      )}
       {finished && typeof page === 'number' && (
         <PastAnswer key={`${finished.attempt} ${page}`} bank={bank} model={model} attempt={finished} number={page} />
       )}

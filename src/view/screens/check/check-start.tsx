@@ -2,7 +2,7 @@ import { counted } from '#base/counted.ts';
 import { CHECK_ITEMS } from '#assessment/check-size.ts';
 import { itemsOnMainSteps } from '#assessment/main-items.ts';
 import { situationsOf } from '#assessment/twins.ts';
-import { PASS_RIGHT } from '#assessment/check-result.ts';
+import { canStillPass, PASS_RIGHT } from '#assessment/check-result.ts';
 import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
 import { Prose } from '#figures/prose.tsx';
 import { attemptDay, type CheckHistory } from '#progress/attempt-day.ts';
@@ -17,7 +17,6 @@ import { Sheet } from '#ui/layout/sheet.tsx';
 import { DrillsUnavailable } from '#features/item/drills-unavailable.tsx';
 import { ConceptTile } from '#features/modules/concept-tile.tsx';
 import { openAttempt } from '#assessment/check-attempt.ts';
-import { canStillPass } from '#assessment/open-attempt.ts';
 import { datedWords } from '#features/words/date-words.ts';
 import type { CheckModel } from './check-model.ts';
 
@@ -32,7 +31,9 @@ interface CheckStartProps {
 /** The first page of a check. It explains the rules, and lists the key concepts, the objectives and the earlier attempts. */
 export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStartProps) {
   const { attempts, history } = model.state.value;
-  const open = openAttempt(attempts ?? []);
+  const drawn = openAttempt(attempts ?? []);
+  // An attempt without an answer is not mentioned, but its questions stay, with anything that was typed into the first.
+  const open = drawn?.answers.length ? drawn : undefined;
   const finished = (attempts ?? []).filter(({ result }) => result !== null);
   const startLabel = finished.length > 0 ? 'Take it again' : 'Start';
   const passed = finished.some(({ result }) => result?.passed);
@@ -103,7 +104,7 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
           <Button
             variant={isLost ? 'plain' : 'go'}
             isOff={attempts === null || isStuck}
-            onClick={open ? model.resume : model.begin}
+            onClick={drawn && model.canResume(drawn) ? model.resume : model.begin}
           >
             {open ? 'Continue' : startLabel}
           </Button>

@@ -6,14 +6,21 @@ import type { CheckBank } from '#content/compiled.ts';
 import type { Item, ItemHead } from '#content/item.ts';
 import type { CheckHistory } from '#progress/attempt-day.ts';
 import type { EventBody } from '#progress/event.ts';
-import { headOf, nextItem, resultOf, variantAfter, withAnswer, type CheckAnswer } from '#assessment/check-attempt.ts';
+import {
+  headOf,
+  nextItem,
+  openAttempt,
+  resultOf,
+  variantAfter,
+  withAnswer,
+  type CheckAnswer,
+} from '#assessment/check-attempt.ts';
 import type { CheckRow } from '#progress/rows.ts';
 import type { PendingEvent } from '#services/journal/pending-event.ts';
 import type { DrillOf } from '#assessment/drill-head.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { AnswerDraft } from '#features/item/draft.ts';
 import { responseOf } from '#features/item/kinds.ts';
-import { isOpenAttempt } from '#assessment/open-attempt.ts';
 import { answeredItem, askedItem, type OpenCheckItem } from './check-item.ts';
 
 export interface CheckState {
@@ -115,7 +122,7 @@ export function openFragment(state: CheckState, fragment: string): CheckState {
     };
   }
   const attempt = attempts
-    ?.filter((each) => each.result !== null || isOpenAttempt(each, attempts))
+    ?.filter((each) => each.result !== null || each === openAttempt(attempts))
     .find(({ answers }) => answers.some(({ item }) => item === fragment));
   const answer = attempt?.answers.find(({ item }) => item === fragment);
   const item = itemWithId(state, fragment);
@@ -195,11 +202,12 @@ function finish(state: CheckState, attempt: CheckRow, nowMs: number): readonly [
 }
 
 export function withAttempt(state: CheckState, attempt: CheckRow): CheckState {
-  const others = (state.attempts ?? []).filter((each) => each.attempt !== attempt.attempt);
+  const attempts = state.attempts ?? [];
+  const index = attempts.findIndex((each) => each.attempt === attempt.attempt);
   return {
     ...state,
     attempt,
-    attempts: [attempt, ...others],
+    attempts: index < 0 ? [attempt, ...attempts] : attempts.toSpliced(index, 1, attempt),
     page: 'result',
     pageBefore: 'result',
     isContinuedElsewhere: false,

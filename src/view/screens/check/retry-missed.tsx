@@ -9,9 +9,7 @@ import { ReturningQuestion } from '#features/item/returning-question.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
 import { Milestone } from '#ui/layout/milestone.tsx';
-import { useDay } from '#features/day/use-day.ts';
-import { wayOn, WayOnFoot } from '#features/day/way-on.tsx';
-import type { CheckModel } from './check-model.ts';
+import { ResultWays, type ResultProps } from './result-ways.tsx';
 
 interface Round {
   readonly number: number;
@@ -24,14 +22,15 @@ interface Round {
 }
 
 /** Asks the missed questions of an attempt again, and then those that are still wrong. The score stays as it is. */
-export function RetryMissed({ model, attempt }: { readonly model: CheckModel; readonly attempt: CheckRow }) {
+export function RetryMissed(props: ResultProps) {
+  const { model, attempt } = props;
   const missed = useMemo(() => model.missedItems(attempt), []);
   const [{ number, items, at, done, work }, change] = useRound(attempt, missed);
   const item = missed.find(({ id }) => id === items[at]);
   if (!item) {
     const left = items.filter((_, index) => !done[index]);
     const again = () => change({ number: number + 1, items: left, at: 0, done: [] });
-    return <RoundOver done={done} left={left.length} attempt={attempt} onAgain={again} onCheck={model.begin} />;
+    return <RoundOver done={done} left={left.length} onAgain={again} {...props} />;
   }
   const answer = (isRight: boolean) => {
     model.answerAgain(item, isRight);
@@ -72,15 +71,14 @@ function useRound(attempt: CheckRow, missed: readonly Item[]): readonly [Round, 
   return [state.value, set];
 }
 
-interface RoundOverProps {
+interface RoundOverProps extends ResultProps {
   readonly done: readonly boolean[];
   readonly left: number;
-  readonly attempt: CheckRow;
   readonly onAgain: () => void;
-  readonly onCheck: () => void;
 }
 
-function RoundOver({ done, left, attempt, onAgain, onCheck }: RoundOverProps) {
+function RoundOver({ done, left, onAgain, ...result }: RoundOverProps) {
+  const { attempt } = result;
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
@@ -112,29 +110,13 @@ function RoundOver({ done, left, attempt, onAgain, onCheck }: RoundOverProps) {
           <Button href={`#${attempt.attempt}`}>Back to the result</Button>
         </Foot>
       ) : (
-        <AllCorrected attempt={attempt} onCheck={onCheck} />
+        <>
+          <Button variant="quiet" href={`#${attempt.attempt}`}>
+            Back to the result
+          </Button>
+          <ResultWays {...result} isRetried />
+        </>
       )}
-    </>
-  );
-}
-
-function AllCorrected({ attempt, onCheck }: Pick<RoundOverProps, 'attempt' | 'onCheck'>) {
-  const day = useDay();
-  if (day === undefined) return null;
-  const way = wayOn(day);
-  const isCheckNext = way.path === `/check/${attempt.module}/`;
-  return (
-    <>
-      {isCheckNext || attempt.result?.passed ? (
-        <Button variant="quiet" href={`#${attempt.attempt}`}>
-          Back to the result
-        </Button>
-      ) : (
-        <Button variant="quiet" onClick={onCheck}>
-          New attempt
-        </Button>
-      )}
-      <WayOnFoot way={way} onClick={isCheckNext ? onCheck : undefined} />
     </>
   );
 }

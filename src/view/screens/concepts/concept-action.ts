@@ -1,6 +1,5 @@
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { knownSections } from '#progress/known-sections.ts';
 import { filterCards, noFilter, queryOfFilter } from '#services/cards/card-filter.ts';
 import type { CardList } from '#services/cards/card-list.ts';
 import { filteredQueue } from '#services/cards/filtered-queue.ts';
@@ -24,7 +23,7 @@ export function conceptAction(
   if (due > 0) return { kind: 'review', label: `Review ${counted(due, 'card')}`, path: `/review/${query}` };
 
   const { studyRows, cards, rows } = list.queue;
-  const known = knownSections(modules, studyRows.sections, studyRows.checks);
+  const { known } = studyRows;
   const unread = modules.flatMap(({ id: module, sections }) =>
     sections.filter(({ id }) => !known.has(id)).map((section) => ({ ...section, module })),
   );

@@ -6,10 +6,8 @@ import type { ConceptMemory } from '#scheduling/concept-memory.ts';
 import type { Services } from '#services/services.ts';
 import { loadExtraOffers, type ExtraOffers } from '#features/modules/extra-offers.ts';
 import { sectionMarks, type SectionMarks } from '#features/modules/section-marks.ts';
-import { keepLoading } from '#features/page/screen-model.ts';
-import { dayOf } from '#features/day/read-day.ts';
-import type { DayPlan } from '#progress/day-plan.ts';
-import { isDeeperStep } from '#progress/next-step.ts';
+import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
+import { dayOf } from '#services/study/read-day.ts';
 import { readStudyRows } from '#services/study/study-rows.ts';
 
 interface LearnState {
@@ -37,34 +35,24 @@ export function createLearnModel({ progress, content, clock }: Services, { modul
 
   let durable: ReadonlySet<string> = new Set();
 
-  /** A load that began earlier but ends later has older data, so it shows nothing. */
-  let loads = 0;
-
-  const load = async () => {
-    const turn = ++loads;
-    const rows = await readStudyRows(progress);
-    if (turn !== loads) return;
+  const load = latestLoad(async (isLatest) => {
+    const rows = await readStudyRows({ progress, content });
+    if (!isLatest()) return;
     if (!rows.ok) {
       state.value = { ...state.value, isLoaded: true };
       return;
     }
-    const { played } = rows.value;
-    const { plan, sections, checks, isCoursePassed } = dayOf({
-      modules,
-      rows: rows.value,
-      deck: null,
-      index: null,
-      now: clock.now(),
-    });
-    const marks = sectionMarks(modules, sections, checks, played);
+    const standing = rows.value;
+    const { step } = dayOf({ modules, rows: standing, deck: null, index: null, now: clock.now() }).plan;
+    const marks = sectionMarks(modules, standing);
     const show = () => {
       state.value = {
         isLoaded: true,
-        states: new Map(modules.map((each) => [each.id, moduleState(each, sections, checks, durable, played)])),
+        states: new Map(modules.map((each) => [each.id, moduleState(each, standing, durable)])),
         marks,
         extras,
-        isCoursePassed,
-        open: modules.find(({ id }) => id === moduleAhead(plan)?.id),
+        isCoursePassed: standing.isCoursePassed,
+        open: step?.kind === 'section' && step.section.isClosing ? undefined : step?.module,
       };
     };
     // The durable concepts and the extra steps are known only after the whole deck has been loaded. Until then, the
@@ -72,17 +60,14 @@ export function createLearnModel({ progress, content, clock }: Services, { modul
     show();
     const [memories, offers] = await Promise.all([
       readMemories({ progress, content, clock }),
-      loadExtraOffers(content, marks, sections, played),
+      loadExtraOffers(content, standing),
     ]);
-    if (memories === null || turn !== loads) return;
+    if (memories === null || !isLatest()) return;
     extras = offers;
     const isDurable = ([, { stage }]: readonly [string, ConceptMemory]) => stage === 'durable';
     durable = new Set([...memories.concepts].filter(isDurable).map(([concept]) => concept));
     show();
-  };
+  });
 
   return { state, watch: () => keepLoading(progress, load) };
 }
-
-const moduleAhead = ({ onward, failed }: DayPlan): ModuleSummary | undefined =>
-  onward.kind === 'course' && !isDeeperStep(onward.step) ? onward.step.module : failed?.module;

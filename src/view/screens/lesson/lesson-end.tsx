@@ -2,11 +2,9 @@ import { counted } from '#base/counted.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
-import type { Day } from '#features/day/read-day.ts';
-import { pathOfStep } from '#features/day/step-words.ts';
+import type { Day } from '#services/study/read-day.ts';
 import { useDay } from '#features/day/use-day.ts';
-import { wayOn, type WayOn as Way } from '#features/day/way-on.tsx';
-import { moduleState } from '#progress/module-state.ts';
+import { StopButton, wayAfterSection, type WayOn } from '#features/day/way-on.tsx';
 import { EndOffers, puzzleOf, type EndProps } from './end-offers.tsx';
 import { HandedOver } from './handed-over.tsx';
 import css from './lesson-end.module.css';
@@ -34,56 +32,54 @@ export function LessonEnd(props: EndProps) {
         )}
       </Summary>
       <Foot isOneRow>
-        <WayOn {...props} />
+        <LessonWays {...props} />
       </Foot>
     </>
   );
 }
 
-/** Leads on as the day's plan says, once that knows that the section is done. */
-function WayOn(props: EndProps) {
+/** Leads on once the log says that the section is done. */
+function LessonWays(props: EndProps) {
   const { content, section, model } = props;
   const puzzle = puzzleOf(props);
-  const { isRead, error } = model.state.value;
+  const { isRead, readBefore, error } = model.state.value;
   const loaded = useDay();
-  const day = loaded?.sections.some((row) => row.section === section.id && row.isRead) ? loaded : undefined;
-  const way = day ? wayOfDay(day, puzzle !== undefined) : (error !== null || loaded === null) && wayWithoutLog(props);
+  const day = loaded?.rows.sections.some((row) => row.section === section.id && row.isRead) ? loaded : undefined;
+  const wasRead = readBefore.includes(section.id);
+  const unsaved = error !== null || loaded === null ? wayWithoutLog(props) : undefined;
+  const way = day ? wayAfterSection(day, section.id, wasRead) : unsaved;
   return (
     <div class={css.ways}>
       <div class={css.main}>
-        {puzzle && <Button href={href(`/puzzles/${puzzle.id}/?from=lesson`)}>Play the puzzle</Button>}
+        {puzzle && (
+          <Button href={href(`/puzzles/${puzzle.id}/?from=lesson${wasRead ? '&again' : ''}`)}>Play the puzzle</Button>
+        )}
         <Button variant="go" href={way ? href(way.path) : undefined} isOff={!way}>
-          {way ? way.label : 'Go on'}
+          {way ? labelOf(way, puzzle !== undefined) : 'Go on'}
         </Button>
       </div>
-      <Button variant="quiet" href={href('/')}>
-        Stop here
-      </Button>
+      <StopButton day={day} way={way} />
       {/* This is only true once the log has been written. */}
       {isRead && day && <span class="quiet">{doneWords({ content, section }, day)}</span>}
     </div>
   );
 }
 
-function wayOfDay(day: Day, isBesidePuzzle: boolean): Way {
-  const { onward } = day.plan;
-  const way = wayOn(day);
-  if (onward.kind !== 'course' || onward.step.kind !== 'section') return way;
-  return { ...way, label: isBesidePuzzle ? 'Next section' : `Next: ${way.label}` };
+function labelOf({ label, step }: WayOn, isBesidePuzzle: boolean): string {
+  if (step?.kind !== 'section') return label;
+  return isBesidePuzzle ? 'Next section' : `Next: ${label}`;
 }
 
 /** The learner can read on although nothing is saved. */
-function wayWithoutLog({ content: { summary }, section }: LessonData): Way {
-  const read = { section: section.id, module: summary.id, screen: 0, isRead: true, lastAt: 0 };
-  const { next } = moduleState(summary, [read], [], new Set());
-  const isLater = next?.kind === 'section' && next.number !== 1;
-  return isLater
-    ? { label: `Next: ${next.section.title}`, path: pathOfStep(next) }
+function wayWithoutLog({ content: { summary }, section }: LessonData): WayOn {
+  const next = summary.sections.find((_, index, all) => all[index - 1]?.id === section.id);
+  return next
+    ? { label: `Next: ${next.title}`, path: `/learn/${summary.id}/${next.id}/` }
     : { label: 'Back to the module', path: `/learn/${summary.id}/` };
 }
 
 /** A section that was skipped, or that a pass covers, is done but not read. */
-function doneWords({ content: { summary }, section }: LessonData, { known, sections }: Day): string {
+function doneWords({ content: { summary }, section }: LessonData, { rows: { known, sections } }: Day): string {
   const isDeeper = summary.deeper.some(({ id }) => id === section.id);
   const among = isDeeper ? summary.deeper : summary.sections;
   const done = among.filter(({ id }) => known.has(id));

@@ -2,7 +2,6 @@
 import { computed } from '@preact/signals';
 import { itemsOnMainSteps } from '#assessment/main-items.ts';
 import { sectionOfItem } from '#assessment/mixed-draw.ts';
-import { ok } from '#base/result.ts';
 import type { Item } from '#content/item.ts';
 import type { OwnWords } from '#content/own-words.ts';
 import type { Lesson } from '#content/lesson.ts';
@@ -18,6 +17,7 @@ import { firstHalvesEnded } from '#features/modules/first-halves.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { stateOf } from '#features/page/screen-model.ts';
 import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
+import { readStanding } from '#services/study/read-standing.ts';
 import {
   answerInOwnWords,
   answerStep,
@@ -94,12 +94,6 @@ export function createLessonModel(services: Services, content: ReadContent, sect
   };
   const apply = (change: LessonChange) => void write(change);
 
-  const readRows = async () => {
-    const [sections, prompts] = await Promise.all([progress.rows('section'), progress.rows('prompt')]);
-    if (!sections.ok) return sections;
-    return prompts.ok ? ok({ sections: sections.value, prompts: prompts.value }) : prompts;
-  };
-
   const withPlace = ({ sections, prompts }: LessonRows): LessonRows => ({
     sections: withMovedPlace(section, content.sections, sections),
     prompts,
@@ -119,7 +113,7 @@ export function createLessonModel(services: Services, content: ReadContent, sect
 
   /** If another tab or device has gone on with the section, this one goes there too, so that it overwrites nothing. */
   const catchUp = async () => {
-    const rows = await readRows();
+    const rows = await readStanding(services);
     if (!rows.ok || writing > 0) return;
     const { savedAt, records, isRead, isLoaded } = state.value;
     const logged = withLog(unloaded, withPlace(rows.value));
@@ -136,7 +130,7 @@ export function createLessonModel(services: Services, content: ReadContent, sect
     owed: computed(() => owedBlock(state.value)),
     load: (fragment: string) =>
       queue.add(async () => {
-        const rows = await readRows();
+        const rows = await readStanding(services);
         const half = rows.ok && fragment === '' && halfToGoOnIn(section, content.sections, rows.value.sections);
         if (half) navigation.replace(pathOf(half));
         open(state.value, fragment, rows.ok ? rows.value : null);

@@ -20,7 +20,8 @@ import { OnPaper } from '#features/print/on-paper.tsx';
 import { citedOrder } from '#features/reading/cited-order.ts';
 import { References } from '#features/reading/references.tsx';
 import { WORD_GAP } from '#ui/text/word-gap.ts';
-import { pathOfStep } from '#features/day/step-words.ts';
+import { pathOfStep } from '#progress/next-step.ts';
+import { noStanding } from '#progress/standing.ts';
 import { AboutModule } from './about-module.tsx';
 import { createModuleModel } from './module-model.ts';
 import styles from './module-screen.module.css';
@@ -69,7 +70,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
   const { content, sources, drawings } = data;
   const { summary: module } = content;
   const { marks, extras, state } = useWatched((services) => createModuleModel(services, module)).state.value;
-  const { next } = state ?? moduleState(module, [], [], new Set());
+  const { next } = state ?? moduleState(module, noStanding);
   const isReadable = module.status === 'complete';
   return (
     <References sources={sources} meanings={content.meanings}>
@@ -142,7 +143,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
 
 function nextWords(next: ModuleState['next'], marks: SectionMarks): string {
   if (!next) return 'See what is next';
-  if (next.kind === 'check') return next.isBegun ? 'Finish your check' : 'Take the check';
+  if (next.kind === 'check') return next.open ? 'Finish your check' : 'Take the check';
   return `${marks.get(next.section.id) === 'open' ? 'Continue' : 'Start'}: ${next.section.title}`;
 }
 

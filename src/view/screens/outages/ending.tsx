@@ -10,6 +10,8 @@ import { useFocus } from '#ui/layout/focus.ts';
 import { Sheet } from '#ui/layout/sheet.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';
 import { ShareDialog } from '#features/page/share-dialog.tsx';
+import { useDay } from '#features/day/use-day.ts';
+import { WayOnButton, wayThroughDay } from '#features/day/way-on.tsx';
 import styles from './outage-screen.module.css';
 import type { OutageModel } from './use-outage.ts';
 
@@ -22,14 +24,13 @@ interface EndingProps {
 export function Ending({ model: { outage, focusKey }, sources }: EndingProps) {
   const heading = useFocus<HTMLHeadingElement>(focusKey);
   const [isSharing, setSharing] = useState(false);
+  const day = useDay();
   return (
     <>
       <h2 ref={heading} class={styles.prompt}>
         Would your team have seen it coming?
       </h2>
-      <Button variant="go" onClick={() => setSharing(true)}>
-        Send this to a colleague
-      </Button>
+      <Button onClick={() => setSharing(true)}>Send this to a colleague</Button>
       <ShareDialog
         heading="Put a colleague on call"
         path={outagePath(outage)}
@@ -51,6 +52,7 @@ export function Ending({ model: { outage, focusKey }, sources }: EndingProps) {
           <SourceList sources={sources} />
         </Disclosure>
       </Sheet>
+      {day !== undefined && <WayOnButton way={wayThroughDay(day)} />}
     </>
   );
 }

@@ -1,7 +1,6 @@
 import { counted } from '#base/counted.ts';
 import type { FamilySummary, ModuleSummary } from '#content/compiled.ts';
 import { moduleState } from '#progress/module-state.ts';
-import type { CheckRow } from '#progress/rows.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { href } from '#services/device/navigation-service.ts';
 import type { Services } from '#services/services.ts';
@@ -13,8 +12,8 @@ import { FoldRow, Rows } from '#features/page/fold-row.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
 import { keepLoading, stateOf, useWatched } from '#features/page/screen-model.ts';
 import type { Screen } from '#features/page/screen.ts';
-import { isOpenAttempt } from '#assessment/open-attempt.ts';
-import { withPossibleStarts } from '#progress/possible-times.ts';
+import { readStanding } from '#services/study/read-standing.ts';
+import { noStanding, type Standing } from '#progress/standing.ts';
 import styles from './checks-screen.module.css';
 
 interface ChecksData {
@@ -32,17 +31,17 @@ export const checksScreen: Screen<ChecksData> = {
   View: ChecksView,
 };
 
-function createChecksModel({ progress, clock }: Services) {
-  const { state, set } = stateOf<{ readonly checks: readonly CheckRow[] }>({ checks: [] });
+function createChecksModel(services: Services) {
+  const { state, set } = stateOf<{ readonly standing: Standing }>({ standing: noStanding });
   const load = async () => {
-    const rows = await progress.rows('check');
-    if (rows.ok) set({ checks: withPossibleStarts(rows.value, clock.now().at) });
+    const standing = await readStanding(services);
+    if (standing.ok) set({ standing: standing.value });
   };
-  return { state, watch: () => keepLoading(progress, load, ['check']) };
+  return { state, watch: () => keepLoading(services.progress, load, ['check']) };
 }
 
 function ChecksView({ data: { modules, drills } }: { readonly data: ChecksData }) {
-  const { checks } = useWatched(createChecksModel).state.value;
+  const { standing } = useWatched(createChecksModel).state.value;
   const five = Array.from({ length: 5 }, (_, index) => ({ isLit: true, hue: modules[index % modules.length]?.hue }));
   return (
     <div class={`page ${styles.page}`} data-columns>
@@ -56,7 +55,7 @@ function ChecksView({ data: { modules, drills } }: { readonly data: ChecksData }
       <div class={styles.modules}>
         {modules.map((module) => (
           <div key={module.id} class="stack" data-hue={module.hue}>
-            <CheckTile module={module} checks={checks} />
+            <CheckTile module={module} standing={standing} />
             <Drills drills={drills.filter((family) => family.module === module.id)} module={module.id} />
           </div>
         ))}
@@ -65,11 +64,9 @@ function ChecksView({ data: { modules, drills } }: { readonly data: ChecksData }
   );
 }
 
-function CheckTile({ module, checks }: { readonly module: ModuleSummary; readonly checks: readonly CheckRow[] }) {
-  const state = moduleState(module, [], checks, new Set());
-  const open = checks.find(
-    (check) => check.module === module.id && check.startedAt > 0 && isOpenAttempt(check, checks),
-  );
+function CheckTile({ module, standing }: { readonly module: ModuleSummary; readonly standing: Standing }) {
+  const state = moduleState(module, standing);
+  const open = standing.open.get(module.id);
   return (
     <Tile
       href={href(`/check/${module.id}/`)}

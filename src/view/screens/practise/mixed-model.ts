@@ -2,8 +2,7 @@ import { headOf } from '#assessment/check-attempt.ts';
 import { drawMixed, sectionOfItem } from '#assessment/mixed-draw.ts';
 import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
 import type { Item } from '#content/item.ts';
-import { knownSections } from '#progress/known-sections.ts';
-import { isTaught, playedSteps } from '#progress/played-steps.ts';
+import { isTaught } from '#progress/played-steps.ts';
 import { drillAfterMiss, drillHead, parseDrillId, type DrillOf } from '#assessment/drill-head.ts';
 import { loadDrills } from '#services/content/load-drills.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
@@ -15,6 +14,7 @@ import { stateOf } from '#features/page/screen-model.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { wholeQuestion } from '#content/question-words.ts';
 import { withoutTwinsOf } from '#assessment/twins.ts';
+import { readStanding } from '#services/study/read-standing.ts';
 
 export interface MixedQuestion {
   readonly item: Item;
@@ -139,18 +139,11 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
 
     load: async () => {
       await queue.leftoversWritten;
-      const [rows, checks, prompts, practice] = await Promise.all([
-        progress.rows('section'),
-        progress.rows('check'),
-        progress.rows('prompt'),
-        progress.row('practice', 'all'),
-      ]);
-      if (!checks.ok) return set({ error: checks.error });
-      if (!rows.ok) return set({ error: rows.error });
-      if (!prompts.ok) return set({ error: prompts.error });
+      const [standing, practice] = await Promise.all([readStanding(services), progress.row('practice', 'all')]);
+      if (!standing.ok) return set({ error: standing.error });
       if (!practice.ok) return set({ error: practice.error });
       missedIds.push(...(practice.value?.missed ?? []).map(({ item }) => item));
-      banks = await banksAbout(knownSections(modules, rows.value, checks.value), playedSteps(prompts.value));
+      banks = await banksAbout(standing.value.known, standing.value.played);
       if (banks.some(({ drills }) => drills.length > 0)) drillOf = await loadDrills();
       resumeOrBegin();
     },

@@ -86,7 +86,7 @@ function PractiseView({ data }: { readonly data: PractiseData }) {
           </li>
         ))}
       </ul>
-      {!import.meta.env.WITHOUT_LAB && <Further {...data} prompts={state.prompts} />}
+      {!import.meta.env.WITHOUT_LAB && <Further {...data} standing={state.standing} />}
     </div>
   );
 }
@@ -96,7 +96,7 @@ const tally = (done: number, all: number, past: string, present: string): string
   done > 0 ? `${done} of ${all} ${past}` : `${all} to ${present}`;
 
 function conceptsWay({ track: { keyConcepts, modules } }: PractiseData, { queue }: PractiseState): Way {
-  const begun = queue ? begunConcepts(queue, modules) : new Set();
+  const begun = queue ? begunConcepts(queue) : new Set();
   const rows = modules.map(({ id, hue }) => ({
     hue,
     areBegun: keyConcepts.filter(({ module }) => module === id).map((concept) => begun.has(concept.id)),
@@ -123,11 +123,11 @@ function cardsWay({ queue }: PractiseState): Way {
   };
 }
 
-function checksWay({ track }: PractiseData, { checks }: PractiseState): Way {
+function checksWay({ track }: PractiseData, { standing }: PractiseState): Way {
   const lines = track.modules
     .filter(({ items }) => items > 0)
     .map((module) => {
-      const { best, isPassed } = moduleState(module, [], checks, new Set());
+      const { best, isPassed } = moduleState(module, standing);
       return { hue: module.hue, isPassed, share: best ? best.right / best.of : 0 };
     });
   const passed = lines.filter(({ isPassed }) => isPassed).length;
@@ -162,8 +162,8 @@ const questionsWay = ({ track: { questions } }: PractiseData, { reviews }: Pract
   about: 'Find out what can go wrong.',
 });
 
-function Further({ incidents, hasModels, prompts }: PractiseData & Pick<PractiseState, 'prompts'>) {
-  const finished = outagesOf(incidents, prompts).filter(({ isDone }) => isDone).length;
+function Further({ incidents, hasModels, standing }: PractiseData & Pick<PractiseState, 'standing'>) {
+  const finished = outagesOf(incidents, standing.prompts).filter(({ isDone }) => isDone).length;
   return (
     <section class={`stack ${styles.further}`}>
       <h2>Go further</h2>

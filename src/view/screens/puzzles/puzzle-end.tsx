@@ -12,6 +12,7 @@ import { lastState, replayAll } from '#simulator/replay.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
 import { givenMoves, helpIn } from '#puzzles/attempt.ts';
+import { StopButton } from '#features/day/way-on.tsx';
 import { endingMarks } from './ending-marks.ts';
 import { GoalParts } from './goal.tsx';
 import { GuessVerdict } from './guess.tsx';
@@ -21,10 +22,10 @@ import { roundsAfter } from './round-to-open.ts';
 import type { StageProps } from './stage-props.ts';
 import { useScenery } from './use-scenery.ts';
 import { Verdict } from './verdict.tsx';
-import type { WayOn } from './way-on.ts';
+import type { PuzzleWay } from './way-on.ts';
 
 interface PuzzleEndProps extends RoundDetailsProps {
-  readonly way: WayOn;
+  readonly way: PuzzleWay;
 }
 
 /** The round is solved. The board stays, with what went wrong marked on it and the lesson below it. */
@@ -82,12 +83,15 @@ function WaysOn({ model, roundInPlay: { round }, puzzle: { rounds, repair }, way
   const open = (wanted: ProvenRound | undefined) => () => (wanted ? void model.openRound(wanted) : model.openRepair());
   if (!next && (!repair || repair.isOptional))
     return (
-      <div class="buttons even">
-        {repair && <Button onClick={model.openRepair}>Optional: you repair it</Button>}
-        <Button variant="go" href={way.href}>
-          {way.label}
-        </Button>
-      </div>
+      <>
+        <div class="buttons even">
+          {repair && <Button onClick={model.openRepair}>Optional: you repair it</Button>}
+          <Button variant="go" href={way.href}>
+            {way.label}
+          </Button>
+        </div>
+        {way.day && <StopButton day={way.day} />}
+      </>
     );
   const canSkip = next?.isOptional && (required ?? repair);
   return (

@@ -2,7 +2,7 @@ import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import { REPAIR_ROUND } from '#content/repair.ts';
 import type { PuzzleTry } from '#progress/event.ts';
 import { isRoundSolved } from '#progress/puzzle-progress.ts';
-import type { PuzzleRow, SectionRow } from '#progress/rows.ts';
+import type { PuzzleRow } from '#progress/rows.ts';
 import { isClean } from '#puzzles/judge.ts';
 import { loadGame } from '#puzzles/load-game.ts';
 import { withRefusals } from '#puzzles/refusals.ts';
@@ -22,6 +22,8 @@ import {
   type CurrentAttempt,
   type RoundInPlay,
 } from '#puzzles/attempt.ts';
+import { readStanding } from '#services/study/read-standing.ts';
+import { noStanding, type Standing } from '#progress/standing.ts';
 import { mainRounds, roundsAfterLesson, roundToOpen } from './round-to-open.ts';
 
 /** `stale`: the puzzle has changed since the link was made. `broken`: the link does not belong to this puzzle. */
@@ -30,8 +32,8 @@ export type LinkError = 'stale' | 'broken';
 interface PuzzleState {
   /** `null` until the log has been read. */
   readonly rows: readonly PuzzleRow[] | null;
-  /** What the player has read, which decides the first round and whether an ending leads into the course. */
-  readonly sections: readonly SectionRow[];
+  /** What the player has read, which decides the first round and the next puzzle. */
+  readonly standing: Standing;
   readonly round: ProvenRound;
   /** The prediction that the player has made before the first move, now or on an earlier visit. */
   readonly prediction: { readonly choice: string; readonly isRight: boolean } | null;
@@ -61,7 +63,7 @@ export function createPuzzleModel(services: Services, puzzle: ProvenPuzzle) {
   const first = puzzle.rounds[0] as ProvenRound;
   const { state, set } = stateOf<PuzzleState>({
     rows: null,
-    sections: [],
+    standing: noStanding,
     round: first,
     prediction: null,
     hasBegun: false,
@@ -87,12 +89,10 @@ export function createPuzzleModel(services: Services, puzzle: ProvenPuzzle) {
   };
 
   const readCourse = async (): Promise<void> => {
-    const sections = await progress.rows('section');
-    // Without these, the puzzle plays as it does for somebody who has read nothing.
-    if (sections.ok) set({ sections: sections.value });
+    const standing = await readStanding(services);
+    // Without it, the puzzle plays as it does for somebody who has read nothing.
+    if (standing.ok) set({ standing: standing.value });
   };
-  const readRowOf = (id: string): SectionRow | undefined =>
-    state.value.sections.find(({ section, isRead }) => isRead && section === id);
 
   const openGame = async (round: ProvenRound): Promise<RoundInPlay | null> => {
     const loaded = await loadGame(round.system);
@@ -196,7 +196,7 @@ export function createPuzzleModel(services: Services, puzzle: ProvenPuzzle) {
       await queue.leftoversWritten;
       await Promise.all([read(), readCourse()]);
       if (hash !== '' && (await openLink(hash))) return;
-      const lesson = readRowOf(puzzle.section);
+      const lesson = state.value.standing.sections.find(({ section, isRead }) => isRead && section === puzzle.section);
       const rounds = lesson && !lesson.isSkipped ? roundsAfterLesson(puzzle.rounds, rowOf()) : puzzle.rounds;
       const round = roundToOpen(rounds, rowOf()) ?? first;
       const isOnlyRepairLeft = mainRounds(rounds).every(isSolved) && !rowOf()?.rounds[round.id]?.open && !isRepaired();
@@ -218,7 +218,6 @@ export function createPuzzleModel(services: Services, puzzle: ProvenPuzzle) {
     /** Whether the player has solved the round, now or earlier. */
     isSolved,
     isRepaired,
-    hasRead: (section: string): boolean => readRowOf(section) !== undefined,
 
     openRound: (round: ProvenRound) => {
       savePosition();

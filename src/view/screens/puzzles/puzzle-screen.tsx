@@ -22,7 +22,7 @@ import styles from './puzzle-screen.module.css';
 import { RepairRound } from './repair-round.tsx';
 import { Story } from './story.tsx';
 import { Tutorial } from './tutorial.tsx';
-import { wayOn } from './way-on.ts';
+import { wayAfterPuzzle } from './way-on.ts';
 import page from '#features/page/board-page.module.css';
 import { moveFocus } from '#ui/layout/focus.ts';
 
@@ -114,8 +114,9 @@ function Stage({ data, model, sources }: StageProps) {
   };
   useNewStage(`${round.id} ${isPractised} ${attempt?.isSolved} ${isRepairing}`, Boolean(rows && attempt));
   const { repair } = data.puzzle;
+  const { navigation } = useServices();
   const day = useDay() ?? null;
-  const way = () => wayOn(model, day, data.puzzles);
+  const way = () => wayAfterPuzzle(model, day, data.puzzles, navigation.address().query);
   if (isRepairing && repair) return <RepairRound model={model} repair={repair} way={way()} />;
   if (gameError !== null) return <p>This puzzle cannot be set up here: {gameError}.</p>;
   // Until the log has been read, the goal is all that can be shown.

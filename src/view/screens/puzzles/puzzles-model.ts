@@ -1,27 +1,23 @@
 import { signal } from '@preact/signals';
-import type { ModuleSummary, PuzzleSummary } from '#content/compiled.ts';
-import { knownSections } from '#progress/known-sections.ts';
+import type { PuzzleSummary } from '#content/compiled.ts';
 import { puzzleProgress } from '#progress/puzzle-progress.ts';
 import type { PuzzleRow } from '#progress/rows.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
 import { keepLoading } from '#features/page/screen-model.ts';
+import { readStanding } from '#services/study/read-standing.ts';
 import { nextPuzzle } from './next-puzzle.ts';
 
 /** How each puzzle stands, kept in step with the log. */
-export function createPuzzlesModel({ progress }: Services, modules: readonly ModuleSummary[]) {
+export function createPuzzlesModel({ progress, content }: Services) {
   const rows = signal<readonly PuzzleRow[]>([]);
   const known = signal<ReadonlySet<string>>(new Set());
   const error = signal<StorageError | null>(null);
   const load = async () => {
-    const [read, sections, checks] = await Promise.all([
-      progress.rows('puzzle'),
-      progress.rows('section'),
-      progress.rows('check'),
-    ]);
+    const [read, standing] = await Promise.all([progress.rows('puzzle'), readStanding({ progress, content })]);
     error.value = read.ok ? null : read.error;
     if (read.ok) rows.value = read.value;
-    if (sections.ok && checks.ok) known.value = knownSections(modules, sections.value, checks.value);
+    if (standing.ok) known.value = standing.value.known;
   };
   return {
     rows,

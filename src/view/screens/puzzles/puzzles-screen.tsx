@@ -36,7 +36,7 @@ export const puzzlesScreen: Screen<PuzzlesData> = {
 };
 
 function PuzzlesView({ data: { puzzles, modules, names, drawings } }: { readonly data: PuzzlesData }) {
-  const model = useWatched((services) => createPuzzlesModel(services, modules));
+  const model = useWatched(createPuzzlesModel);
   const progressOf = (puzzle: PuzzleSummary) => puzzleProgress(puzzle, model.rows.value);
   // Once a puzzle is solved, the easy ones stand among the others, and the next one takes their place.
   const hasSolved = puzzles.some((puzzle) => progressOf(puzzle).isSolved);

@@ -5,7 +5,8 @@ import { Prose } from '#figures/prose.tsx';
 import { OptionList } from '#ui/answers/option-list.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
-import type { WayOn } from './way-on.ts';
+import { StopButton } from '#features/day/way-on.tsx';
+import type { PuzzleWay } from './way-on.ts';
 import type { PuzzleModel } from './puzzle-model.ts';
 import styles from './puzzle-screen.module.css';
 import { RepairResult } from './repair-result.tsx';
@@ -14,7 +15,7 @@ import { RepairSwitches } from './repair-switches.tsx';
 interface RepairRoundProps {
   readonly model: PuzzleModel;
   readonly repair: Repair;
-  readonly way: WayOn;
+  readonly way: PuzzleWay;
 }
 
 const marks: Readonly<Record<RepairVerdict, string>> = {
@@ -60,9 +61,12 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
               {way.label}
             </Button>
           )}
-          <Button variant={isSolved ? 'quiet' : 'go'} onClick={() => setAttacked(null)}>
-            {kit ? change : 'Try another repair'}
-          </Button>
+          <div class="buttons even">
+            <Button variant={isSolved ? 'quiet' : 'go'} onClick={() => setAttacked(null)}>
+              {kit ? change : 'Try another repair'}
+            </Button>
+            {isSolved && way.day && <StopButton day={way.day} />}
+          </div>
         </Foot>
       </>
     );

@@ -3,7 +3,6 @@ import { sectionOfItem } from '#assessment/mixed-draw.ts';
 import type { Item } from '#content/item.ts';
 import { majorOf } from '#content/revision.ts';
 import { chooseCardDrill } from '#drills/card-drills.ts';
-import { knownSections } from '#progress/known-sections.ts';
 import { isTaught } from '#progress/played-steps.ts';
 import type { MissedQuestion } from '#progress/rows.ts';
 import { loadDrills } from '#services/content/load-drills.ts';
@@ -17,12 +16,10 @@ import type { CardDrill } from './card-drill.ts';
  * drill returns. The code of the families and of the view is only loaded if a drill needs it.
  */
 export async function loadCardDrills(
-  { content, newSeed }: Pick<Services, 'content' | 'newSeed'>,
+  { newSeed }: Pick<Services, 'newSeed'>,
   { entries, cards, rows, deck, studyRows, missed }: TodaysQueue,
 ): Promise<readonly CardDrill[]> {
   if (missed.some(({ item }) => parseDrillId(item, deck.drills))) return [];
-  const { modules } = await content.track();
-  const read = knownSections(modules, studyRows.sections, studyRows.checks);
   const due = entries.slice(1).flatMap(({ card }) => {
     const row = rows.get(card);
     // A card that was revised or reworded may no longer ask what the learner knew, or what the drill asks.
@@ -31,7 +28,9 @@ export async function loadCardDrills(
   });
   const head = chooseCardDrill(
     due,
-    deck.drills.filter((family) => isTaught({ ...family, section: sectionOfItem(family) }, read, studyRows.played)),
+    deck.drills.filter((family) =>
+      isTaught({ ...family, section: sectionOfItem(family) }, studyRows.known, studyRows.played),
+    ),
     newSeed(),
   );
   if (head === undefined) return [];

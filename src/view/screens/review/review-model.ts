@@ -15,6 +15,7 @@ import { queueForGoingOn, todaysQueue, type TodaysQueue } from '#services/study/
 import { prepareCards } from '#features/cards/prepare-cards.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { stateOf } from '#features/page/screen-model.ts';
+import { withRetries } from '#services/study/retries.ts';
 import {
   beginReview,
   closeDrill,
@@ -71,7 +72,7 @@ export function createReviewModel(services: Services) {
       if (preview.ok && card.peek()?.id === openCard.id) set({ preview: preview.value });
       return preview;
     }
-    const read = await readStudyRows(progress);
+    const read = await readStudyRows(services);
     const { queue } = state.value;
     if (!read.ok || !queue) return read;
     const [studyRows, today] = [read.value, studyDayOf(clock.now())];
@@ -126,7 +127,7 @@ export function createReviewModel(services: Services) {
     writeQueue.add(async () => {
       const read = await readCards();
       if (!read.ok) return read;
-      const queue = read.value;
+      const queue = withRetries(read.value, mostCards);
       // Missed questions come first, so the review has to wait for them.
       const drills = queue.missed.length > 0 ? await drillsFrom('loadMissed', services, queue) : [];
       const own = await readOwn(services, queue, FIRST_TEXTS);

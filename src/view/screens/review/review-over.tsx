@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import type { ModuleSummary, PuzzleIndex } from '#content/compiled.ts';
+import type { ModuleSummary } from '#content/compiled.ts';
 import { isOwnCardId } from '#content/own-card-id.ts';
 import { hourWords, keepReminderHour } from '#features/reminder/reminder-hour.ts';
 import { saveReminder } from '#features/reminder/save-reminder.ts';
@@ -11,19 +11,18 @@ import { dismiss, isDismissed } from '#services/device/dismissals.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { memoriesIn } from '#services/study/concept-memories.ts';
-import { countCardsLeft, countDueCards } from '#services/study/due-count.ts';
+import { countDueCards } from '#services/study/due-count.ts';
 import { narrowedQueue } from '#services/study/narrowed-queue.ts';
-import { nextDueDay, nextReview, queueOn } from '#services/study/returns.ts';
+import { nextDueDay, queueOn } from '#services/study/returns.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
 import { Foot } from '#ui/layout/foot.tsx';
 import { Milestone } from '#ui/layout/milestone.tsx';
-import { moreDueWords } from '#features/words/more-due.ts';
-import { dayOf, hasCardsLeft, type Day } from '#features/day/read-day.ts';
-import { mainStep } from '#features/day/step-words.ts';
-import { wayOn, WayOnFoot } from '#features/day/way-on.tsx';
-import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import { comingWords, moreDueWords } from '#features/day/left-words.ts';
+import { dayOf, type Day } from '#services/study/read-day.ts';
+import { WayOnFoot, wayThroughDay } from '#features/day/way-on.tsx';
+import { cardsToRetry } from '#services/study/retries.ts';
 import { reviewBeads } from './review-beads.ts';
 import { biggestGain, gainWords, knownWords } from './review-gains.ts';
 import type { ReviewModel } from './review-model.ts';
@@ -40,7 +39,9 @@ export function ReviewOver({ model, modules, queue }: ReviewOverProps) {
   const { cards, today, entries, deck, settings, filter } = queue;
   const reviewed = filter ? narrowedQueue(queue, filter.ids) : queue;
   const { session, rowsAtStart } = model.state.value;
-  const day = useDayAfter(queue, modules);
+  const { clock } = useServices();
+  // The review has just read the rows, so its ending waits for nothing.
+  const day = useMemo(() => dayOf({ modules, rows: queue.studyRows, deck, index: null, now: clock.now() }), [queue]);
   const [isReminderOffered] = useState(() => !isDismissed('reminderDismissed'));
   // The card that had the focus has disappeared. If the page has just been opened, the focus stays on its heading.
   const heading = useFocus<HTMLHeadingElement>(session.past !== null);
@@ -49,12 +50,14 @@ export function ReviewOver({ model, modules, queue }: ReviewOverProps) {
   );
   const graded = firstGrades(session);
   const doneEarlier = scheduled.filter(({ lastDay }) => lastDay === today).map(({ card }) => card);
-  const dueCount = !filter && day.queue ? countCardsLeft(day.queue) : countDueCards(reviewed);
-  const canGoOn = filter ? dueCount > 0 : hasCardsLeft(day);
+  const task = filter ? undefined : day.plan.open.find((each) => each.kind === 'review');
+  const left = filter ? { due: countDueCards(reviewed), fresh: 0, toRetry: cardsToRetry(queue).length } : day.left;
+  const waiting = waitingWords(left, task?.cards ?? 0);
+  const canGoOn = waiting !== '';
   const state = stateWords(day, canGoOn, graded.size + doneEarlier.length > 0, filter !== undefined);
   const ahead = (): string => (filter ? nextOfFilterWords(reviewed) : nextReviewWords(queue));
   const others = filter ? otherDueWords(queueOn(queue, today), filter.ids) : '';
-  const outlook = (canGoOn ? waitingWords(dueCount) : ahead()) + others;
+  const outlook = (waiting || ahead()) + others;
   const gain = biggestGain(memoriesIn({ ...queue, rows: rowsAtStart }).concepts, memoriesIn(queue).concepts);
   const asked = graded.size > 0 ? entries.map(({ card }) => card).filter((card) => graded.has(card)) : doneEarlier;
   const nodes = reviewBeads(asked, (card) => graded.get(card) !== 'again', model.moduleOf, modules);
@@ -70,7 +73,7 @@ export function ReviewOver({ model, modules, queue }: ReviewOverProps) {
           {gain ? gainWords(gain, deck.concepts) : outlook}
         </Milestone>
         {gain && <p class="quiet">{outlook}</p>}
-        {canGoOn && (filter || !isReviewNext(day)) && <Button onClick={() => void model.goOn()}>Keep reviewing</Button>}
+        {canGoOn && !task && <Button onClick={() => void model.goOn()}>Keep reviewing</Button>}
         {graded.size > 0 && isReminderOffered && <ReminderOffer settings={settings} />}
         {graded.size === 0 && !canGoOn && scheduled.length > 0 && (
           <Button variant="quiet" href={href(`/cards/cram/${filter?.query ?? '?show=started'}`)}>
@@ -82,20 +85,6 @@ export function ReviewOver({ model, modules, queue }: ReviewOverProps) {
     </>
   );
 }
-
-/** The review has just read the rows, so its ending waits for nothing. The puzzles only decide which drill has its turn. */
-function useDayAfter({ studyRows: rows, deck }: TodaysQueue, modules: readonly ModuleSummary[]): Day {
-  const { content, clock } = useServices();
-  const [index, setIndex] = useState<PuzzleIndex | null>(null);
-  const day = useMemo(() => dayOf({ modules, rows, deck, index, now: clock.now() }), [rows, index]);
-  const isPractice = mainStep(day).kind === 'practice';
-  useEffect(() => {
-    if (isPractice) void content.puzzles().catch(nullIfUnavailable).then(setIndex);
-  }, [isPractice]);
-  return day;
-}
-
-const isReviewNext = (day: Day): boolean => ['review', 'welcome'].includes(mainStep(day).kind);
 
 /** A review of some cards leads back to where they were chosen, and the day's review to where Today would lead. */
 function ReviewFoot({
@@ -115,27 +104,31 @@ function ReviewFoot({
         </Button>
       </Foot>
     );
-  const way = wayOn(day, mainStep(day));
-  const mostCards = Number(way.path.split('#')[1]) || undefined;
-  return <WayOnFoot way={way} onClick={isReviewNext(day) ? () => void model.load(mostCards) : undefined} />;
+  const [task] = day.plan.open;
+  const reviewOn = task?.kind === 'review' ? () => void model.load(task.isPart ? task.cards : undefined) : undefined;
+  return <WayOnFoot day={day} way={wayThroughDay(day)} onClick={reviewOn} />;
 }
 
-function stateWords({ plan }: Day, canGoOn: boolean, hasReviewed: boolean, isFiltered: boolean): string {
+function stateWords({ isDone }: Day, canGoOn: boolean, hasReviewed: boolean, isFiltered: boolean): string {
+  if (isDone && !isFiltered) return 'Done for today';
   if (canGoOn) return 'Done for now';
   if (isFiltered) return hasReviewed ? 'Done with these cards' : 'None of these cards is due';
-  if (plan.best.kind === 'enough') return 'Done for today';
   return hasReviewed ? 'Today’s cards are done' : 'Nothing is due';
 }
 
-function waitingWords(dueCount: number): string {
-  return `${moreDueWords(dueCount)}. ${dueCount === 1 ? 'It' : 'They'} can wait for another day, or you can go on.`;
+/** Everything that is left, however the review has stopped. `asked` are the cards that the day still asks for. */
+function waitingWords({ due, fresh, toRetry }: Day['left'], asked: number): string {
+  const sentences = [
+    asked > 0 && `Today’s review has ${counted(asked, 'card')} left.`,
+    due > 0 && moreDueWords(due),
+    toRetry > 0 && `You have ${counted(toRetry, 'card')} to retry.`,
+    fresh > 0 && `${counted(fresh, 'new card is', 'new cards are')} ready if you have time.`,
+  ];
+  return sentences.filter(Boolean).join(' ');
 }
 
-function nextReviewWords(queue: TodaysQueue): string {
-  const next = nextReview(queue);
-  if (!next) return 'Read a section to add cards to your reviews.';
-  return `Your next review is ${describeDue(next.today, queue.today)}.`;
-}
+const nextReviewWords = (queue: TodaysQueue): string =>
+  comingWords(queue) || 'Read a section to add cards to your reviews.';
 
 function nextOfFilterWords(reviewed: TodaysQueue): string {
   const { filter, rows, settings, today } = reviewed;

@@ -104,7 +104,7 @@ export function beginReview(
   nowMs: number,
 ): ReviewState {
   const { entries, leftMs, rows } = loaded.queue;
-  const session = startSession(entries.slice(0, loaded.mostCards), leftMs);
+  const session = startSession(entries, leftMs);
   const counts = sessionCounts(session);
   return askCard({ ...state, ...loaded, rowsAtStart: rows, session, counts, undos: [], askedCards: new Set() }, nowMs);
 }

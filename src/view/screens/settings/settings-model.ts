@@ -1,5 +1,4 @@
 import { computed, signal } from '@preact/signals';
-import { isCoursePassed } from '#progress/passed-checks.ts';
 import { defaultSettings, type SettingName, type Settings } from '#progress/settings.ts';
 import type { StudyPlan } from '#progress/outlook.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
@@ -7,14 +6,14 @@ import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
 import { planOf } from '#services/study/study-plan.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';
-import { keepLoading } from '#features/page/screen-model.ts';
+import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 
 export type SettingsModel = ReturnType<typeof createSettingsModel>;
 
 /** The learner's settings, and the plan that follows from them. Both are updated whenever the log changes. */
 export function createSettingsModel(services: Services) {
-  const { progress, device, content } = services;
+  const { progress, device } = services;
   const saved = signal<Settings | null>(null);
   /** `null` if the course's cards or the log cannot be read. */
   const plan = signal<StudyPlan | null>(null);
@@ -27,25 +26,20 @@ export function createSettingsModel(services: Services) {
   const writeQueue = createWriteQueue(services, (found) => {
     error.value = found;
   });
-  let loads = 0;
 
-  const load = async () => {
-    const turn = ++loads;
-    const [row, queue, checks, track] = await Promise.all([
+  const load = latestLoad(async (isLatest) => {
+    const [row, queue] = await Promise.all([
       progress.row('settings', 'all'),
       todaysQueue(services, 'all').catch(nullIfUnavailable),
-      progress.rows('check'),
-      content.track().catch(nullIfUnavailable),
     ]);
-    // A load that began earlier but ends later has older data, so we ignore it.
-    if (turn !== loads) return;
+    if (!isLatest()) return;
     if (!row.ok) error.value = row.error;
     saved.value = { ...defaultSettings, ...(row.ok && row.value) };
-    hasFinished.value = checks.ok && isCoursePassed(checks.value, track?.modules ?? []);
+    hasFinished.value = queue?.ok === true && queue.value.studyRows.isCoursePassed;
     const next = queue?.ok ? planOf(queue.value) : null;
     // A new plan is played through again, which a change of the theme should not have to wait for.
     if (JSON.stringify(next) !== JSON.stringify(plan.peek())) plan.value = next;
-  };
+  });
 
   return {
     settings,

@@ -3,11 +3,11 @@ import { moduleProgress } from '#progress/module-progress.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import styles from './course-path.module.css';
-import type { Day } from '#features/day/read-day.ts';
+import type { Day } from '#services/study/read-day.ts';
 
 /** The whole course as one wire, beside the day on a wide screen. The module that the learner is in shows its sections. */
 export function CoursePath({ day }: { readonly day: Day }) {
-  const open = day.plan.course?.module.id;
+  const open = day.plan.step?.module.id;
   return (
     <nav class={styles.path} aria-label="Your path">
       {day.modules.map((module) => (
@@ -28,9 +28,18 @@ export function CoursePath({ day }: { readonly day: Day }) {
   );
 }
 
-function Sections({ module, day: { plan, known, passed } }: { readonly module: ModuleSummary; readonly day: Day }) {
-  const next = plan.course?.kind === 'section' ? plan.course.section.id : 'check';
-  const isDeeper = plan.course?.kind === 'section' && plan.course.number === null;
+function Sections({
+  module,
+  day: {
+    plan,
+    rows: { known, passed },
+  },
+}: {
+  readonly module: ModuleSummary;
+  readonly day: Day;
+}) {
+  const next = plan.step?.kind === 'section' ? plan.step.section.id : 'check';
+  const isDeeper = plan.step?.kind === 'section' && plan.step.number === null;
   const stops = (isDeeper ? module.deeper : module.sections).map(({ id, title }) => {
     return { id, title, path: `/learn/${module.id}/${id}/`, isDone: known.has(id) };
   });
@@ -49,7 +58,7 @@ function Sections({ module, day: { plan, known, passed } }: { readonly module: M
   );
 }
 
-function standing(module: ModuleSummary, { known, passed }: Day): string {
+function standing(module: ModuleSummary, { rows: { known, passed } }: Day): string {
   if (passed.has(module.id)) return 'passed';
   const { done } = moduleProgress(module, known);
   return done > 0 ? `${done} of ${module.sections.length} done` : `${module.minutes} min`;

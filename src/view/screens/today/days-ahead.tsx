@@ -5,7 +5,7 @@ import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { RememberedDay } from '#services/device/remembered-days.ts';
 import { ServicesContext, type Services } from '#services/services.ts';
 import { DayView } from './returning.tsx';
-import { readToday } from '#features/day/read-day.ts';
+import { readToday } from '#services/study/read-day.ts';
 import { Week } from './week.tsx';
 
 /** Today and the week after it. */

@@ -7,7 +7,7 @@ import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { Services } from '#services/services.ts';
 import { planOf } from '#services/study/study-plan.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';
-import { keepLoading, stateOf, useWatched } from '#features/page/screen-model.ts';
+import { keepLoading, latestLoad, stateOf, useWatched } from '#features/page/screen-model.ts';
 
 export interface DeadlineProps {
   readonly deadline: Deadline;
@@ -28,24 +28,26 @@ export function DeadlineVerdict(props: DeadlineProps) {
 
 function watchCardsLeft(services: Services) {
   const { state, set } = stateOf<{ readonly cards: CardsLeft | null }>({ cards: null });
-  let loads = 0;
-  const load = async () => {
-    const turn = ++loads;
+  const load = latestLoad(async (isLatest) => {
     const queue = await todaysQueue(services, 'all').catch(nullIfUnavailable);
-    if (turn !== loads || !queue?.ok) return;
+    if (!isLatest() || !queue?.ok) return;
     const { toLearn } = queue.value;
     set({ cards: { toLearn, missing: toLearn > 0 ? shortfall(fsrs, planOf(queue.value)) : 0 } });
-  };
+  });
   return { state, watch: () => keepLoading(services.progress, load) };
 }
 
 function verdictWords({ deadline, today }: DeadlineProps, { toLearn, missing }: CardsLeft): string {
   const time = deadline.day === today ? 'today' : `in ${deadline.day - today + 1} days`;
-  const reading = `${counted(deadline.unread, 'section')} to read ${time}`;
+  const steps = (['section', 'check'] as const).flatMap((kind) => {
+    const count = deadline.steps.filter((step) => step.kind === kind).length;
+    return count > 0 ? counted(count, kind) : [];
+  });
+  const left = `${steps.join(' and ')} to do ${time}`;
   if (missing > 0)
     return `You are not on course, because about ${counted(missing, 'card')} will not fit into your daily limit.`;
-  if (!deadline.isPaceEnough) return `You are not on course yet, with ${reading}.`;
-  if (deadline.unread > 0) return `At this pace you are on course, with ${reading}.`;
+  if (!deadline.isPaceEnough) return `You are not on course yet, with ${left}.`;
+  if (steps.length > 0) return `At this pace you are on course, with ${left}.`;
   if (toLearn > 0) return `You are on course, with ${counted(toLearn, 'card')} to start ${time}.`;
-  return 'You are ready, because nothing is left to read and every card is started.';
+  return 'You are ready, because no section or check is left and every card is started.';
 }

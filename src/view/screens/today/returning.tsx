@@ -14,11 +14,12 @@ import { Icon } from '#ui/styles/icon.tsx';
 import type { DeadlineProps } from './deadline-verdict.tsx';
 import { NeedsYou } from './needs-you.tsx';
 import styles from './returning.module.css';
-import { BestStep, CardsDone, OtherSteps } from './steps.tsx';
+import { DayList } from './day-list.tsx';
+import { Offers } from './offers.tsx';
 import { createTodayModel, type TodayState } from './today-model.ts';
 import { Week } from './week.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
-import type { Day } from '#features/day/read-day.ts';
+import type { Day } from '#services/study/read-day.ts';
 
 /**
  * Who has opened the page, as far as the log tells. It is `unreadable` if the log could not be read, in which case a
@@ -64,10 +65,9 @@ export function DayView({ day }: { readonly day: Day }) {
       <div class={`stack ${styles.steps}`}>
         <NeedsYou openChoices={day.openChoices} />
         {day.plan.deadline && <DeadlineLine deadline={day.plan.deadline} today={day.today} />}
-        <CardsDone day={day} />
-        <BestStep day={day} drawings={drawings} />
-        <OtherSteps day={day} drawings={drawings} />
-        {day.isCoursePassed && <Deferred load={loadAfterCourse} props={{ day }} />}
+        <DayList day={day} drawings={drawings} />
+        <Offers day={day} drawings={drawings} />
+        {day.rows.isCoursePassed && <Deferred load={loadAfterCourse} props={{ day }} />}
         {sync.isOn() && <Deferred load={loadSyncLine} props={{}} />}
       </div>
       {hasRoomForPath && <Deferred load={loadCoursePath} props={{ day }} />}
@@ -106,7 +106,7 @@ function takeOverLink(): void {
   const old = document.querySelector<HTMLAnchorElement>('[data-remembered] a:is(:focus, :active)');
   if (!old) return;
   const links = [...document.querySelectorAll<HTMLAnchorElement>('main a:not([data-remembered] a)')];
-  const link = links.find(({ href }) => href === old.href);
+  const link = links.find(({ href, className }) => href === old.href && className === old.className);
   if (!link) return;
   const release = ({ pointerType, target }: PointerEvent): void => {
     if (pointerType === 'mouse' && target instanceof Node && link.contains(target)) link.click();

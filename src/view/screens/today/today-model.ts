@@ -4,8 +4,8 @@ import { readFirstPaint } from '#services/device/first-paint.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
 import { beginCounting, endCounting } from '#services/study/counted-queue.ts';
-import { keepLoading } from '#features/page/screen-model.ts';
-import { loadDayContent, readToday, type Day } from '#features/day/read-day.ts';
+import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
+import { loadDayContent, readToday, type Day } from '#services/study/read-day.ts';
 
 export interface TodayState {
   /** The answer to the first question of the course, or `null`. */
@@ -19,20 +19,18 @@ export function createTodayModel(services: Services, { modules }: TrackIndex) {
   const state = signal<TodayState | null>(null);
   const error = signal<StorageError | null>(null);
 
-  /** If several changes follow each other closely, only the result of the last load is shown. */
-  let loads = 0;
+  let isClosed = false;
 
-  const load = async () => {
-    const own = ++loads;
+  const load = latestLoad(async (isLatest) => {
     const keepForReview = beginCounting(progress);
     const read = await readToday(services, modules);
-    if (own !== loads) return;
+    if (isClosed || !isLatest()) return;
     error.value = read.ok ? null : read.error;
     if (!read.ok) return;
     const day = read.value.dayAt(clock.now());
     if (day?.queue) keepForReview(day.queue);
     state.value = { answered: read.value.answered, day };
-  };
+  });
 
   return {
     state,
@@ -43,7 +41,7 @@ export function createTodayModel(services: Services, { modules }: TrackIndex) {
       // These files are parsed while the database opens. Somebody who is new does not need them yet.
       if (readFirstPaint().isReturning) void loadDayContent(content);
       return () => {
-        loads++;
+        isClosed = true;
         stop();
         endCounting(progress);
       };

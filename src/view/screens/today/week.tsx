@@ -1,19 +1,29 @@
 import { counted } from '#base/counted.ts';
-import { recentDays, studiedDays, WEEK_DAYS } from '#progress/recent-days.ts';
+import { recentDays, studiedDays } from '#progress/recent-days.ts';
 import type { DayRow } from '#progress/rows.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { Beads } from '#ui/drawing/beads.tsx';
 import styles from './returning.module.css';
-import type { Day } from '#features/day/read-day.ts';
+import type { Day } from '#services/study/read-day.ts';
+import { WEEK_DAYS } from '#progress/weekly-review.ts';
 
 /**
  * All days of study as a count, and the last seven days, lit where the learner studied. In the first week, the days that
  * are still to come fill the row.
  */
-export function Week({ day: { days, today, plan, modules } }: { readonly day: Day }) {
+export function Week({
+  day: {
+    rows: { days },
+    today,
+    plan,
+    modules,
+  },
+}: {
+  readonly day: Day;
+}) {
   const week = recentDays(days, today);
   return (
-    <span class={styles.week} data-hue={(plan.course?.module ?? modules.at(-1))?.hue}>
+    <span class={styles.week} data-hue={(plan.step?.module ?? modules.at(-1))?.hue}>
       <span>{daysWords(studiedDays(days, today), today)}</span>
       <Beads
         beads={Array.from({ length: WEEK_DAYS }, (_, index) => ({ isLit: week[index] ?? false }))}

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { Drawings, SectionSummary, TrackIndex } from '#content/compiled.ts';
 import type { Track } from '#content/track.ts';
 import { isAddedSince } from '#progress/familiarity.ts';
-import { finishingPass } from '#progress/passed-checks.ts';
+import { finishingPass } from '#progress/standing.ts';
 import type { CheckRow, SectionRow } from '#progress/rows.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -16,7 +16,7 @@ import { useWatched } from '#features/page/screen-model.ts';
 import type { Screen } from '#features/page/screen.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { useDay } from '#features/day/use-day.ts';
-import { wayOn, WayOnFoot } from '#features/day/way-on.tsx';
+import { WayOnFoot, wayThroughCourse } from '#features/day/way-on.tsx';
 import { CourseRecord, FINISHED } from './course-record.tsx';
 import { unreadSections } from './unread-sections.ts';
 import { createYouModel } from './you-model.ts';
@@ -46,10 +46,10 @@ export const courseRecordScreen: Screen<RecordData> = {
 export const courseEndScreen: Screen<RecordData> = { ...courseRecordScreen, title: () => 'The end of the course' };
 
 function CourseRecordView({ data }: { readonly data: RecordData }) {
-  const model = useWatched((services) => createYouModel(services, data.index));
+  const model = useWatched((services) => createYouModel(services));
   const [name, setName] = useState('');
   const state = model.state.value;
-  const pass = state?.isCoursePassed ? finishingPass(state.checks) : undefined;
+  const pass = state && finishingPass(state);
   const day = useDay();
   return (
     <div class="page" data-columns>
@@ -70,7 +70,7 @@ function CourseRecordView({ data }: { readonly data: RecordData }) {
           </section>
         </CourseRecord>
       )}
-      {pass && day && <WayOnFoot way={wayOn(day)} />}
+      {pass && day && <WayOnFoot day={day} way={wayThroughCourse(day)} />}
     </div>
   );
 }

@@ -6,7 +6,7 @@ import type { Track } from '#content/track.ts';
 import { Prose } from '#figures/prose.tsx';
 import { attemptDay } from '#progress/attempt-day.ts';
 import { moduleState } from '#progress/module-state.ts';
-import { finishingPass } from '#progress/passed-checks.ts';
+import { finishingPass, isListed } from '#progress/standing.ts';
 import { studiedDays } from '#progress/recent-days.ts';
 import type { CheckRow } from '#progress/rows.ts';
 import { href } from '#services/device/navigation-service.ts';
@@ -16,8 +16,6 @@ import { confidenceWords } from '#features/item/confidence-words.ts';
 import { CheckRing } from '#features/modules/check-ring.tsx';
 import { FoldRow, Rows } from '#features/page/fold-row.tsx';
 import { datedWords } from '#features/words/date-words.ts';
-import { isOpenAttempt } from '#assessment/open-attempt.ts';
-import { withPossibleStarts } from '#progress/possible-times.ts';
 import { ConceptMap } from './concept-map.tsx';
 import styles from './course-record.module.css';
 import { ModuleBars } from './module-bars.tsx';
@@ -39,11 +37,9 @@ interface CourseRecordProps {
 /** What the learner has done in the course, on a screen and on paper. Once every check is passed, it is also the course's ending. */
 export function CourseRecord({ index, track, state, name, children }: CourseRecordProps) {
   const { modules } = index;
-  const { sections, checks, today, isCoursePassed } = state;
-  const [title, words] = isCoursePassed
-    ? [FINISHED, readingWords(modules, sections)]
-    : courseWords(modules, sections, checks);
-  const pass = isCoursePassed ? finishingPass(checks) : undefined;
+  const { sections, today, isCoursePassed } = state;
+  const [title, words] = isCoursePassed ? [FINISHED, readingWords(modules, sections)] : courseWords(modules, state);
+  const pass = finishingPass(state);
   const now = useServices().clock.now();
   const date = pass ? attemptDay(pass, state, now.offset) : today;
   const days = studiedDays(state.days, date).map(({ day }) => day);
@@ -55,7 +51,7 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
             .filter(({ items }) => items > 0)
             .map((module) => (
               <span key={module.id} data-hue={module.hue}>
-                <CheckRing state={moduleState(module, [], checks, new Set())} />
+                <CheckRing state={moduleState(module, state)} />
               </span>
             ))}
         </div>
@@ -95,13 +91,8 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
 /** Every attempt, the latest first, and how often the learner was right at each confidence. */
 function Checks({ state, modules }: { readonly state: YouState; readonly modules: readonly ModuleSummary[] }) {
   const now = useServices().clock.now();
-  const attempts = state.checks
-    .filter(({ startedAt }) => startedAt > 0)
-    .sort((one, other) => other.startedAt - one.startedAt);
+  const attempts = state.checks.filter(isListed).reverse();
   const printed = attemptsOnPaper(attempts, modules);
-  const starts = withPossibleStarts(attempts, now.at);
-  const isOpen = ({ attempt }: CheckRow): boolean =>
-    starts.some((each) => each.attempt === attempt && isOpenAttempt(each, starts));
   const answered = state.calibration.filter(({ of }) => of > 0);
   return (
     <Rows>
@@ -113,7 +104,8 @@ function Checks({ state, modules }: { readonly state: YouState; readonly modules
                 <LinkRow href={href(`/check/${check.module}/${check.result ? `#${check.attempt}` : ''}`)}>
                   <span>{modules.find(({ id }) => id === check.module)?.title ?? check.module} </span>
                   <span class="quiet">
-                    {resultWords(check, isOpen(check))} · {datedWords(attemptDay(check, state, now.offset))}
+                    {resultWords(check, state.open.get(check.module) === check)} ·{' '}
+                    {datedWords(attemptDay(check, state, now.offset))}
                   </span>
                 </LinkRow>
               </div>

@@ -1,29 +1,28 @@
 import type { ModuleSummary } from '#content/compiled.ts';
 import { moduleState, type ModuleState } from '#progress/module-state.ts';
 import { href } from '#services/device/navigation-service.ts';
-import type { StudyRows } from '#services/study/study-rows.ts';
 import { Icon } from '#ui/styles/icon.tsx';
 import { checkWords } from '#features/modules/check-ring.tsx';
-import { pathOfStep } from '#features/day/step-words.ts';
+import { pathOfStep } from '#progress/next-step.ts';
+import type { Standing } from '#progress/standing.ts';
 import css from './module-bars.module.css';
 
-type Done = Pick<StudyRows, 'sections' | 'checks' | 'played'>;
 type Mark = 'read' | 'skipped' | 'covered' | 'new';
 
 /** Each module as a bar of its sections that ends in its check. It leads to what comes next in that module. */
-export function ModuleBars({ modules, rows }: { readonly modules: readonly ModuleSummary[]; readonly rows: Done }) {
+export function ModuleBars({ modules, rows }: { readonly modules: readonly ModuleSummary[]; readonly rows: Standing }) {
   return (
     <ul class={css.modules} aria-label="Modules">
       {modules.map((module) => (
         <li key={module.id} data-hue={module.hue}>
-          <ModuleBar state={moduleState(module, rows.sections, rows.checks, new Set(), rows.played)} rows={rows} />
+          <ModuleBar state={moduleState(module, rows)} rows={rows} />
         </li>
       ))}
     </ul>
   );
 }
 
-function ModuleBar({ state, rows }: { readonly state: ModuleState; readonly rows: Done }) {
+function ModuleBar({ state, rows }: { readonly state: ModuleState; readonly rows: Standing }) {
   const { module, done, minutesLeft, isPassed, best, next } = state;
   const marks = module.sections.map(({ id }): Mark => {
     const row = rows.sections.find(({ section }) => section === id);

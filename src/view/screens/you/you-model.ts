@@ -1,8 +1,6 @@
 import { signal } from '@preact/signals';
 import { calibration, type Calibration } from '#assessment/calibration.ts';
-import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
 import { isOwnCardId } from '#content/own-card-id.ts';
-import { isCoursePassed } from '#progress/passed-checks.ts';
 import type { ConceptMemory } from '#scheduling/concept-memory.ts';
 import type { GrownCard } from '#scheduling/memory-growth.ts';
 import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
@@ -14,14 +12,12 @@ import { memoriesIn } from '#services/study/concept-memories.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import { readStudyRows, type StudyRows } from '#services/study/study-rows.ts';
 import { queueOfDay, type TodaysQueue } from '#services/study/todays-queue.ts';
-import { keepLoading } from '#features/page/screen-model.ts';
-import { withPossibleVisits } from '#progress/possible-times.ts';
+import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
 import { loadLooks, type NamedLook } from './load-looks.ts';
 
 /** Where the learner stands. It arrives in one piece, so that nothing moves while the page loads. */
 export interface YouState extends StudyRows {
   readonly today: StudyDay;
-  readonly isCoursePassed: boolean;
   /** `null` if the course's cards are not on this device. */
   readonly queue: TodaysQueue | null;
   /** By the id of the key concept. */
@@ -38,55 +34,47 @@ export interface YouState extends StudyRows {
 const noAnswers = { guess: { right: 0, of: 0 }, think: { right: 0, of: 0 }, sure: { right: 0, of: 0 } };
 
 /** The progress of the learner, which is updated whenever the log changes. */
-export function createYouModel({ progress, content, clock }: Services, { modules }: TrackIndex, forecastDays = 0) {
+export function createYouModel({ progress, content, clock }: Services, forecastDays = 0) {
   const state = signal<YouState | null>(null);
   const error = signal<StorageError | null>(null);
-  /** A load that began earlier but ends later has older data, so it shows nothing. */
-  let loads = 0;
 
-  const load = async (): Promise<void> => {
-    const turn = ++loads;
+  const load = latestLoad(async (isLatest) => {
     const [deck, rows, answers] = await Promise.all([
       content.deck().catch(nullIfUnavailable),
-      readStudyRows(progress),
+      readStudyRows({ progress, content }),
       progress.row('calibration', 'all'),
     ]);
     const today = studyDayOf(clock.now());
     const queue = deck && rows.ok ? queueOfDay(deck, rows.value, today) : null;
     const forecast = queue ? await comingDays(progress, queue, forecastDays) : [];
     const looks = queue ? await loadLooks(content, queue) : [];
-    if (turn !== loads) return;
+    if (!isLatest()) return;
     if (!rows.ok) error.value = rows.error;
     else if (!answers.ok) error.value = answers.error;
     else {
       error.value = null;
       state.value = {
         ...rows.value,
-        sections: withPossibleVisits(rows.value.sections, clock.now().at),
-        ...memoryOf(modules, queue),
+        ...memoryOf(queue),
         today,
-        isCoursePassed: isCoursePassed(rows.value.checks, modules),
         queue,
         calibration: calibration(answers.value?.counts ?? noAnswers),
         forecast,
         looks,
       };
     }
-  };
+  });
 
   return { state, error, load, watch: () => keepLoading(progress, load) };
 }
 
-function memoryOf(
-  modules: readonly ModuleSummary[],
-  queue: TodaysQueue | null,
-): Pick<YouState, 'memories' | 'begun' | 'graded'> {
+function memoryOf(queue: TodaysQueue | null): Pick<YouState, 'memories' | 'begun' | 'graded'> {
   if (queue === null) return { memories: new Map(), begun: new Set(), graded: [] };
   const rows = [...queue.rows.values()];
   const { concepts, cards } = memoriesIn(queue);
   return {
     memories: concepts,
-    begun: begunConcepts(queue, modules),
+    begun: begunConcepts(queue),
     graded: [...cards, ...rows.filter(({ card, memory }) => memory && isOwnCardId(card))],
   };
 }

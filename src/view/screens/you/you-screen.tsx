@@ -14,6 +14,7 @@ import type { Screen } from '#features/page/screen.ts';
 import { Part, YouPage } from '#features/page/you-page.tsx';
 import { OnPaper } from '#features/print/on-paper.tsx';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { noStanding } from '#progress/standing.ts';
 import { ConceptMap } from './concept-map.tsx';
 import { GrowthLine } from './growth-line.tsx';
 import { ModuleBars } from './module-bars.tsx';
@@ -26,7 +27,6 @@ const loadOpenChoices = async () => (await import('#features/writing/open-choice
 const loadCourseRecord = async () => (await import('./course-record.tsx')).CourseRecord;
 
 const FORECAST_DAYS = 30;
-const nothingDone = { sections: [], checks: [], played: new Set<string>() };
 
 interface YouData {
   readonly index: TrackIndex;
@@ -45,7 +45,7 @@ export const youScreen: Screen<YouData> = {
 /** The learner's progress. The prerendered page has the empty modules and no personal data. */
 function YouView({ data }: { readonly data: YouData }) {
   const services = useServices();
-  const model = useWatched(() => createYouModel(services, data.index, FORECAST_DAYS));
+  const model = useWatched(() => createYouModel(services, FORECAST_DAYS));
   const state = model.state.value;
   const { notes } = useNotes();
   useEffect(() => {
@@ -63,8 +63,8 @@ function YouView({ data }: { readonly data: YouData }) {
           <Progress {...data} state={state} notes={notes?.length ?? 0} />
         ) : (
           <div class={`${styles.progress} ${styles.loading}`}>
-            <Lead words={courseWords(data.index.modules, [], [])} />
-            <ModuleBars modules={data.index.modules} rows={nothingDone} />
+            <Lead words={courseWords(data.index.modules, noStanding)} />
+            <ModuleBars modules={data.index.modules} rows={noStanding} />
           </div>
         )}
       </YouPage>
@@ -87,9 +87,7 @@ function Progress({ index, track, state, notes }: YouData & { readonly state: Yo
           <Rail value={ownCardsBegun(own) / own.ownCards.length} />
         </div>
       )}
-      {!own && (
-        <Lead words={isCoursePassed ? memoryHeadline(state, index) : courseWords(index.modules, sections, checks)} />
-      )}
+      {!own && <Lead words={isCoursePassed ? memoryHeadline(state, index) : courseWords(index.modules, state)} />}
       {!own && !isCoursePassed && <ModuleBars modules={index.modules} rows={state} />}
       {own ? (
         <div id="remembered" class={styles.memory} data-hue={index.modules[0]?.hue}>

@@ -4,11 +4,12 @@ import { counted } from '#base/counted.ts';
 import { listed } from '#base/listed.ts';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
 import { moduleState } from '#progress/module-state.ts';
-import type { CheckRow, SectionRow } from '#progress/rows.ts';
+import type { SectionRow } from '#progress/rows.ts';
 import { hasLength, stageOf } from '#scheduling/concept-memory.ts';
 import { memoryGrowth } from '#scheduling/memory-growth.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import { growthWords } from '#features/memory/memory-words.ts';
+import type { Standing } from '#progress/standing.ts';
 import type { YouState } from './you-model.ts';
 
 export type Headline = readonly [string, string];
@@ -16,12 +17,8 @@ export type Headline = readonly [string, string];
 const FADING = 'Much of what you have learned is fading.';
 const RETURNS = 'A few reviews will bring it back.';
 
-export function courseWords(
-  modules: readonly ModuleSummary[],
-  sections: readonly SectionRow[],
-  checks: readonly CheckRow[],
-): Headline {
-  const states = modules.map((module) => moduleState(module, sections, checks, new Set()));
+export function courseWords(modules: readonly ModuleSummary[], standing: Standing): Headline {
+  const states = modules.map((module) => moduleState(module, standing));
   const all = counted(modules.flatMap((module) => module.sections).length, 'section');
   const done = states.reduce((sum, state) => sum + state.done, 0);
   const minutes = states.reduce((sum, state) => sum + state.minutesLeft, 0);

@@ -45,10 +45,10 @@ test('a passed module stays passed and is not offered again when it gains a sect
     for (const item of fixture.items) item.id = `new-${item.id}`;
   });
   const { modules } = await content.track();
-  const { sections, checks } = (await queueOf(learner)).studyRows;
+  const { studyRows } = await queueOf(learner);
   expect(modules[0]?.sections).toHaveLength(2);
-  expect(moduleState(modules[0]!, sections, checks, new Set())).toMatchObject({ state: 'passed', best: { right: 9 } });
-  expect(nextStep(modules, sections, checks)).toEqual({ kind: 'done' });
+  expect(moduleState(modules[0]!, studyRows)).toMatchObject({ state: 'passed', best: { right: 9 } });
+  expect(nextStep(modules, studyRows)).toBeNull();
 });
 
 test('a card that moves to the unread half of a section stays in the reviews, with its schedule', async () => {

@@ -9,6 +9,11 @@ import { holdWrites } from '#tests/support/held-writes.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append } from '#tests/support/studying.ts';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import { createCheckModel } from '#screens/check/check-model.ts';
+import { ResultWays } from '#screens/check/result-ways.tsx';
+import { root } from '#tests/support/built-site.ts';
+import { createDailyLearner } from '#tests/support/daily-learner.ts';
+import { readCourse } from '#tools/screenshots/studied-weeks.ts';
 
 let services: FakeServices;
 beforeEach(() => {
@@ -196,7 +201,7 @@ test('a lost attempt can be left without a result, and the address of one of its
   await waitFor(async () => expect((await kinds()).slice(4)).toEqual(['checkStarted']));
   expect(await valueOf(services.progress.rows('card'))).toEqual(cards);
   await arriveAt(ofLastMiss);
-  expect(await screen.findByText('Check in progress: 0 of 10 answered.')).toBeTruthy();
+  await waitFor(() => expect(screen.getByRole('button', { name: 'Start' }).hasAttribute('aria-disabled')).toBe(false));
 });
 
 test('updates wait while an item is open', async () => {
@@ -272,8 +277,14 @@ test('a learner who has not passed can take another check, with new items', asyn
   expect(misses.map(({ textContent }) => textContent)).toEqual(
     Array.from({ length: 5 }, () => expect.stringMatching(/^Crossing · missed while sure\s\S/)),
   );
+  await screen.findByRole('link', { name: 'Done for today' });
   const foot = [...document.querySelectorAll('[data-foot] :is(a, button, p)')].map(({ textContent }) => textContent);
-  expect(foot).toEqual(['New attempt', 'Retry these 5', 'Retrying is practice, so your score stays.']);
+  expect(foot).toEqual([
+    'Retrying is practice, so your score stays.',
+    'New attempt',
+    'Retry these 5',
+    'Done for today',
+  ]);
   press('New attempt');
   await screen.findByRole('img', { name: 'Question 1 of 10, 0 answered' });
   await waitFor(async () => expect((await kinds()).filter((kind) => kind === 'checkStarted')).toHaveLength(2));
@@ -317,9 +328,31 @@ test('missed questions can be retried until they are right, and the score stays 
   answer(right);
   expect(screen.getByText('You have corrected every mistake.')).toBeTruthy();
   await waitFor(async () => expect((await valueOf(services.progress.rows('day')))[0]?.questions).toBe(3));
-  await screen.findByRole('link', { name: 'Back to the result' });
+  await screen.findByRole('link', { name: 'See where you stand' });
   follow('Back to the result');
   expect(screen.getByRole('heading', { name: 'Passed: 8 of 10' })).toBeTruthy();
+});
+
+test('a reading list outlasts the retry of the misses, but skips nothing once the module is passed', async () => {
+  const { content } = await readCourse(root);
+  const learner = await createDailyLearner(content);
+  await learner.check('5.1', 7);
+  services = { ...fakeServices(content), ...learner.services };
+  const model = createCheckModel(services, (await content.check('5.1'))!);
+  const unread = (await content.track()).modules[0]!.sections;
+  const showWays = async (isRetried: boolean) => {
+    cleanup();
+    await model.load('');
+    const attempt = model.state.value.attempts!.at(-1)!;
+    const View = () => <ResultWays {...{ model, attempt, unread, isRetried }} />;
+    await renderScreen({ load: async () => null, title: () => '', View }, {}, services);
+    return screen.queryByRole('link', { name: /^Read \d/ })?.outerHTML;
+  };
+  const reading = await showWays(false);
+  expect(await showWays(true)).toBe(reading);
+  screen.getByText(/^Reading skips the \d/);
+  await learner.check('5.1', 9);
+  expect(await showWays(false)).toBeUndefined();
 });
 
 test('earlier attempts are listed, with links to their results', async () => {

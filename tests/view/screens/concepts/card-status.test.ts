@@ -5,6 +5,7 @@ import { defaultSettings } from '#progress/settings.ts';
 import { queueOfDay } from '#services/study/todays-queue.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { statusCounts, withStatus, statusWords } from '#screens/concepts/card-status.ts';
+import { noStanding } from '#progress/standing.ts';
 
 const today = 20_000;
 const card: DeckCard = {
@@ -21,6 +22,9 @@ const card: DeckCard = {
 const row: CardRow = {
   card: 'ferry',
   major: 1,
+  knownDay: 0,
+  reviewDay: null,
+  isToRetry: false,
   memory: { stability: 10, difficulty: 5 },
   dueDay: today + 9,
   lastDay: today,
@@ -44,11 +48,7 @@ const none = { sections: [], concepts: [], puzzles: [], days: [], checks: [], pr
 
 function words(change: Partial<CardRow> | null, of = card, settings = defaultSettings): string {
   const changed = change ? { ...row, ...change } : undefined;
-  const queue = queueOfDay(
-    deck,
-    { ...none, prompts: [], played: new Set(), settings, cardRows: changed ? [changed] : [] },
-    today,
-  );
+  const queue = queueOfDay(deck, { ...none, ...noStanding, settings, cardRows: changed ? [changed] : [] }, today);
   return statusWords(withStatus(of, changed, today), queue);
 }
 

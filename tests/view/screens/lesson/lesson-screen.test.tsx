@@ -206,7 +206,7 @@ test('recall prompts hide their answers at first, and lead to the end of the sec
   press('Missed it');
   await screen.findByText('1 of 1 section read');
   await isFocused(/^Two harbours$/);
-  expect(screen.getByRole('link', { name: 'Take the check' }).getAttribute('href')).toBe('/check/9.1/');
+  expect(screen.getByRole('link', { name: 'Take check 9.1' }).getAttribute('href')).toBe('/check/9.1/');
   await waitFor(async () => expect((await kinds()).slice(-3)).toEqual(['cardGraded', 'cardGraded', 'sectionRead']));
 });
 

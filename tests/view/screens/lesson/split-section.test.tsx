@@ -10,6 +10,7 @@ import { inTwoHalves } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { readStanding } from '#services/study/read-standing.ts';
 import { atStep, finish, gradeCards, logOf, openAnew, press, store } from './reader.ts';
 
 const content = fixtureContent(inTwoHalves);
@@ -27,8 +28,7 @@ beforeEach(() => {
   services = fakeServices(content);
 });
 
-const sectionsRead = async () =>
-  moduleState(module.summary, await valueOf(services.progress.rows('section')), [], new Set()).done;
+const sectionsRead = async () => moduleState(module.summary, await valueOf(readStanding(services))).done;
 
 test('whoever has finished the whole section has finished both halves, even while reading them again', async () => {
   await store(services, { kind: 'sectionRead', ...whole });

@@ -62,7 +62,7 @@ test('the cards lead to one ending, with the whole idea, its offers and the way 
   );
   expect(textContent).not.toMatch(/\d of|\bright\b|recalled/);
   expect(pathOf(/^Play the puzzle/)).toBe('/puzzles/both-ways-at-once/?from=lesson');
-  await waitFor(() => expect(pathOf('Take the check')).toBe('/check/9.1/'));
+  await waitFor(() => expect(pathOf('Take check 9.1')).toBe('/check/9.1/'));
   expect(unfold('More on this section').textContent).toMatch(/Who waits in your harbour\?.*Read as one page/s);
   await press('Share');
   expect((await screen.findByRole('dialog')).textContent).toContain('/learn/9.1/two-harbours/summary/');

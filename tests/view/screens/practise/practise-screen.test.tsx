@@ -79,7 +79,12 @@ test('a check says whether it was tried and with which score, and stays passed',
     const attempt = { attempt: `with-${right}`, module: '9.1' };
     services.pass({ days: 1 });
     await services.progress.append([{ kind: 'checkStarted', ...attempt, items: ['a', 'b'] }], services.clock.now());
-    await screen.findByText('0 of 2 answered');
+    const answer = { item: 'a', objective: 'a', card: 'a', major: 1, isRight: true, score: 1, outcome: null };
+    await services.progress.append(
+      [{ kind: 'checkAnswered', ...attempt, ...answer, response: { kind: 'single', chosen: 'a' }, confidence: 'sure' }],
+      services.clock.now(),
+    );
+    await screen.findByText('1 of 2 answered');
     await services.progress.append(
       [{ kind: 'checkFinished', ...attempt, right, of: 10, passed: right > 7 }],
       services.clock.now(),

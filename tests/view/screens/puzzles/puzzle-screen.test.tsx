@@ -3,12 +3,11 @@ import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/pr
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { ModuleSummary, ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import type { Repair } from '#content/puzzle.ts';
-import { PATIENCE_DAYS } from '#progress/day-facts.ts';
 import { loadGame } from '#puzzles/load-game.ts';
 import { sharedText, shareRun } from '#puzzles/share-link.ts';
 import { createPuzzleModel } from '#screens/puzzles/puzzle-model.ts';
 import { puzzleScreen } from '#screens/puzzles/puzzle-screen.tsx';
-import { wayOn } from '#screens/puzzles/way-on.ts';
+import { wayAfterPuzzle } from '#screens/puzzles/way-on.ts';
 import { replayAll } from '#simulator/replay.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
@@ -843,7 +842,7 @@ describe('whoever has read the puzzle’s section', () => {
     expect(button('Next round')).toBeTruthy();
   });
 
-  test('is led past a check that they failed days ago, as on Today', async () => {
+  test('is led past a check that they have failed, as on Today', async () => {
     const content = contentWithPuzzle();
     const track = await content.track();
     const [one] = track.modules as [ModuleSummary];
@@ -851,10 +850,18 @@ describe('whoever has read the puzzle’s section', () => {
     services = fakeServices({ ...content, track: async () => ({ ...track, modules: [one, two] }) });
     await read();
     await append(services, { kind: 'checkFinished', attempt: 'one', module, right: 6, of: 10, passed: false });
-    services.pass({ days: PATIENCE_DAYS + 2 });
+    history.replaceState(null, '', '?from=lesson');
     await play();
     await solve();
     expect(await pathOf(/^Go on with the course/)).toBe('/learn/9.2/later/');
+  });
+
+  test('is told by a quiet button after the last round that the day is done', async () => {
+    openWith({ ...fixturePuzzle, rounds: [first] });
+    await read();
+    await play();
+    await solve();
+    expect([await pathOf(/^Done for today/), await pathOf(/^All puzzles/)]).toEqual(['/', '/puzzles/']);
   });
 
   test('does not begin with the round that the lesson has played, as others do', async () => {
@@ -868,7 +875,7 @@ describe('whoever has read the puzzle’s section', () => {
     expect(await opened()).toBe(second.id);
   });
 
-  test('and has nothing left of the course is only led to puzzles whose sections are read', async () => {
+  test('but has not come from its ending is only led to puzzles whose sections are read', async () => {
     await read();
     const model = createPuzzleModel(services, fixturePuzzle);
     await model.load('');
@@ -876,7 +883,7 @@ describe('whoever has read the puzzle’s section', () => {
       { ...fixturePuzzle, id: 'unread', section: 'later' },
       { ...fixturePuzzle, id: 'taught' },
     ];
-    expect(wayOn(model, null, [fixturePuzzle, unread, taught]).href).toBe('/puzzles/taught/');
-    expect(wayOn(model, null, [fixturePuzzle, unread]).href).toBe('/puzzles/');
+    expect(wayAfterPuzzle(model, null, [fixturePuzzle, unread, taught], '').href).toBe('/puzzles/taught/');
+    expect(wayAfterPuzzle(model, null, [fixturePuzzle, unread], '').href).toBe('/puzzles/');
   });
 });

@@ -4,8 +4,9 @@ import { provenPuzzles, puzzleIndex } from '#authoring/compile/puzzle-pages.ts';
 import { allSections } from '#authoring/course.ts';
 import { parsedCourse } from '#build/compiled-content.ts';
 import { nextPuzzle } from '#screens/puzzles/next-puzzle.ts';
-import { practiceOffers } from '#features/day/practice-offer.ts';
 import { root } from '#tests/support/built-site.ts';
+import { dayOffers } from '#progress/day-offers.ts';
+import { noStanding } from '#progress/standing.ts';
 
 const course = parsedCourse(root);
 const sections = allSections(course).map(({ value }) => value.id);
@@ -21,9 +22,15 @@ test('Next follows the sections of the course, and begins with the easy puzzles'
 });
 
 test('eight puzzles stay in the list, although Today does not offer them after their sections', () => {
-  const read = sections.map((section) => ({ section, isRead: true, lastAt: 0 }));
-  const offers = practiceOffers({ puzzles, drills: [], designs: [] }, read, [], { at: 0, offset: 0 });
-  const left = puzzles.filter(({ id }) => !offers.some(({ path }) => path === `/puzzles/${id}/`));
+  const plan = { tasks: [], open: [], step: null, isCourseAsked: true, deadline: null };
+  const request = {
+    modules: [],
+    standing: { ...noStanding, known: new Set(sections) },
+    plan,
+    newCards: 0,
+    outage: undefined,
+  };
+  const left = puzzles.filter((puzzle) => dayOffers({ ...request, unsolved: [puzzle] }).length === 0);
   expect(left.map(({ id }) => id).toSorted()).toEqual([
     'all-eight',
     'effect-before-cause',

@@ -20,6 +20,7 @@ beforeEach(() => {
 const begin = async (change: (fixture: Fixture) => void = withManyCards(5)) => {
   services = fakeServices(fixtureContent(change));
   await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  services.pass({ days: 1 });
 };
 const show = () => renderScreen(reviewScreen, {}, services);
 const press = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
@@ -171,7 +172,7 @@ test('the end of the review gets the focus, and says how many cards were known a
   const end = await screen.findByRole('heading', { name: 'You knew it' });
   const row = await valueOf(services.progress.row('card', 'watch-1'));
   expect(row?.dueDay).toBeTruthy();
-  expect(screen.getByText(/^Your next review is (tomorrow|in \d+ days)\.$/)).toBeTruthy();
+  expect(screen.getByText(/^(Tomorrow brings 1 card|Your next review is in \d+ days)\.$/)).toBeTruthy();
   await waitFor(() => expect(document.activeElement).not.toBe(document.body));
   expect(document.activeElement?.contains(end)).toBe(true);
 });
@@ -194,12 +195,17 @@ test('a learner who has not read any section is told that nothing is due', async
   expect(screen.queryByRole('link', { name: /Practise ahead/ })).toBeNull();
 });
 
-test('a learner who comes back after today’s review is told that it is done', async () => {
+test('a learner who comes back after today’s review gets the card that they missed, and is then told that it is done', async () => {
   await begin(withManyCards(1));
   await grade(services, 'watch-1', 'again');
   await show();
+  expect(await question()).toBe('watch-1');
+  await answer(/^Good/);
+  await screen.findByText('You knew it');
+  cleanup();
+  await show();
   expect(await screen.findByRole('heading', { name: 'Today’s cards are done' })).toBeTruthy();
-  expect(screen.getByText('Your next review is tomorrow.')).toBeTruthy();
+  expect(screen.getByText('Tomorrow brings 1 card.')).toBeTruthy();
 });
 
 test('after the review, the learner can cram the cards that are not due yet', async () => {
@@ -399,31 +405,32 @@ test('the end has one node for each card, lights those that were known at once, 
       .getAllByRole('link')
       .filter((link) => !link.closest('header'))
       .map((link) => link.textContent),
-  ).toEqual(['Stop here', 'Take the check Module 9.1']);
+  ).toEqual(['Stop here', 'Take check 9.1 5 min']);
 });
 
-test('new cards that take the place of postponed ones are offered before the cards are called done', async () => {
+test('new cards that take the place of those put away are offered before the cards are called done', async () => {
   await begin();
   await append(services, { kind: 'settingChanged', name: 'newCardsPerDay', value: 1 });
   await show();
   await card();
-  await option('Not today');
+  await option('Put away');
   await screen.findByRole('heading', { name: 'Done for now' });
-  press('Keep reviewing');
+  press(/^Review 1 card/);
   expect(await question()).toBe('watch-2');
 });
 
-test('after a break, the main button of the ending asks five more cards, as that of Today does', async ({
+test('after a break, the main button of the ending asks the rest of the five cards, as that of Today does', async ({
   onTestFinished,
 }) => {
   location.hash = '1';
   onTestFinished(() => void (location.hash = ''));
   await begin(withManyCards(8));
+  for (const id of ['watch-1', 'watch-2']) await grade(services, id);
   services.pass({ days: 20 });
   await show();
   await card();
   await answer(/^Good/);
-  fireEvent.click(await screen.findByRole('button', { name: 'Five more' }));
-  await screen.findByText('1 of 5');
+  fireEvent.click(await screen.findByRole('button', { name: /^Review 4 cards/ }));
+  await screen.findByText('1 of 4');
   expect((await card()).contains(document.activeElement)).toBe(true);
 });

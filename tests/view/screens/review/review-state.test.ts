@@ -43,7 +43,9 @@ test('a card is graded only after its answer has been shown long enough to be re
 });
 
 test('after the last card, the review goes on waiting for the next due day', () => {
-  expect(saved(setCardAside(begun({ mostCards: 1 }), 0)).isWriting).toBe(true);
+  expect(saved(setCardAside(begun({ queue: { ...queue, entries: queue.entries.slice(0, 1) } }), 0)).isWriting).toBe(
+    true,
+  );
 });
 
 test('undo brings back a card that was set aside, and then has nothing more to undo', () => {

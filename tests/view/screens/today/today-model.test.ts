@@ -13,15 +13,16 @@ test.each([365, -365])(
       { ...section, id: 'first' },
       { ...section, id: 'second' },
     ]);
-    const model = createTodayModel(services, {
+    const index = {
       ...track,
       modules: modules.slice(0, 1).map((module) => ({ ...module, sections: sections ?? [] })),
-    });
+    };
+    const model = createTodayModel({ ...services, content: { ...services.content, track: async () => index } }, index);
     const reach = async (section: string) => {
       const reached: EventBody = { kind: 'sectionReached', section, module: '9.1', screen: 1 };
       await valueOf(services.progress.append([reached], services.clock.now()));
       await model.load();
-      expect(model.state.value?.day?.plan.course).toMatchObject({ kind: 'section', section: { id: section } });
+      expect(model.state.value?.day?.plan.step).toMatchObject({ kind: 'section', section: { id: section } });
     };
     await reach('first');
     services.pass({ days: wrongDays });

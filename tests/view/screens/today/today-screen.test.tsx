@@ -1,7 +1,6 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { assert } from '#base/assert.ts';
 import type { EventBody } from '#progress/event.ts';
 import { outageFinished } from '#progress/outages.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
@@ -13,8 +12,8 @@ import { inSteps } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
-import { responseTo } from '#tests/support/responses.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { grade } from '#tests/support/studying.ts';
 
 let services: FakeServices;
 beforeEach(() => {
@@ -111,10 +110,9 @@ test('if the log cannot be read, a learner who answers the first question still 
 test('a learner who comes back sees the section that they left, and not the first question', async () => {
   await append(reached);
   await show();
-  expect(await screen.findByRole('heading', { name: 'Two harbours' })).toBeTruthy();
-  expect(screen.getByText(/9\.1 · Section 1 of 1/)).toBeTruthy();
+  expect(await screen.findByRole('link', { name: /^Two harbours/ })).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Continue' }).getAttribute('href')).toBe('/learn/9.1/two-harbours/');
-  expect(screen.getByRole('img', { name: 'Step 3 of 3' })).toBeTruthy();
+  expect(screen.getByText('Step 3 of 3')).toBeTruthy();
   await waitFor(() => expect(question()).toBeNull());
 });
 
@@ -122,53 +120,56 @@ test.each([
   [{ screen: 3, stepIndex: 1 }, 'Step 2 of 8'],
   [{ screen: 1, stepIndex: 5 }, 'Step 6 of 8'],
   [{ screen: 3, stepIndex: 11 }, 'The ending'],
-])('the beads count the steps, whatever numbers their screens have: %o', async (saved, place) => {
+])('the task counts the steps, whatever numbers their screens have: %o', async (saved, place) => {
   services = fakeServices(fixtureContent(inSteps));
   await append({ ...reached, ...saved });
   await show();
-  expect(await screen.findByRole('img', { name: place })).toBeTruthy();
+  expect(await screen.findByText(place)).toBeTruthy();
 });
 
-test('the next step depends on what the learner has read and passed', async () => {
+test('Today lists the day with its minutes, the button takes the first open task, and then the day is done', async () => {
+  const pathOf = async (name: string | RegExp) => (await screen.findByRole('link', { name })).getAttribute('href');
   await append(read);
+  services.pass({ days: 1 });
   await show();
-  expect(await screen.findByRole('heading', { name: 'Take the check' })).toBeTruthy();
-  expect(screen.getByRole('link', { name: 'Start' }).getAttribute('href')).toBe('/check/9.1/');
-  await append({ kind: 'checkStarted', attempt: 'open', module: '9.1', items: ['a', 'b', 'c'] });
-  expect(await screen.findByRole('heading', { name: 'Finish your check' })).toBeTruthy();
-  expect(screen.getByText('9.1 · 0 of 3 answered')).toBeTruthy();
-  expect(screen.getByRole('link', { name: 'Continue' }).getAttribute('href')).toBe('/check/9.1/#continue');
-  await append(...finished(true), { kind: 'settingChanged', name: 'newCardsPerDay', value: 0 });
-  expect(await screen.findByRole('heading', { name: 'You have finished the course' })).toBeTruthy();
-  expect(screen.getByRole('link', { name: 'See where you stand' }).getAttribute('href')).toBe('/you/finished/');
-  services.pass({ ms: 60_000 });
-  await append(...finished(true).map((event) => ({ ...event, attempt: 'two' })));
-  expect(await screen.findByRole('heading', { name: 'You passed with 9 of 10' })).toBeTruthy();
+  await screen.findByRole('heading', { name: 'About 6 minutes' });
+  expect(await pathOf('Today’s review 3 cards 1 min')).toBe('/review/');
+  expect(await pathOf('Take check 9.1 10 questions 5 min')).toBe('/check/9.1/');
+  expect(await pathOf('Review 3 cards')).toBe('/review/');
+  for (const { id } of (await services.content.deck()).cards)
+    await grade(services, id, id === 'ferry-needs-two' ? 'again' : 'good');
+  await screen.findByRole('link', { name: 'Today’s review 3 cards · 1 card to retry (done)' });
+  screen.getByRole('heading', { name: '5 minutes left' });
+  expect(await pathOf('Start the check')).toBe('/check/9.1/');
+  await append(...finished(true));
+  await screen.findByRole('heading', { name: 'Done for today' });
+  screen.getByText('Tomorrow brings 1 card.');
+  expect(await pathOf('See where you stand')).toBe('/you/finished/');
 });
 
 test('a learner who has kept a concept is not new any more, and can review its cards', async () => {
   await append({ kind: 'conceptKept', concept: 'crossing' });
   await show();
-  expect(await screen.findByRole('heading', { name: 'Two harbours' })).toBeTruthy();
-  expect(screen.getByRole('link', { name: 'Start' })).toBeTruthy();
-  expect(await screen.findByText('3 cards · 1 min')).toBeTruthy();
+  expect(await screen.findByRole('link', { name: /^Two harbours/ })).toBeTruthy();
+  expect(await screen.findByRole('link', { name: 'Review 3 cards' })).toBeTruthy();
 });
 
 test('the cards of the day are shown with their number and time, within the daily limit', async () => {
   services = fakeServices(fixtureContent(withManyCards(40)));
   await append(read, { kind: 'settingChanged', name: 'newCardsPerDay', value: 7 });
+  services.pass({ days: 1 });
   await show(services);
-  expect(await screen.findByText('7 cards · 3 min')).toBeTruthy();
+  expect(await screen.findByRole('link', { name: /7 cards 3 min/ })).toBeTruthy();
   expect(screen.getByRole('link', { name: /Today’s review/ }).getAttribute('href')).toBe('/review/');
   for (const id of ['watch-1', 'watch-2']) await append({ kind: 'cardSuspended', card: id });
   await append({ kind: 'settingChanged', name: 'newCardsPerDay', value: 1 });
-  expect(await screen.findByText('1 card · 1 min')).toBeTruthy();
+  expect(await screen.findByRole('link', { name: /1 card 1 min/ })).toBeTruthy();
 });
 
 test('if no card is due, Today does not mention cards', async () => {
   await append(reached);
   await show();
-  await screen.findByRole('heading', { name: 'Two harbours' });
+  await screen.findByRole('link', { name: /^Two harbours/ });
   expect(screen.queryByText('Today’s review')).toBeNull();
 });
 
@@ -177,7 +178,7 @@ test('a day that has only begun does not count as a missed one', async () => {
   services.pass({ days: 1 });
   await show();
   expect(await screen.findByText('1 day of study')).toBeTruthy();
-  expect(screen.queryByText(/cards are done/)).toBeNull();
+  expect(screen.queryByText(/done/i)).toBeNull();
 });
 
 test('the days since the first one show when the learner studied, and which day is today', async () => {
@@ -208,7 +209,7 @@ test('if the log cannot be read, Today says so, and the learner can try again', 
   expect(await screen.findByText(/Close the other Quorum tabs/, { selector: 'main *' })).toBeTruthy();
   services.breakStorage(null);
   fireEvent.click(await screen.findByRole('button', { name: 'Try again' }));
-  expect(await screen.findByRole('heading', { name: 'Two harbours' })).toBeTruthy();
+  expect(await screen.findByRole('link', { name: /^Two harbours/ })).toBeTruthy();
   expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull();
 });
 
@@ -217,7 +218,7 @@ test('the next step is also shown if the cards cannot be loaded', async () => {
   const { ContentUnavailable } = await import('#services/content/content-service.ts');
   const content = { ...services.content, deck: () => Promise.reject(new ContentUnavailable('cards.json')) };
   await show({ ...services, content });
-  expect(await screen.findByRole('heading', { name: 'Two harbours' })).toBeTruthy();
+  expect(await screen.findByRole('link', { name: /^Two harbours/ })).toBeTruthy();
 });
 
 test('a page stops listening to the log when the learner leaves it', async () => {
@@ -247,39 +248,21 @@ test('if the answer to the first question cannot be saved, it is saved later', a
   expect(await valueOf(services.progress.row('prompt', 'hook'))).toMatchObject({ choice: 'no' });
 });
 
-test('the day after a failed check shows the score, and leads to what was missed', async () => {
-  const item = (await services.content.check('9.1'))?.items[0];
-  assert(item !== undefined, 'the fixture has a check');
-  const { card, objective } = item;
-  const { grade, dueDay, memoryBefore, retention } = cardGraded(
-    await valueOf(previewGrades(services, card, 1)),
-    'again',
-    'review',
-    0,
-  );
-  await append(
-    read,
-    {
-      kind: 'checkAnswered',
-      attempt: 'one',
-      module: '9.1',
-      item: item.id,
-      objective,
-      card,
-      major: 1,
-      response: responseTo(item, false),
-      isRight: false,
-      score: 0,
-      confidence: 'sure',
-      outcome: { grade, dueDay, memoryBefore, retention },
-    },
-    ...finished(false),
-  );
+test('a day is never called done or empty while the cards cannot be loaded', async () => {
+  await append(read);
+  const { ContentUnavailable } = await import('#services/content/content-service.ts');
+  await show({
+    ...services,
+    content: { ...services.content, deck: () => Promise.reject(new ContentUnavailable('cards.json')) },
+  });
+  await screen.findByRole('heading', { name: 'The cards are not on this device yet' });
+});
+
+test('a check that is still to be passed shows its last score', async () => {
+  await append(read, ...finished(false));
   services.pass({ days: 1 });
   await show();
-  expect(await screen.findByRole('heading', { name: 'Another go at what you missed' })).toBeTruthy();
-  expect(screen.getByText('9.1 · Check · 3 of 10 yesterday')).toBeTruthy();
-  expect(screen.getByText(/^Today’s review starts with what you missed/)).toBeTruthy();
+  await screen.findByRole('link', { name: /^Try check 9.1 again Last time 3 of 10/ });
 });
 
 test('after a long pause, Today welcomes the learner and offers five cards, without counting the others', async () => {
@@ -289,34 +272,16 @@ test('after a long pause, Today welcomes the learner and offers five cards, with
   await show();
   expect((await screen.findByRole('link', { name: 'Just five cards' })).getAttribute('href')).toBe('/review/#5');
   expect(screen.getByRole('heading', { name: 'Welcome back' })).toBeTruthy();
-  expect(screen.queryByText(/\d+ cards/)).toBeNull();
+  expect(screen.getByText(/\d+ cards/).textContent).toBe('5 cards ');
 });
 
-test('a pass outranks the welcome after a pause', async () => {
+test('a long review has five cards beside it', async () => {
   services = fakeServices(fixtureContent(withManyCards(40)));
-  await append(read);
-  services.pass({ days: 20 });
-  await append(...finished(true));
-  await show();
-  expect(await screen.findByRole('heading', { name: 'You have finished the course' })).toBeTruthy();
-  expect(screen.queryByText(/After your break/)).toBeNull();
-  expect(screen.getByRole('link', { name: /Today’s review/ })).toBeTruthy();
-});
-
-test('Today has one button and at most two further offers, however much there is to do', async () => {
-  services = fakeServices(fixtureContent(withManyCards(40)));
-  const place = { module: '9.1', concept: 'crossing', section: 'two-harbours' };
-  const puzzles = [{ id: 'fog', number: 1, title: 'In the fog', ...place, rounds: [{ id: 'one', ask: 'Cross.' }] }];
-  await append(read, ...finished(false));
+  await append(read, { kind: 'settingChanged', name: 'newCardsPerDay', value: 40 });
   services.pass({ days: 1 });
-  await show({ ...services, content: { ...services.content, puzzles: async () => ({ puzzles }) } });
-  const others = await screen.findByRole('list', { name: 'Other steps' });
-  expect(
-    within(others)
-      .getAllByRole('link')
-      .map((link) => link.getAttribute('href')),
-  ).toEqual(['/review/', '/puzzles/fog/']);
-  expect(within(others.previousElementSibling as HTMLElement).getAllByRole('link')).toHaveLength(1);
+  await show();
+  await screen.findByRole('link', { name: 'Review 40 cards' });
+  expect(screen.getByRole('link', { name: 'Just five cards' }).getAttribute('href')).toBe('/review/#5');
 });
 
 test('the ring has a node for each card of the day, and lights those that are done', async () => {
@@ -324,16 +289,10 @@ test('the ring has a node for each card of the day, and lights those that are do
   await append(read);
   await append(cardGraded(await valueOf(previewGrades(services, 'watch-1', 1)), 'good', 'review', 3000));
   await show();
-  const ring = (await screen.findByRole('link', { name: /Today’s review/ })).querySelector('svg');
+  const ring = (await screen.findByRole('link', { name: /5 new cards/ })).querySelector('svg');
   expect(ring?.querySelectorAll('circle[cx]:not([data-step])')).toHaveLength(6);
   expect(ring?.querySelectorAll('circle[data-step]')).toHaveLength(1);
   expect(ring?.textContent).toBe('5');
-});
-
-test('after a check that was failed before the module was read, Today advises reading first', async () => {
-  await append(...finished(false));
-  await show();
-  expect(await screen.findByText(/Then read on before you try the check again/)).toBeTruthy();
 });
 
 const readyIn = (days: number): EventBody[] => [
@@ -346,9 +305,9 @@ test('with a deadline, Today names the date, says whether the learner is on cour
   await show();
   const line = await screen.findByRole('link', { name: /^Module 9.1 by Thursday 26 November/ });
   expect(line.getAttribute('href')).toBe('/you/settings/#deadline');
-  await within(line).findByText('You are not on course yet, with 1 section to read in 5 days.');
-  expect(screen.getByRole('link', { name: 'Start' }).getAttribute('href')).toBe('/learn/9.1/two-harbours/');
-  await append(read);
+  await within(line).findByText('You are not on course yet, with 1 section and 1 check to do in 5 days.');
+  expect(screen.getByRole('link', { name: 'Start the section' }).getAttribute('href')).toBe('/learn/9.1/two-harbours/');
+  await append(read, ...finished(true));
   await within(line).findByText('You are on course, with 3 cards to start in 5 days.');
 });
 
@@ -359,23 +318,22 @@ test('Today says when the cards of a deadline do not fit into the daily limit', 
   await screen.findByText(/^You are not on course, because about \d+ cards will not fit/);
 });
 
-test('after the course, the outage of the week is the main step, and when none is left Today offers drills', async () => {
+test('after the course, a day without cards asks for nothing, and only offers the outage of the week', async () => {
   const place = { module: '9.1', section: 'two-harbours' };
-  const drill = { id: 'ferries', title: 'Count the ferries', module: '9.1', teaches: 'two-harbours#fog' };
   const deck = {
     ...(await services.content.deck()),
     incidents: ['fog', 'ice'].map((id) => ({ id, title: id, summary: '', ...place })),
-    drills: [{ ...drill, objective: 'cross-in-fog', concept: 'crossing', cards: ['ferry-needs-two'] as const }],
   };
   await append(read, ...finished(true), { kind: 'settingChanged', name: 'newCardsPerDay', value: 0 });
   services.pass({ days: 3 });
   await show({ ...services, content: { ...services.content, deck: async () => deck } });
-  expect((await screen.findByRole('link', { name: 'Take the call' })).getAttribute('href')).toMatch(/^\/outages\//);
+  await screen.findByRole('heading', { name: 'Nothing is due' });
+  expect(
+    within(screen.getByRole('list', { name: 'If you have time' }))
+      .getByRole('link')
+      .getAttribute('href'),
+  ).toMatch(/^\/outages\//);
   await append(...outageFinished('fog', studyDayOf(services.clock.now())));
-  await screen.findByText(/^The next outage comes on Monday/);
-  await append(...outageFinished('ice', studyDayOf(services.clock.now())));
-  await screen.findByText('Nothing new is left to read');
-  expect(screen.getByRole('heading', { name: 'Fresh drills: Count the ferries' })).toBeTruthy();
-  expect(screen.getByRole('link', { name: 'Start' }).getAttribute('href')).toBe('/practise/drills/ferries/');
-  expect((await screen.findByRole('list', { name: 'Done so far' })).textContent).toBe('1 section2 outages');
+  await waitFor(() => expect(screen.queryByText('If you have time')).toBeNull());
+  expect((await screen.findByRole('list', { name: 'Done so far' })).textContent).toBe('1 section1 outage');
 });

@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { routes } from '#app/routes.ts';
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import type { EventBody } from '#progress/event.ts';
-import { nextStep } from '#progress/next-step.ts';
 import type { CheckRow, SectionRow } from '#progress/rows.ts';
 import { courseRecordScreen } from '#screens/you/course-record-screen.tsx';
 import { readingWords } from '#screens/you/you-words.ts';
@@ -13,6 +12,8 @@ import { deepen, issuesAfter, paths, type Fixture } from '#tests/authoring/fixtu
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { append, grade } from '#tests/support/studying.ts';
+import { dayOffers } from '#progress/day-offers.ts';
+import { standingFrom } from '#tests/support/standing.ts';
 
 const pass: EventBody = { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 9, of: 10, passed: true };
 const read = (section: string): EventBody => ({ kind: 'sectionRead', section, module: '9.1' });
@@ -166,8 +167,18 @@ test('Today offers the deeper sections by the same rule, and a later pass does n
     result: { right: 9, of: 10, passed: true, at },
   });
   const checks = [passOf('1', 300 * DAY_MS), passOf('2', 100 * DAY_MS), passOf('1', 90 * DAY_MS)];
-  expect(nextStep(modules, [], checks)).toMatchObject({ section: { id: 'added' } });
-  expect(nextStep(modules, ['added', 'steps'].map(rowOf), checks)).toMatchObject({ section: { id: 'text-a' } });
+  const plan = { tasks: [], open: [], step: null, isCourseAsked: true, deadline: null };
+  const offered = (...read: string[]) =>
+    dayOffers({
+      modules,
+      standing: standingFrom(modules, read.map(rowOf), checks),
+      plan,
+      newCards: 0,
+      unsolved: [],
+      outage: undefined,
+    });
+  expect(offered()).toMatchObject([{ step: { section: { id: 'added' } } }]);
+  expect(offered('added', 'steps')).toMatchObject([{ step: { section: { id: 'text-a' } } }]);
 });
 
 test('a section that was skipped does not count as read', () => {

@@ -7,7 +7,7 @@ import type { EventBody } from '#progress/event.ts';
 import { moduleState } from '#progress/module-state.ts';
 import { learnScreen } from '#screens/learn/learn-screen.tsx';
 import { CoursePath } from '#screens/today/course-path.tsx';
-import { readToday } from '#features/day/read-day.ts';
+import { readToday } from '#services/study/read-day.ts';
 import { createYouModel } from '#screens/you/you-model.ts';
 import { youScreen } from '#screens/you/you-screen.tsx';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
@@ -28,12 +28,12 @@ const passOf = (module: string): EventBody => ({
 
 /** Everything that the page shows as a figure, signed so that more is better. */
 async function figuresOf(services: FakeServices): Promise<readonly number[]> {
-  const model = createYouModel(services, track);
+  const model = createYouModel(services);
   await model.load();
-  const { sections, checks, memories, begun } = model.state.value!;
+  const { memories, begun } = model.state.value!;
   return [
     ...modules.flatMap((module) => {
-      const { done, minutesLeft, isPassed } = moduleState(module, sections, checks, new Set());
+      const { done, minutesLeft, isPassed } = moduleState(module, model.state.value!);
       return [done, -minutesLeft, Number(isPassed)];
     }),
     ...deck.concepts.flatMap(({ id }) => {
@@ -104,15 +104,5 @@ test('You, Today and Learn agree on what is done, what remains and what comes ne
 
   const day = (await valueOf(readToday(services, modules))).dayAt(services.clock.now())!;
   expect(render(<CoursePath day={day} />).container.textContent).toContain(`${done} done`);
-  expect(day.plan.course).toMatchObject({ section: { id: three!.section } });
-});
-
-test('Today suggests a design model only after the course', async () => {
-  const services = fakeServices(content);
-  const offered = async () =>
-    (await valueOf(readToday(services, modules))).dayAt(services.clock.now())?.offers.map(({ kind }) => kind);
-  await append(services, ...places.map((place): EventBody => ({ kind: 'sectionRead', ...place })));
-  expect(await offered()).not.toContain('design');
-  await append(services, ...modules.map(({ id }) => passOf(id)));
-  expect(await offered()).toContain('design');
+  expect(day.plan.step).toMatchObject({ section: { id: three!.section } });
 });

@@ -1,14 +1,16 @@
 import { nounFor } from '#base/counted.ts';
-import type { Drawings, ModuleSummary } from '#content/compiled.ts';
+import type { Drawings } from '#content/compiled.ts';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { Ring, type RingProps } from '#ui/drawing/ring.tsx';
-import type { Day } from './read-day.ts';
+import type { Day } from '#services/study/read-day.ts';
+import { CHECK_ITEMS } from '#assessment/check-size.ts';
+import type { CourseStep } from '#progress/next-step.ts';
 
 /** A ring that is computed from the day, or the name of one of the course's drawings. */
-export type StepSight = RingProps | string;
+export type Sight = RingProps | string;
 
 interface SightPictureProps {
-  readonly sight: StepSight;
+  readonly sight: Sight;
   /** `null` until they have been loaded, because the day does not wait for them. */
   readonly drawings: Drawings | null;
   readonly isSmall?: boolean;
@@ -21,7 +23,7 @@ export function SightPicture({ sight, drawings, isSmall }: SightPictureProps) {
 }
 
 /** One node for each card of the day, in the hue of its module. Those that are done are lit. */
-export function cardsRing({ queue, modules, today }: Day, most?: number): RingProps {
+export function cardsRing({ queue, modules, today, isDone }: Day, most: number): RingProps {
   const waiting = queue?.entries.slice(0, most).map(({ card }) => card) ?? [];
   const done = [...(queue?.rows.values() ?? [])].filter(({ card, lastDay }) => {
     return lastDay === today && !waiting.includes(card);
@@ -33,19 +35,16 @@ export function cardsRing({ queue, modules, today }: Day, most?: number): RingPr
   const unit = nounFor(waiting.length, 'card');
   return {
     nodes: [...done.map(({ card }) => node(card, true)), ...waiting.map((card) => node(card, false))],
-    centre: waiting.length > 0 ? { count: String(waiting.length), unit } : { seal: true },
+    centre: waiting.length > 0 || !isDone ? { count: String(waiting.length), unit } : { seal: true },
   };
 }
 
-/** One node for each question of a check. */
-export const questionsRing = (count: number, right?: number): RingProps => ({
-  nodes: Array.from({ length: count }, (_, index) => ({ isLit: index < (right ?? 0) })),
-  centre:
-    right === undefined ? { count: String(count), unit: 'questions' } : { count: String(right), unit: `of ${count}` },
-});
-
-/** The emblem of a passed module. */
-export const emblem = ({ id }: ModuleSummary, count: number, right: number): RingProps => ({
-  ...questionsRing(count, right),
-  centre: { seal: id },
-});
+/** A section has its drawing, and a check one node for each question. */
+export function stepSight(step: CourseStep): Sight {
+  if (step.kind === 'section') return `section:${step.section.id}`;
+  const [answered, count] = [step.open?.answers.length ?? 0, step.open?.items.length ?? CHECK_ITEMS];
+  return {
+    nodes: Array.from({ length: count }, (_, index) => ({ isLit: index < answered })),
+    centre: { count: String(count - answered), unit: step.open ? 'to go' : 'questions' },
+  };
+}

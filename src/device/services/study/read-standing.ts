@@ -1,0 +1,25 @@
+import { ok, type Result } from '#base/result.ts';
+import { standingOf, type Standing } from '#progress/standing.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import type { Services } from '../services.ts';
+import type { StorageError } from './progress-service.ts';
+
+/** The only way in which a screen learns about sections and checks, so that no two screens can disagree. */
+export async function readStanding({
+  progress,
+  content,
+}: Pick<Services, 'progress' | 'content'>): Promise<Result<Standing, StorageError>> {
+  const [track, sections, checks, prompts, order] = await Promise.all([
+    content.track().catch(nullIfUnavailable),
+    progress.rows('section'),
+    progress.rows('check'),
+    progress.rows('prompt'),
+    progress.row('courseOrder', 'all'),
+  ]);
+  if (!sections.ok) return sections;
+  if (!checks.ok) return checks;
+  if (!prompts.ok) return prompts;
+  if (!order.ok) return order;
+  const rows = { sections: sections.value, checks: checks.value, prompts: prompts.value, order: order.value };
+  return ok(standingOf(track?.modules ?? [], rows));
+}

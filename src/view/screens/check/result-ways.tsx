@@ -1,0 +1,105 @@
+import type { VNode } from 'preact';
+import { readingListAfter, type ReadingList } from '#assessment/reading-list.ts';
+import { counted } from '#base/counted.ts';
+import type { ModuleSummary } from '#content/compiled.ts';
+import type { CheckRow } from '#progress/rows.ts';
+import { href } from '#services/device/navigation-service.ts';
+import type { Day } from '#services/study/read-day.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Foot } from '#ui/layout/foot.tsx';
+import { useDay } from '#features/day/use-day.ts';
+import { StopButton, wayThroughCourse } from '#features/day/way-on.tsx';
+import type { CheckModel } from './check-model.ts';
+import styles from './check-screen.module.css';
+import { retryWords } from './result-words.ts';
+
+export interface ResultProps {
+  /** The sections of the module that the learner has not read. */
+  readonly unread: ModuleSummary['sections'];
+  readonly model: CheckModel;
+  readonly attempt: CheckRow;
+}
+
+interface ResultWay {
+  readonly label: string;
+  readonly href?: string;
+  readonly onClick?: () => void;
+  readonly hint?: string;
+}
+
+/** The two ways on from a result. They are the same after its misses have been retried, except for that retry. */
+export function ResultWays({
+  isRetried = false,
+  ...props
+}: ResultProps & { readonly isRetried?: boolean }): VNode | null {
+  const day = useDay();
+  const isPass = props.attempt.result?.passed;
+  if (isPass && day === undefined) return null;
+  const onward = isPass ? waysAfterPass(day ?? null, props.unread.length > 0) : [];
+  const [main, other] = [...onward, ...waysToImprove(props, isRetried)];
+  const hint = main?.hint ?? other?.hint;
+  return (
+    <Foot>
+      {hint && <p class={`quiet ${styles.hint}`}>{hint}</p>}
+      <div class={`buttons ${styles.after}`}>
+        {[other, main].map(
+          (way) =>
+            way && (
+              <Button key={way.label} variant={way === main ? 'go' : 'plain'} href={way.href} onClick={way.onClick}>
+                {way.label}
+              </Button>
+            ),
+        )}
+      </div>
+      <div class={styles.stop}>
+        <StopButton day={day} />
+      </div>
+    </Foot>
+  );
+}
+
+export function readingListOf({ attempt, unread, model }: ResultProps): ReadingList {
+  const { bank, attempts } = model.state.value;
+  return readingListAfter(
+    attempt,
+    bank,
+    unread,
+    attempts?.some(({ result }) => result?.passed),
+  );
+}
+
+/** Somebody who has passed without reading may want to do the same with the next module. */
+function waysAfterPass(day: Day | null, hasTestedOut: boolean): readonly ResultWay[] {
+  if (day?.rows.isCoursePassed) return [{ label: 'See where you stand', href: href('/you/finished/') }];
+  const { label, path, step } = wayThroughCourse(day);
+  if (step?.kind !== 'section') return [{ label, href: href(path) }];
+  const { id, items } = step.module;
+  const check = { label: `Take check ${id}`, href: href(`/check/${id}/`) };
+  return [{ label: `Go on to ${id}`, href: href(path) }, ...(hasTestedOut && items > 0 ? [check] : [])];
+}
+
+/** What the learner can do about this attempt, the best first. */
+function waysToImprove(props: ResultProps, isRetried: boolean): readonly ResultWay[] {
+  const { attempt, model } = props;
+  const { toRead, toSkip } = readingListOf(props);
+  const retries = isRetried ? 0 : model.missedItems(attempt).length;
+  const ways: ResultWay[] = [];
+  if (toRead[0] && (toSkip.length > 0 || (isRetried && !attempt.result?.passed))) {
+    const skips = `Reading skips the ${counted(toSkip.length, 'section')} that you got right.`;
+    ways.push({
+      label: `Read ${counted(toRead.length, 'section')}`,
+      href: href(`/learn/${attempt.module}/${toRead[0].id}/`),
+      ...(toSkip.length > 0 && {
+        onClick: () => model.markKnown(toSkip),
+        hint: retries > 0 ? `Retrying is only practice. ${skips}` : skips,
+      }),
+    });
+  }
+  if (retries > 0)
+    ways.push({
+      label: retryWords(retries),
+      href: `#${attempt.attempt}/retry`,
+      hint: 'Retrying is practice, so your score stays.',
+    });
+  return [...ways, { label: 'New attempt', onClick: model.begin }];
+}

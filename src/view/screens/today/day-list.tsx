@@ -1,0 +1,80 @@
+import type { VNode } from 'preact';
+import { counted } from '#base/counted.ts';
+import type { Drawings } from '#content/compiled.ts';
+import type { Task } from '#progress/day-plan.ts';
+import { href } from '#services/device/navigation-service.ts';
+import type { Day } from '#services/study/read-day.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Icon } from '#ui/styles/icon.tsx';
+import { taskWords } from '#features/day/step-words.ts';
+import { doneWords, headline, outlookWords, sideWays } from './day-words.ts';
+import styles from './returning.module.css';
+import { cardsRing, SightPicture, stepSight } from './sight-picture.tsx';
+
+export interface DayProps {
+  readonly day: Day;
+  readonly drawings: Drawings | null;
+}
+
+/** The whole day with its minutes, and the only main button of the page, which takes the first open task. */
+export function DayList({ day, drawings }: DayProps): VNode {
+  const { tasks, open } = day.plan;
+  const [first] = open;
+  const main = first && taskWords(first, day.rows);
+  const sight = first?.kind === 'course' ? stepSight(first.step) : cardsRing(day, first?.cards ?? 0);
+  const outlook = outlookWords(day);
+  // The button says all that there is to say about a review that stands alone.
+  const hasList = tasks.some(({ kind }) => kind !== 'review');
+  return (
+    <section class={styles.plan} data-hue={first?.kind === 'course' ? first.step.module.hue : undefined}>
+      <div class={styles.sight}>
+        <SightPicture sight={sight} drawings={drawings} />
+      </div>
+      <div class={styles.words}>
+        <h2>{headline(day)}</h2>
+        {outlook && <p class={styles.outlook}>{outlook}</p>}
+        {hasList && (
+          <ul class={styles.tasks} aria-label="Your day">
+            {tasks.map((task) => (
+              <TaskRow key={task.kind} task={task} day={day} />
+            ))}
+          </ul>
+        )}
+        {main && (
+          <Button variant="go" href={href(main.path)}>
+            {main.label}
+          </Button>
+        )}
+        {sideWays(day).map(({ label, path }) => (
+          <div key={label} class={styles.side}>
+            <Button variant="quiet" href={href(path)}>
+              {label}
+            </Button>
+          </div>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+function TaskRow({ task, day }: { readonly task: Task; readonly day: Day }): VNode {
+  const isOpen = 'minutes' in task;
+  const { title, note, path } = isOpen ? taskWords(task, day.rows) : doneWords(task, day);
+  const { toRetry } = day.left;
+  const hasRetries = toRetry > 0 && (task.kind === 'review' || task.kind === 'reviewDone');
+  return (
+    <li data-done={!isOpen}>
+      <a href={href(path)}>
+        <i>{!isOpen && <Icon name="check" />}</i>
+        <span>
+          <b>{title} </b>
+          <span class="quiet">{hasRetries ? `${note} · ${counted(toRetry, 'card')} to retry` : note} </span>
+        </span>
+        <span class="quiet unbroken">
+          {isOpen ? `${task.minutes} min` : <span class="hidden-text">(done)</span>}
+          <span aria-hidden> ›</span>
+        </span>
+      </a>
+    </li>
+  );
+}

@@ -1,0 +1,63 @@
+import type { VNode } from 'preact';
+import { counted } from '#base/counted.ts';
+import type { Offer } from '#progress/day-offers.ts';
+import { minutesForStep } from '#progress/day-plan.ts';
+import { minutesForCards } from '#scheduling/review-time.ts';
+import { href } from '#services/device/navigation-service.ts';
+import type { Day } from '#services/study/read-day.ts';
+import { Tile } from '#ui/drawing/tile.tsx';
+import { stepWords } from '#features/day/step-words.ts';
+import type { DayProps } from './day-list.tsx';
+import styles from './returning.module.css';
+import { cardsRing, SightPicture, stepSight, type Sight } from './sight-picture.tsx';
+
+export function Offers({ day, drawings }: DayProps): VNode | null {
+  if (day.offers.length === 0) return null;
+  return (
+    <section class={styles.offers}>
+      <h2>If you have time</h2>
+      <ul aria-label="If you have time">
+        {day.offers
+          .map((offer) => offerWords(offer, day))
+          .map(({ module, sight, kicker, title, path }) => (
+            <li key={path}>
+              <Tile
+                href={href(path)}
+                hue={day.modules.find(({ id }) => id === module)?.hue}
+                picture={<SightPicture sight={sight} drawings={drawings} isSmall />}
+                {...{ kicker, title }}
+              />
+            </li>
+          ))}
+      </ul>
+    </section>
+  );
+}
+
+interface OfferWords extends Readonly<Record<'kicker' | 'title' | 'path', string>> {
+  readonly module?: string;
+  readonly sight: Sight;
+}
+
+function offerWords(offer: Offer, day: Day): OfferWords {
+  switch (offer.kind) {
+    case 'step': {
+      const { step } = offer;
+      const { title, note, path } = stepWords(step, day.rows);
+      const isBegun = step.kind === 'check' ? step.open !== undefined : step.at !== null;
+      const kind = step.kind === 'section' && step.number !== null ? 'The next section' : note;
+      const kicker = `${isBegun ? 'Continue' : kind} · ${minutesForStep(step)} min`;
+      return { module: step.module.id, sight: stepSight(step), kicker, title, path };
+    }
+    case 'newCards': {
+      const kicker = `A first review · ${minutesForCards(offer.cards)} min`;
+      return { sight: cardsRing(day, offer.cards), kicker, title: counted(offer.cards, 'new card'), path: '/review/' };
+    }
+    case 'puzzle': {
+      const { id, module, title } = offer.puzzle;
+      return { module, sight: `puzzle:${id}`, kicker: 'A puzzle', title, path: `/puzzles/${id}/` };
+    }
+    case 'outage':
+      return { ...offer.outage, sight: `incident:${offer.outage.id}`, kicker: 'This week’s real outage' };
+  }
+}

@@ -1,0 +1,327 @@
+/** The rules of the day, on the real course. */
+import * as fc from 'fast-check';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { randomFrom } from '#base/random.ts';
+import { pathOfStep } from '#progress/next-step.ts';
+import { outageFinished } from '#progress/outages.ts';
+import type { SettingName } from '#progress/settings.ts';
+import { readFilteredQueue } from '#services/cards/filtered-queue.ts';
+import { withRetries } from '#services/study/retries.ts';
+import { root } from '#tests/support/built-site.ts';
+import { createDailyLearner, type DailyLearner } from '#tests/support/daily-learner.ts';
+import { valueOf } from '#tests/support/stores.ts';
+import { sampleOrWhole } from '#tests/support/sweep.ts';
+import { readCourse } from '#tools/screenshots/studied-weeks.ts';
+
+const { content } = await readCourse(root);
+const [{ modules }, deck, { puzzles }] = await Promise.all([content.track(), content.deck(), content.puzzles()]);
+const placesOf = (part: 'sections' | 'deeper') =>
+  modules.flatMap((module) => module[part].map(({ id }) => ({ module: module.id, section: id })));
+const core = placesOf('sections');
+const closing = { module: '5.3', section: 'six-questions-for-a-checkout' };
+const pathOf = ({ module, section }: typeof closing) => `/learn/${module}/${section}/`;
+
+let learner: DailyLearner;
+beforeEach(async () => {
+  learner = await createDailyLearner(content);
+});
+
+const plan = async () => (await learner.day()).plan;
+const tasks = async () => (await plan()).tasks.map(({ kind }) => kind);
+const next = async () => pathOfStep((await plan()).step!);
+const offers = async () =>
+  (await learner.day()).offers.map((offer) => (offer.kind === 'step' ? pathOfStep(offer.step) : offer.kind));
+const asked = async () => withRetries((await learner.day()).queue!).entries.map(({ card }) => card);
+const set = (name: SettingName, value: string | number) => learner.log({ kind: 'settingChanged', name, value });
+const postpone = (card: string) => learner.log({ kind: 'cardBuried', card, until: learner.today() + 1 });
+const skip = (module: string) =>
+  learner.log(
+    ...core
+      .filter((each) => each.module === module)
+      .map((each) => ({ kind: 'sectionMarked', ...each, isKnown: true }) as const),
+  );
+const addCard = (key: string, prompt = 'Why?') =>
+  learner.log({
+    kind: 'textsWritten',
+    of: 'ownCard',
+    version: key,
+    edits: [{ key, texts: { prompt, answer: 'So.' } }],
+  });
+
+async function studyFor(days: number): Promise<void> {
+  for (let day = 0; day < days; day++) {
+    await learner.finishDay();
+    learner.wait(1);
+  }
+}
+
+async function passCourse(): Promise<void> {
+  for (const { id } of modules) await learner.check(id, 10);
+  learner.wait(1);
+}
+
+test('a day is the review and one step, after which the next section and the new cards are only offered', async () => {
+  await studyFor(3);
+  expect(await tasks()).toEqual(['review', 'course']);
+  expect(await learner.finishDay()).toHaveLength(2);
+  expect(await tasks()).toEqual(['reviewDone', 'courseDone']);
+  expect(await offers()).toEqual([pathOf(core[4]!), 'newCards', 'puzzle']);
+});
+
+test('a day that is done stays done, whatever is studied next', async () => {
+  const places = [...core, ...placesOf('deeper'), closing, closing, closing];
+  const pick = <Each>(list: readonly Each[], number: number): Each => list[number % list.length]!;
+  const withCard = async (act: (card: string) => Promise<unknown>) => Promise.all((await asked()).slice(0, 1).map(act));
+  const works: readonly ((number: number) => Promise<unknown>)[] = [
+    (number) => learner.read(pick(places, number).module, pick(places, number).section),
+    (number) => learner.log({ kind: 'sectionReached', ...pick(places, number), screen: number % 3 }),
+    (number) => skip(pick(modules, number).id),
+    (number) => learner.check(pick(modules, number).id, pick([3, 7, 8, 10], number), pick([10, 10, 10, 3, 0], number)),
+    (number) => learner.log({ kind: 'conceptKept', concept: pick(deck.cards, number).concept }),
+    (number) =>
+      learner.log({
+        kind: 'promptAnswered',
+        prompt: pick(deck.extraSteps, number).steps[0]!,
+        choice: 'a',
+        isRight: true,
+      }),
+    (number) =>
+      learner.log({
+        ...{ kind: 'puzzleSolved', puzzle: pick(puzzles, number).id, round: 'one', rung: 'alone', by: 'moves' },
+        ...{ hints: 0, wrongClaims: 0, moves: 1, isClean: true, cards: [pick(deck.cards, number).id] },
+      }),
+    (number) => learner.grade(pick(deck.cards, number).id, 'recall'),
+    (number) => addCard(`own${number}`),
+    (number) => learner.review(number % 7),
+    () => withCard((card) => learner.grade(card, 'review', 'again')),
+    () => withCard(postpone),
+    () => withCard((card) => learner.log({ kind: 'cardSuspended', card })),
+  ];
+  const anyWork = fc.noBias(fc.tuple(fc.nat(works.length - 1), fc.nat(9999)));
+  const anyDay = fc.record({
+    before: fc.array(anyWork, { maxLength: 2 }),
+    after: fc.array(anyWork, { minLength: 3, maxLength: 6 }),
+    daysLater: fc.constantFrom(1, 1, 1, 2, 20),
+  });
+  const anyStart = fc.record({
+    seed: fc.nat(),
+    minutes: fc.constantFrom(2, 5, 15),
+    reviewOn: fc.constantFrom('everyDay', 'everyDay', 'thursday'),
+    hasPassed: fc.boolean(),
+  });
+  let doneDays = 0;
+  await fc.assert(
+    fc.asyncProperty(anyStart, fc.array(anyDay, { minLength: 8, maxLength: 8 }), async (start, days) => {
+      const random = randomFrom(start.seed);
+      learner = await createDailyLearner(content, () => (random() < 0.8 ? 'good' : 'again'));
+      await set('reviewMinutesPerDay', start.minutes);
+      await set('reviewOn', start.reviewOn);
+      if (start.hasPassed) await passCourse();
+      for (const { before, after, daysLater } of days) {
+        for (const [work, number] of before) await works[work]!(number);
+        await learner.finishDay();
+        const { isDone } = await learner.day();
+        doneDays += Number(isDone);
+        for (const [work, number] of isDone ? after : []) {
+          await works[work]!(number);
+          expect((await plan()).open).toEqual([]);
+        }
+        learner.wait(daysLater);
+      }
+    }),
+    { seed: 1, numRuns: sampleOrWhole(12, 300), endOnFailure: true },
+  );
+  expect(doneDays).toBeGreaterThan(60);
+});
+
+describe('the review', () => {
+  test('gets no tick for the cards at the end of a section, and new cards open it only until the first work', async () => {
+    await learner.finishDay();
+    expect(await tasks()).toEqual(['courseDone']);
+    learner.wait(1);
+    expect(await learner.day()).toMatchObject({ queue: { hasDue: false }, plan: { open: [{ kind: 'review' }, {}] } });
+    await learner.take((await plan()).step!);
+    expect(await tasks()).toEqual(['courseDone']);
+  });
+
+  test('asks a card again that was left after Again, also in a filter, without opening its task', async () => {
+    await studyFor(1);
+    const [missed = '', ...others] = await asked();
+    await learner.grade(missed, 'review', 'again');
+    for (const card of others) await learner.grade(card, 'review');
+    const filtered = async (from: string) =>
+      (await valueOf(readFilteredQueue(learner.services, `?from=${from}`))).entries;
+    expect([await asked(), await tasks()]).toEqual([[missed], ['reviewDone', 'course']]);
+    expect([await filtered('core'), await filtered('mine')]).toEqual([[{ card: missed, isNew: false }], []]);
+    await set('reviewMinutesPerDay', 1);
+    expect([await asked(), (await learner.day()).left.toRetry]).toEqual([[], 1]);
+    await learner.grade(missed, 'review');
+    await learner.check('5.1', 2);
+    expect((await learner.day()).left.toRetry).toBe(0);
+  });
+
+  test.each([
+    ['new cards', passCourse],
+    ['minutes', () => studyFor(6).then(() => set('reviewMinutesPerDay', 1))],
+    ['one card of a text', () => addCard('gaps', '{{c1::One}} and {{c2::two}}')],
+  ])('brings no other card for one that is postponed, at the limit of %s', async (_limit, prepare) => {
+    await prepare();
+    const [first, ...others] = await asked();
+    await postpone(first!);
+    expect((await asked()).toSorted()).toEqual(others.toSorted());
+  });
+
+  test('is ticked at the time limit, and the day says how many more cards are due', async () => {
+    await studyFor(6);
+    await set('reviewMinutesPerDay', 1);
+    await learner.finishDay();
+    const { isDone, left } = await learner.day();
+    expect([isDone, left.due > 0]).toEqual([true, true]);
+  });
+
+  test('is five cards after four days without study, and whole again on the next day', async () => {
+    await studyFor(6);
+    learner.wait(3);
+    expect((await plan()).open[0]).toMatchObject({ isPart: false, isWelcome: false });
+    learner.wait(1);
+    expect((await plan()).open[0]).toMatchObject({ cards: 5, isPart: true, isWelcome: true });
+    await learner.review(2);
+    await postpone((await asked())[0]!);
+    expect((await plan()).open[0]).toMatchObject({ cards: 2, isWelcome: false });
+    await learner.review(2);
+    expect(await tasks()).toEqual(['reviewDone', 'course']);
+    learner.wait(1);
+    expect((await plan()).open[0]).toMatchObject({ kind: 'review', isPart: false });
+  });
+
+  test('has no task between two weekly ones, and only a week that was left out is a break', async () => {
+    await set('reviewOn', 'monday');
+    await studyFor(1);
+    expect(await tasks()).toEqual(['course']);
+    learner.wait(6);
+    expect((await plan()).open[0]).toMatchObject({ kind: 'review', isWelcome: false });
+    learner.wait(7);
+    expect((await plan()).open[0]).toMatchObject({ isWelcome: true });
+  });
+
+  test('brings a missed question back every day until its card is known at the first try, and never after that', async () => {
+    const missed = async () => (await learner.day()).queue!.missed;
+    await learner.check('5.1', 9);
+    learner.wait(1);
+    const { card, item } = (await missed())[0]!;
+    await learner.grade(card, 'review', 'again');
+    await learner.grade(card, 'review', 'easy');
+    expect(await missed()).toEqual([]);
+    learner.wait(1);
+    expect([await missed(), (await asked())[0]]).toMatchObject([[{ item }], card]);
+    await learner.grade(card, 'review', 'hard');
+    for (let day = 0; day < 5; day++) {
+      learner.wait(1);
+      expect(await missed()).toEqual([]);
+      if (day === 3) await learner.log({ kind: 'cardReset', card });
+      await learner.grade(card, 'review', 'again');
+    }
+  });
+});
+
+describe('the course', () => {
+  test('is advanced by skipping, but only ticked by reading, also of a section that was read before', async () => {
+    await studyFor(1);
+    await skip('5.1');
+    expect([await tasks(), await next()]).toEqual([['review', 'course'], '/check/5.1/']);
+    await learner.read('5.1', core[0]!.section);
+    expect(await tasks()).toContain('courseDone');
+  });
+
+  test('is ticked by a failed check, which is then offered, and asked for last or once its module is read again', async () => {
+    await skip('5.1');
+    await learner.check('5.1', 6);
+    const second = pathOf(core.find(({ module }) => module === '5.2')!);
+    expect([await tasks(), await offers()]).toEqual([['courseDone'], [second, '/check/5.1/', 'puzzle']]);
+    await learner.read('5.1', core[0]!.section);
+    expect(await next()).toBe('/check/5.1/');
+    await learner.check('5.1', 6);
+    expect(await next()).toBe(second);
+    for (const module of ['5.2', '5.3']) await learner.check(module, 9);
+    expect(await next()).toBe('/check/5.1/');
+  });
+
+  test.each(['5.1', '5.2'])('leads somebody to read who has failed check %s without reading', async (module) => {
+    await learner.check(module, 2);
+    expect(await next()).toBe(pathOf(core[0]!));
+  });
+
+  test('offers an attempt that was begun after the tick, asks for it tomorrow, and ignores one without an answer', async () => {
+    await learner.finishDay();
+    await learner.check('5.3', 0, 0);
+    expect(await offers()).not.toContain('/check/5.3/');
+    await learner.check('5.2', 3, 3);
+    expect([await tasks(), (await offers())[0]]).toEqual([['courseDone'], '/check/5.2/']);
+    learner.wait(1);
+    expect((await plan()).open.at(-1)).toMatchObject({ step: { open: { module: '5.2' } }, minutes: 4 });
+  });
+
+  test.each([1 / 24, 30])('keeps an open check when the clock has gone back by %d days', async (days) => {
+    await learner.check('5.1', 6);
+    learner.wait(-days);
+    await learner.check('5.1', 3, 3);
+    expect((await plan()).step).toMatchObject({ open: { result: null } });
+  });
+
+  test('asks for the closing section until the day on which it was begun is over', async () => {
+    await set('newCardsPerDay', 0);
+    await passCourse();
+    await learner.log({ kind: 'sectionReached', ...closing, screen: 1 });
+    expect([await tasks(), await next()]).toEqual([['course'], pathOf(closing)]);
+    learner.wait(1);
+    for (const place of [closing, core[2]!]) {
+      await learner.log({ kind: 'sectionReached', ...place, screen: 2 });
+      expect([await tasks(), await offers()]).toEqual([[], ['puzzle', 'outage', pathOf(place)]]);
+    }
+    await learner.log(...outageFinished(deck.incidents[0]!.id, learner.today()));
+    expect(await offers()).not.toContain('outage');
+  });
+
+  test('is only offered to somebody who has studied nothing but their own cards', async () => {
+    await addCard('mine');
+    await learner.finishDay();
+    expect([await tasks(), await offers()]).toEqual([['reviewDone'], [pathOf(core[0]!)]]);
+  });
+});
+
+describe('a deadline', () => {
+  test.each([3, 14])('of %d days asks for every section, check and card in time', async (days) => {
+    await set('reviewMinutesPerDay', 60);
+    await set('readyBy', learner.today() + days - 1);
+    expect((await plan()).open).toMatchObject([{ moreSteps: Math.ceil((core.length + modules.length) / days) - 1 }]);
+    await studyFor(days);
+    const { rows, queue } = await learner.day();
+    expect([rows.isCoursePassed, queue!.toStart]).toEqual([true, []]);
+  });
+
+  test('leads into its module until the date has passed', async () => {
+    await learner.finishDay();
+    await set('readyBy', learner.today());
+    await set('readyByModule', '5.2');
+    const minutes = modules[1]!.sections.reduce((sum, section) => sum + section.minutes, 5);
+    expect((await plan()).open.at(-1)).toMatchObject({ step: { module: { id: '5.2' } }, minutes });
+    learner.wait(1);
+    expect(await next()).toBe(pathOf(core[1]!));
+  });
+
+  test('judges the pace by the last week, in the steps that it is about', async () => {
+    const isEnough = async (module: string, days: number) => {
+      await set('readyByModule', module);
+      await set('readyBy', learner.today() + days - 1);
+      return (await plan()).deadline?.isPaceEnough;
+    };
+    await studyFor(2);
+    expect([await isEnough('5.1', 6), await isEnough('5.1', 5), await isEnough('5.2', 60)]).toEqual([
+      true,
+      false,
+      false,
+    ]);
+    learner.wait(8);
+    expect([await isEnough('5.1', 60), await isEnough('gone', 60)]).toEqual([false, undefined]);
+  });
+});

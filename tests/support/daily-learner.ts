@@ -1,0 +1,115 @@
+/** A learner without a screen, who studies with the app's own plan, queue, session and log. */
+import { startAttempt, headOf } from '#assessment/check-attempt.ts';
+import { PASS_RIGHT } from '#assessment/check-result.ts';
+import { majorOf } from '#content/revision.ts';
+import type { OpenTask } from '#progress/day-plan.ts';
+import type { CourseStep } from '#progress/next-step.ts';
+import type { CardRow } from '#progress/rows.ts';
+import type { Grade } from '#scheduling/memory.ts';
+import { SECONDS_PER_CARD } from '#scheduling/review-time.ts';
+import { currentCard, gradeCurrent, startSession } from '#scheduling/session.ts';
+import { DAY_MS, studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
+import type { ContentService } from '#services/content/content-service.ts';
+import { completeEvents } from '#services/journal/complete-event.ts';
+import type { PendingEvent } from '#services/journal/pending-event.ts';
+import { cardGraded, previewGrades } from '#services/study/grading.ts';
+import { dayOf, type Day } from '#services/study/read-day.ts';
+import { withRetries } from '#services/study/retries.ts';
+import { readStudyRows } from '#services/study/study-rows.ts';
+import { createMemoryStore } from './memory-store.ts';
+import { valueOf } from './stores.ts';
+
+export type DailyLearner = Awaited<ReturnType<typeof createDailyLearner>>;
+export type GradeOf = (row: CardRow | undefined, today: StudyDay) => Grade;
+
+const CARD_MS = SECONDS_PER_CARD * 1000;
+
+/** The learner begins at noon on a Monday. */
+export async function createDailyLearner(content: ContentService, gradeOf: GradeOf = () => 'good') {
+  const [{ modules }, deck, index] = await Promise.all([content.track(), content.deck(), content.puzzles()]);
+  let [at, count] = [Date.UTC(2026, 10, 23, 12), 0];
+  const clock = { now: () => ({ at, offset: 0 }) };
+  const services = { clock, content, progress: createMemoryStore(() => `token${++count}`) };
+  const today = (): StudyDay => studyDayOf(clock.now());
+  const day = async (): Promise<Day> =>
+    dayOf({ modules, deck, index, rows: await valueOf(readStudyRows(services)), now: clock.now() });
+
+  const log = async (...events: PendingEvent[]): Promise<void> => {
+    at++;
+    const bodies = await valueOf(completeEvents({ ...clock.now(), token: '', place: 0, events }, services));
+    await valueOf(services.progress.append(bodies, clock.now()));
+  };
+
+  const grade = async (
+    card: string,
+    during: 'review' | 'recall',
+    given?: Grade,
+    forgetting?: number,
+  ): Promise<Grade> => {
+    const major = majorOf(deck.cards.find(({ id }) => id === card) ?? {});
+    const preview = await valueOf(previewGrades(services, card, major, forgetting));
+    const event = cardGraded(preview, given ?? gradeOf(preview.row, today()), during, CARD_MS);
+    await log(event);
+    return event.grade;
+  };
+
+  /** Returns the number of grades, retries included. */
+  const review = async (mostCards?: number): Promise<number> => {
+    const { entries, leftMs, forgetting } = withRetries((await day()).queue!, mostCards);
+    let session = startSession(entries, leftMs);
+    for (let open = currentCard(session); open; open = currentCard(session))
+      session = gradeCurrent(session, await grade(open.card, 'review', undefined, forgetting), CARD_MS);
+    return session.answered;
+  };
+
+  const read = async (module: string, section: string): Promise<void> => {
+    const lessons = [await content.module(module), await content.deeper(module)].flatMap(
+      (part) => part?.sections ?? [],
+    );
+    for (const card of lessons.find(({ id }) => id === section)?.recall ?? []) await grade(card, 'recall');
+    await log({ kind: 'sectionRead', module, section });
+  };
+
+  /** With fewer than ten answers, the attempt stays open. */
+  const check = async (module: string, right: number, answers = 10): Promise<void> => {
+    const bank = (await content.check(module))!;
+    const { attempt, items } = startAttempt(bank, [], ++count, at);
+    await log({ kind: 'checkStarted', attempt, module, items });
+    for (const [number, item] of items.slice(0, answers).entries()) {
+      const { card, objective } = headOf(item, bank)!;
+      const isRight = number < right;
+      const given = {
+        response: { kind: 'single', chosen: 'a' },
+        isRight,
+        score: Number(isRight),
+        confidence: 'think',
+      } as const;
+      await log({
+        kind: 'itemAnswered',
+        attempt,
+        module,
+        item,
+        objective,
+        card,
+        major: bank.cardMajors[card] ?? 1,
+        ...given,
+      });
+    }
+    if (answers === 10)
+      await log({ kind: 'checkFinished', attempt, module, right, of: 10, passed: right >= PASS_RIGHT });
+  };
+
+  const take = (step: CourseStep, right = 9): Promise<void> =>
+    step.kind === 'check' ? check(step.module.id, right) : read(step.module.id, step.section.id);
+
+  /** Follows Today's main button for as long as there is one, and returns the tasks that it has led to. */
+  const finishDay = async (): Promise<readonly OpenTask[]> => {
+    const [task] = (await day()).plan.open;
+    if (!task) return [];
+    await (task.kind === 'review' ? review(task.cards) : take(task.step));
+    return [task, ...(await finishDay())];
+  };
+
+  const wait = (days: number): void => void (at += days * DAY_MS);
+  return { services, today, day, log, grade, review, read, check, take, finishDay, wait };
+}
