@@ -1,5 +1,6 @@
 import type { Part } from './bench-run.ts';
 import { benchBytes } from './bytes.bench.ts';
+import { benchDays } from './days.bench.ts';
 import { benchDesign } from './design.bench.ts';
 import { benchImport, benchPackages, benchRestore } from './files.bench.ts';
 import { benchGrading } from './grading.bench.ts';
@@ -34,6 +35,7 @@ export const parts: Readonly<Record<string, Part>> = {
   packages: benchPackages,
   shapes: benchShapes,
   learners: benchLearners,
+  days: benchDays,
   simulator: benchSimulator,
   replay: benchReplay,
   browser: benchRestore,

@@ -1,0 +1,90 @@
+import { randomFrom } from '#base/random.ts';
+import { minutesForStep } from '#progress/day-plan.ts';
+import { checkStep, type CourseStep } from '#progress/next-step.ts';
+import { recallProbability } from '#scheduling/forgetting-curve.ts';
+import { SECONDS_PER_CARD } from '#scheduling/review-time.ts';
+import type { ContentService } from '#services/content/content-service.ts';
+import { createDailyLearner, type DailyLearner } from '#tests/support/daily-learner.ts';
+import { readCourse } from '#tools/screenshots/studied-weeks.ts';
+import type { Bench } from './bench-run.ts';
+import type { Measured } from './measure.ts';
+
+interface Habit {
+  /** Such a learner knows 60 % of new cards instead of 80 %, forgets three times as fast, and fails each check once. */
+  readonly isWeaker?: boolean;
+  readonly limitMinutes?: number;
+  readonly daysAWeek?: number;
+  /** How many steps of the course they take in a day, if that is more than Today asks for. */
+  readonly stepsADay?: number;
+  readonly takesChecksFirst?: boolean;
+}
+
+const habits: Readonly<Record<string, Habit>> = {
+  daily: {},
+  weaker: { isWeaker: true },
+  'five-minute limit': { limitMinutes: 5 },
+  weekdays: { daysAWeek: 5 },
+  'one weekend': { stepsADay: 14 },
+  'checks first': { stepsADay: 3, takesChecksFirst: true },
+};
+
+const SEEDS = 5;
+const MONTH_DAYS = 30;
+
+/** The minutes of each study day during the course, in the month after it, and in the month after that. */
+type Periods = readonly [course: number[], first: number[], second: number[]];
+
+/** Lets six simulated learners follow Today's main button through the course and for two months after it. */
+export async function* benchDays({ root, patience: { scale } }: Bench): AsyncIterable<Measured> {
+  const { content } = await readCourse(root);
+  const all = Object.entries(habits);
+  for (const [name, habit] of all.slice(0, Math.ceil(scale * all.length))) {
+    const runs: Periods[] = [];
+    for (let seed = 1; seed <= Math.ceil(scale * SEEDS); seed++) runs.push(await study(content, habit, seed));
+    const minutes = ([0, 1, 2] as const).map((period) => meanOf(runs.flatMap((run) => run[period])).toFixed(1));
+    yield {
+      what: `minutes a day, ${name}: the course · next month · after that`,
+      measured: `${minutes.join(' · ')}, ${meanOf(runs.map(([course]) => course.length))} days for the course`,
+      budget: name === 'daily' ? '≤ 13 · 5 · 3' : '',
+    };
+  }
+}
+
+const meanOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
+
+async function study(content: ContentService, habit: Habit, seed: number): Promise<Periods> {
+  const random = randomFrom(seed);
+  const [firstSight, speed] = habit.isWeaker ? [0.6, 3] : [0.8, 1];
+  const learner = await createDailyLearner(content, (row, today) => {
+    const recall = row?.memory ? recallProbability(row.memory, speed * (today - (row.lastDay ?? today))) : firstSight;
+    return random() < recall ? 'good' : 'again';
+  });
+  if (habit.limitMinutes)
+    await learner.log({ kind: 'settingChanged', name: 'reviewMinutesPerDay', value: habit.limitMinutes });
+  const periods: Periods = [[], [], []];
+  for (let day = 0, daysAfter = 0; daysAfter < 2 * MONTH_DAYS; day++) {
+    if (!(await learner.day()).plan.step) daysAfter++;
+    if (day % 7 < (habit.daysAWeek ?? 7))
+      periods[Math.ceil(daysAfter / MONTH_DAYS)]?.push(await studyOneDay(learner, habit));
+    learner.wait(1);
+  }
+  return periods;
+}
+
+async function studyOneDay(learner: DailyLearner, habit: Habit): Promise<number> {
+  let [minutes, steps] = [0, 0];
+  for (;;) {
+    const { plan, rows } = await learner.day();
+    const [task] = plan.open;
+    if (task?.kind === 'review') {
+      minutes += ((await learner.review(task.cards)) * SECONDS_PER_CARD) / 60;
+      continue;
+    }
+    if (!plan.step || (!task && steps >= (habit.stepsADay ?? 0))) return minutes;
+    const step: CourseStep = (habit.takesChecksFirst && checkStep(plan.step.module, rows)) || plan.step;
+    const isFirstAttempt = rows.checks.every(({ module }) => module !== step.module.id);
+    await learner.take(step, habit.isWeaker && isFirstAttempt ? 6 : 9);
+    minutes += minutesForStep(step);
+    steps++;
+  }
+}
