@@ -1,5 +1,6 @@
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
+import type { Concept } from '#content/concept.ts';
 import { filterCards, noFilter, queryOfFilter } from '#services/cards/card-filter.ts';
 import type { CardList } from '#services/cards/card-list.ts';
 import { filteredQueue } from '#services/cards/filtered-queue.ts';
@@ -12,11 +13,11 @@ export interface ConceptAction {
 
 /** What the main button of a key concept does. There is none if everything is read and all its cards are put away. */
 export function conceptAction(
-  concept: string,
+  concept: Concept,
   list: CardList,
   modules: readonly ModuleSummary[],
 ): ConceptAction | undefined {
-  const filter = { ...noFilter, from: `concept:${concept}` };
+  const filter = { ...noFilter, from: `concept:${concept.id}` };
   const query = queryOfFilter(filter);
   const found = filterCards(list, filter);
   const due = filteredQueue(list, filter, found).entries.length;
@@ -24,7 +25,10 @@ export function conceptAction(
 
   const { studyRows, cards, rows } = list.queue;
   const { known } = studyRows;
-  const unread = modules.flatMap(({ id: module, sections }) =>
+  // Another module may prepare the concept without ever naming it.
+  const isOwn = ({ id }: ModuleSummary): boolean => id === concept.module;
+  const ownFirst = [...modules.filter(isOwn), ...modules.filter((module) => !isOwn(module))];
+  const unread = ownFirst.flatMap(({ id: module, sections }) =>
     sections.filter(({ id }) => !known.has(id)).map((section) => ({ ...section, module })),
   );
   const cardsIn = (section: string): number =>

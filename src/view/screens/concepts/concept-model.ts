@@ -67,7 +67,7 @@ export function createConceptModel(services: Services, concept: Concept, modules
       isKept: studyRows.concepts.some((row) => row.concept === concept.id && row.isKept),
       queue,
       memory: memoriesIn(queue).concepts.get(concept.id),
-      action: conceptAction(concept.id, list.value, modules),
+      action: conceptAction(concept, list.value, modules),
       cards: own.map((card) =>
         withStatus(card, rows.get(card.id), today, histories.ok ? histories.value.get(card.id) : []),
       ),

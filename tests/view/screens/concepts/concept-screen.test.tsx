@@ -3,10 +3,14 @@ import { fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { conceptScreen } from '#screens/concepts/concept-screen.tsx';
 import { soundRecord } from '#tests/authoring/fixture.ts';
+import { root } from '#tests/support/built-site.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append, grade } from '#tests/support/studying.ts';
+import { readCourse } from '#tools/screenshots/studied-weeks.ts';
+
+const course = await readCourse(root);
 
 const show = async (services: FakeServices = fakeServices(), concept = 'crossing') => {
   await renderScreen(conceptScreen, { concept }, services);
@@ -142,6 +146,12 @@ test('the main button reviews what is due, or else opens the next section, or el
   services.pass({ days: 20 });
   await append(services, { kind: 'conceptKept', concept: 'bridge' });
   await screen.findByRole('link', { name: 'Review 3 cards Lasts 2 days, fading' });
+});
+
+test('the main button opens a section of the concept’s own module before an earlier one that prepares it', async () => {
+  await show(fakeServices(course.content), 'version-vectors');
+  const button = await screen.findByRole('link', { name: /^Read “/ });
+  expect(button.getAttribute('href')).toBe('/learn/5.3/counting-instead-of-clocks/');
 });
 
 test('a key concept without a picture and three sentences shows its explanation at once', async () => {
