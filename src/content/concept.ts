@@ -18,7 +18,7 @@ export const concept = z.strictObject({
       catch: markup.describe('What that costs, or where it stops helping.'),
     })
     .optional()
-    .describe('The three sentences on the card of a key concept, which somebody could read without the course.'),
+    .describe('The three short texts on the card of a key concept, which somebody could read without the course.'),
   question: slug
     .optional()
     .describe('The id of the question in questions.json that stands on the card of a key concept.'),

@@ -14,7 +14,7 @@ const course = parsedCourse(join(import.meta.dirname, '../..'));
 test.each([
   ['two-attempts-at-once', 'unique constraint'],
   ['key-names-the-purchase', 'shop, key, retry'],
-  ['key-and-work-together', 'transaction, call, service', 'key, done, answer, call, service'],
+  ['key-and-work-together', 'transaction, call, service', 'key, done, final answer', 'call, key, service, remember'],
   ['same-effect-again', 'overwrit'],
   ['retries-multiply', 'layer, retry, attempts', 'backoff, random'],
   ['monotonic-for-durations', 'monotonic clock'],
@@ -34,6 +34,7 @@ test.each([
   ['expired-but-highest', 'compare, token, disk'],
   ['gap-needs-a-running-leader', 'client-go, leader'],
   ['two-leaders-two-terms', 'write, lost'],
+  ['one-database-decides', 'all, writes, database', 'failover, confirmed, old database'],
   ['back-to-nats', 'majority, flush'],
   ['show-or-decide', 'cache, expire'],
   ['two-hold-one-dies', 'failover, logs, follower', 'epoch, log'],
@@ -54,7 +55,17 @@ test.each([
 });
 
 test.each([
-  ['doing-it-twice-safely', 'service, call, key'],
+  ['doing-it-twice-safely', 'service, call, key, final'],
+  ['slow-or-dead', 'ID, receiver, remember'],
+  ['no-clock-to-agree-on', 'Lamport, restart'],
+  ['paxos-in-two-phases', 'disk, answer'],
+  ['raft-copies-a-log', 'applies, committed'],
+  ['locks-that-expire', 'token, disk, same step'],
+  ['when-agreement-is-worth-it', 'failover, confirmed'],
+  ['leaders-and-their-followers', 'timeout, logs, furthest ahead'],
+  ['counting-instead-of-clocks', 'save, check, read'],
+  ['data-that-merges', 'own, restart'],
+  ['six-questions-for-a-checkout', 'decline, answer, still, key'],
   ['leaders-and-leases', 'old leader, check'],
   ['locks-that-expire', 'lock, read, transaction'],
   ['quorums-that-overlap', 'read, write back'],
@@ -64,6 +75,36 @@ test.each([
 });
 
 test.each([
+  ['partial-failure', 'later, overwrite'],
+  ['raft', 'own term, majority', 'log, later term'],
+  ['leader-election', 'receivers, token, version'],
+  ['distributed-lock', 'token, read', 'highest, restart, same step', 'no token'],
+  ['eventual-consistency', 'one rule, order of arrival', 'writes stop'],
+  ['version-vectors', 'ahead, combine', 'other save, read'],
+  ['crdts', 'states, order, twice'],
+])('the concept card %s keeps the conditions of its recipe', (id, ...conditions) => {
+  const summary = course.concepts.find(({ value }) => value.id === id)?.value.summary;
+  expectCaveats(`${summary?.remedy} ${summary?.catch}`, conditions);
+});
+
+test.each([
+  ['what-if-this-call-fails', 'late, key, remember'],
+  ['do-we-need-consensus', 'twice, late', 'one database, all writes', 'failover, confirmed', 'token, same step'],
+])('the row %s of the table of questions keeps the conditions of its advice', (id, ...conditions) => {
+  const { examples = [], traps = [] } = course.questions.find(({ value }) => value.id === id)?.value ?? {};
+  expectCaveats([...examples, ...traps].join(' '), conditions);
+});
+
+test.each([
+  ['lock-for-each-order', 'answer, row, still, key'],
+  ['replica-in-the-same-zone', 'queue, confirm, zones'],
+])('the step %s says what keeps the checkout from charging twice or losing an order', (id, condition) => {
+  const section = allSections(course).find(({ value }) => value.id === 'six-questions-for-a-checkout');
+  expectCaveats(stepNamed(section?.value.steps ?? [], id)?.why ?? '', [condition]);
+});
+
+test.each([
+  ['conditional-write-instead-of-a-lock', 'decline, answer, still, key'],
   ['row-lock-replaces-the-service', 'FOR UPDATE'],
   ['row-lock-replaces-the-service', 'lock, before, read'],
   ['key-done-after-the-answer', 'key, remember'],

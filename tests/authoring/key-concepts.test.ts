@@ -48,6 +48,10 @@ const addedCards = [
   'second-answer-makes-the-majority',
   'sequential-adds-one-order',
   'merge-in-any-grouping',
+  'copy-near-the-users',
+  'one-database-needs-consensus-for-failover',
+  // A card with a major revision starts again, like an added one.
+  'same-id-after-a-takeover',
 ];
 
 test.each(keyConcepts)('whoever knew every card of $name in 1.2.0 is not set back by the added ones', ({ id }) => {
