@@ -81,6 +81,9 @@ async function walkThrough(page: Page, steps: readonly Step[]): Promise<void> {
   }
 }
 
+/** These may scroll, because they would only fit a phone without a condition that makes their recipe safe. */
+const longSummaries = new Set(['locks-that-expire', 'six-questions-for-a-checkout']);
+
 async function walkThroughSection(page: Page, section: Lesson): Promise<void> {
   const { module, id, steps, mainSteps } = section;
   await open(page, `learn/${module}/${id}/`);
@@ -90,7 +93,8 @@ async function walkThroughSection(page: Page, section: Lesson): Promise<void> {
   if (steps.length > mainSteps) await goToStep(page, section, mainSteps);
   await walkThrough(page, steps.slice(mainSteps));
   await open(page, `learn/${module}/${id}/summary/`);
-  expect.soft(await flawsOfStep(page), 'the summary').toEqual([]);
+  const flawsOfSummary = longSummaries.has(id) ? flawsButHeight : flawsOfStep;
+  expect.soft(await flawsOfSummary(page), 'the summary').toEqual([]);
   await expectToFitNarrowest(page, 'the summary');
   await expectTableToFitLaptop(page, 'the summary');
 }
