@@ -82,13 +82,12 @@ test('the list of cards calls the card of an extra step optional', async () => {
   expect(found.map(({ card }) => card.id)).not.toContain('ferry-needs-two');
 });
 
-test('the page of a concept offers the card of an unplayed step, and counts only the questions of the check', async () => {
-  await append(...read);
+test('the page of a key concept offers only the main cards that it lists, and counts only the questions of the check', async () => {
   const model = createConceptModel(services, soundFixture().concepts[0]!, []);
   const stop = model.watch();
   await waitFor(() => expect(model.items.value).toBe(1));
-  await waitFor(() => expect(model.state.value?.waiting).toBeGreaterThan(0));
-  await append(playedOne);
+  await waitFor(() => expect(model.state.value?.waiting).toBe(model.state.value!.cards.length));
+  await append(...read);
   await waitFor(() => expect(model.state.value?.waiting).toBe(0));
   stop();
 });

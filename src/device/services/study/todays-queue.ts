@@ -20,6 +20,7 @@ import { newCardsOn } from '#scheduling/ready-by.ts';
 import { hasTimeForCard, minutesForCards, SECONDS_PER_CARD } from '#scheduling/review-time.ts';
 import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
 import type { StorageError } from '#storage/progress-store.ts';
+import { cardsOfConcept } from '#services/cards/cards-of-concept.ts';
 import { returningQuestions, withReturning, withReturningPlaced } from './missed-questions.ts';
 import { importedDueDays, newOwnCards, ownCardsIn, rowsByCard } from './own-deck.ts';
 import { type CardsRead, readStudyRows, type StudyRows } from './study-rows.ts';
@@ -99,7 +100,7 @@ export function queueOfDay(deck: Deck, studyRows: StudyRows, today: StudyDay, { 
   const ownCards = ownCardsIn(ownDeck);
   const rows = rowsByCard(cardRows, ownCards);
   const readSections = new Set(sections.filter(({ isRead }) => isRead).map(({ section }) => section));
-  const keptConcepts = new Set(concepts.filter(({ isKept }) => isKept).map(({ concept }) => concept));
+  const kept = new Set(concepts.filter(({ isKept }) => isKept).flatMap(({ concept }) => cardsOfConcept(deck, concept)));
   const cardsFromPuzzles = new Set(puzzles.flatMap((puzzle) => puzzle.cards));
   const isNew = (id: string, major = 1) => {
     const row = rows.get(id);
@@ -109,7 +110,7 @@ export function queueOfDay(deck: Deck, studyRows: StudyRows, today: StudyDay, { 
   };
   const isStudied = (card: DeckCard) =>
     isTaught(card, readSections, played) ||
-    keptConcepts.has(card.concept) ||
+    kept.has(card) ||
     cardsFromPuzzles.has(card.id) ||
     (rows.get(card.id)?.major ?? 0) > 0;
   const isTestedOut = (card: DeckCard) => card.section !== undefined && !card.isDeeper && passed.has(card.module);
@@ -148,7 +149,7 @@ export function queueOfDay(deck: Deck, studyRows: StudyRows, today: StudyDay, { 
   const toLearn = toStart.filter(isPlanned).length;
   const hasPlan = settings.readyBy >= today;
   const isOptionalOfKept = (card: DeckCard): boolean =>
-    keptConcepts.has(card.concept) && card.isDeeper === true && !isTaught(card, readSections, played);
+    kept.has(card) && card.isDeeper === true && !isTaught(card, readSections, played);
   const ofStudy = unseen.filter(isStudied);
   // What the learner is reading now comes before what they knew already, and a kept concept begins with its main cards.
   const available = [

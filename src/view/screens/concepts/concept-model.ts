@@ -14,7 +14,7 @@ import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { withStatus, type CardWithStatus } from './card-status.ts';
 import { conceptAction, type ConceptAction } from './concept-action.ts';
-import { keepLoading } from '#features/page/screen-model.ts';
+import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
 
 export interface ConceptState {
   readonly isKept: boolean;
@@ -44,10 +44,7 @@ export function createConceptModel(services: Services, concept: Concept, modules
     error.value = found;
   });
 
-  /** A load that waits for histories can be overtaken by a later one, and must then not replace its state. */
-  let latestLoad = 0;
-  const load = async () => {
-    const thisLoad = ++latestLoad;
+  const load = latestLoad(async (isLatest) => {
     // The learner's own cards are not listed here, so their texts are not read.
     const list = await readCardList(services, []);
     if (!list.ok) {
@@ -56,10 +53,9 @@ export function createConceptModel(services: Services, concept: Concept, modules
     }
     const { queue } = list.value;
     const { deck, rows, today, studyRows } = queue;
-    const named = deck.cards.filter((card) => card.concept === concept.id);
     const own = cardsOfConcept(deck, concept.id);
     const histories = await progress.cardHistories(own.map(({ id }) => id).filter((id) => rows.has(id)));
-    if (thisLoad !== latestLoad) return;
+    if (!isLatest()) return;
     if (!histories.ok) error.value = histories.error;
     const read = new Set(studyRows.sections.filter(({ isRead }) => isRead).map(({ section }) => section));
     const cardsFromPuzzles = new Set(studyRows.puzzles.flatMap((puzzle) => puzzle.cards));
@@ -71,11 +67,11 @@ export function createConceptModel(services: Services, concept: Concept, modules
       cards: own.map((card) =>
         withStatus(card, rows.get(card.id), today, histories.ok ? histories.value.get(card.id) : []),
       ),
-      waiting: named
+      waiting: own
         .filter((card) => withStatus(card, rows.get(card.id), today).status.kind === 'new')
         .filter((card) => !isTaught(card, read, studyRows.played) && !cardsFromPuzzles.has(card.id)).length,
     };
-  };
+  });
 
   const loadItems = async () => {
     const bank = await content.check(concept.module);

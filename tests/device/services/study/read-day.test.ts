@@ -171,6 +171,13 @@ describe('the review', () => {
     expect((await asked()).toSorted()).toEqual(others.toSorted());
   });
 
+  test('gets exactly the cards that the page of a kept key concept lists', async () => {
+    await set('newCardsPerDay', 100);
+    await learner.log({ kind: 'conceptKept', concept: 'consensus' });
+    const listed = deck.cards.filter(({ keyConcept, isDeeper }) => keyConcept === 'consensus' && !isDeeper);
+    expect(new Set(await asked())).toEqual(new Set(listed.map(({ id }) => id)));
+  });
+
   test('is ticked at the time limit, and the day says how many more cards are due', async () => {
     await studyFor(6);
     await set('reviewMinutesPerDay', 1);
