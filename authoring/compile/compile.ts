@@ -31,7 +31,7 @@ import { lessonOf, withSolvedSteps } from './lessons.ts';
 import { withOptionsShuffled } from './option-order.ts';
 import { outagePages, outageSummaries } from './outage-pages.ts';
 import { cardSections, isOfOutage, paragraphsOf, type Paragraph } from '../paragraphs.ts';
-import { conceptLinks, practiceLinks } from './practice-links.ts';
+import { conceptCards, practiceLinks } from './practice-links.ts';
 import { provenPuzzles, puzzleIndex, puzzlePages } from './puzzle-pages.ts';
 import { questionPages, questionSummaries } from './question-pages.ts';
 import { keyConceptOf, keyConceptsInOrder } from '../key-concepts.ts';
@@ -155,7 +155,7 @@ function moduleContent(module: CourseModule, summary: ModuleSummary, course: Cou
     module: shown,
     summary,
     questions: questionSummaries(course),
-    conceptLinks: conceptLinks(course, summary, deck),
+    conceptCards: conceptCards(course, summary, deck),
     ...readings(module.sections, module, course),
   };
   const designs = designLinks(course).filter((link) => link.module === summary.id);

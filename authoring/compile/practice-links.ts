@@ -13,16 +13,17 @@ export function practiceLinks(course: Course, module: string): readonly Practice
   ];
 }
 
-/** A key concept is introduced by the first section of its module that teaches more than one of its main cards. */
-export function conceptLinks(
+/** Unless a key concept names its section, its card ends the first one of its module that teaches several of its main cards. */
+export function conceptCards(
   course: Course,
   { id: module, sections }: ModuleSummary,
   deck: Deck,
-): ModuleContent['conceptLinks'] {
-  return course.concepts.flatMap(({ value: { id, name, summary, module: own } }) => {
+): ModuleContent['conceptCards'] {
+  return course.concepts.flatMap(({ value: { id, name, meaning, drawing, summary, endsSection, module: own } }) => {
     if (!summary || own !== module) return [];
     const cards = deck.cards.filter(({ keyConcept, isDeeper }) => keyConcept === id && !isDeeper);
     const first = sections.find((section) => cards.filter((card) => card.section === section.id).length > 1);
-    return first ? { id, name, section: first.id } : [];
+    const section = endsSection ?? first?.id;
+    return section ? { id, name, meaning, drawing, summary, section } : [];
   });
 }

@@ -154,7 +154,16 @@ function itemReferences(course: Course, known: Known): readonly ContentIssue[] {
 
 function conceptReferences(course: Course, known: Known): readonly ContentIssue[] {
   const keys = idsOf(course.concepts.map((each) => each.value).filter(({ isKey }) => isKey));
+  const coreOf = (id: string): ReadonlySet<string> =>
+    new Set(course.modules.find(({ module }) => module.value.id === id)?.module.value.sections);
   return course.concepts.flatMap((concept) => [
+    ...unresolved(
+      concept,
+      'endsSection',
+      concept.value.endsSection,
+      coreOf(concept.value.module),
+      'core section of its module',
+    ),
     ...unresolved(concept, 'module', concept.value.module, known.modules, 'module'),
     ...unresolvedIn(concept, 'sources[]', concept.value.sources, known.sources, 'source'),
     ...concept.value.lookAlikes.flatMap((other, index) =>

@@ -181,8 +181,8 @@ export interface ModuleContent extends WithReferences {
   readonly module: Module;
   readonly summary: ModuleSummary;
   readonly sections: readonly Lesson[];
-  /** Its key concepts that have a card, each with the section whose ending leads there. */
-  readonly conceptLinks: readonly { readonly id: string; readonly name: string; readonly section: string }[];
+  /** Its key concepts that have a card, each with the section that ends with it. */
+  readonly conceptCards: readonly (ConceptCard & { readonly section: string })[];
   readonly questions: readonly QuestionSummary[];
   /** The cards that its sections ask at the end, and those that an answer in one's own words grades. */
   readonly recallCards: readonly CompiledCard[];
@@ -193,6 +193,8 @@ export interface ModuleContent extends WithReferences {
   /** The puzzles of the suggested path, and then the outages, that belong to its sections, including the deeper ones. */
   readonly practice: readonly PracticeLink[];
 }
+
+export type ConceptCard = Pick<Concept, 'id' | 'name' | 'meaning' | 'drawing' | 'summary'>;
 
 export interface PracticeLink {
   readonly kind: 'puzzle' | 'outage';

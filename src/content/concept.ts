@@ -22,6 +22,11 @@ export const concept = z.strictObject({
   question: slug
     .optional()
     .describe('The id of the question in questions.json that stands on the card of a key concept.'),
+  endsSection: slug
+    .optional()
+    .describe(
+      'The core section of its module that ends with this card. The default is the first that teaches several of its flashcards.',
+    ),
   sections: z
     .array(slug)
     .optional()

@@ -75,10 +75,15 @@ test('the checkout allows a key after a decline, needs consensus for its failove
   expect(ask?.kind === 'point' && ask.targets.filter(({ isRight }) => isRight)).toHaveLength(2);
 });
 
-test('the ending of one section leads to each key concept', async () => {
-  const links = (await Promise.all(modules.map(({ id }) => content.module(id)))).flatMap((each) => each!.conceptLinks);
+test('each key concept has a section of its own that ends with its card', async () => {
+  const links = (await Promise.all(modules.map(({ id }) => content.module(id)))).flatMap((each) => each!.conceptCards);
   expect(new Set(links.map(({ section }) => section)).size).toBe(10);
-  expect(links.find(({ id }) => id === 'cap-theorem')?.section).toBe('when-the-network-splits');
+  expect(Object.fromEntries(links.map(({ id, section }) => [id, section]))).toMatchObject({
+    'cap-theorem': 'when-the-network-splits',
+    'partial-failure': 'slow-or-dead',
+    raft: 'what-counts-as-committed',
+    'eventual-consistency': 'when-writes-collide',
+  });
 });
 
 test('the result of a check names no key concept that a later module teaches', async () => {

@@ -89,7 +89,7 @@ test('a senior tests out of two modules, skips a section, takes a note, finishes
   await tap(page, /^The next section/);
   await sectionIsOpen(page);
   await tap(page, 'Skip section');
-  await page.getByText('More on this section').tap();
+  await page.locator('[data-summary] summary', { hasText: 'Go deeper' }).tap();
   await page.getByRole('textbox', { name: /Your answer/ }).fill('Our price cache lives for a minute.');
   await tap(page, /^Next: /);
   await expect(page).toHaveURL(/leaders-and-their-followers\/$/);

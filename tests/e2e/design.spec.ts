@@ -263,7 +263,7 @@ test.describe('without the service worker', () => {
     page.on('request', (request) => asked.push(request.url()));
     for (const path of ['', 'practise/', 'lab/', 'questions/', 'questions/review/']) await open(page, path);
     await readSection(page, 'learn/5.2/locks-that-expire/');
-    await page.getByText('More on this section').click();
+    await page.locator('[data-summary] summary', { hasText: 'Go deeper' }).click();
     const link = page.getByRole('link', { name: /^Try it: A lock / });
     await expect(link).toBeVisible();
     expect(asked.filter(isDesignCode)).toEqual([]);

@@ -55,7 +55,7 @@ test('a link to the deadline unfolds it, and a skipped section leads to its own 
   await expect(page.locator('#deadline input[type=date]')).toBeInViewport();
   await open(page, 'learn/5.1/slow-or-dead/');
   await page.getByRole('button', { name: 'Skip section' }).tap();
-  await page.getByText('More on this section').tap();
+  await page.locator('[data-summary] summary', { hasText: 'Go deeper' }).tap();
   await page.getByRole('link', { name: 'See its cards' }).tap();
   const own = deck().cards.filter(({ section }) => section === 'slow-or-dead');
   await expect(page.getByRole('list', { name: 'Cards' }).getByRole('listitem')).toHaveCount(own.length);

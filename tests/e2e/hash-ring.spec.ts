@@ -36,7 +36,7 @@ test('the ring is loaded with its step, and says what moves after a tap and afte
 test('the end of a section points to the chapters that go further', async ({ page }) => {
   await open(page, 'learn/5.3/quorums-that-overlap/');
   await page.getByText('Skip section').click();
-  await page.getByText('More on this section').click();
+  await page.locator('[data-summary] summary', { hasText: 'Go deeper' }).click();
   await expect(page.getByRole('link', { name: /^Designing Data-Intensive Applications/ })).toBeVisible();
   await expect(page.getByText(/Chapter 6, “Partitioning”/)).toBeVisible();
 });

@@ -4,9 +4,10 @@ import type { Locator, Page } from '@playwright/test';
 import { cssNames } from '#build/css-names.ts';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { root } from '#tests/support/built-site.ts';
+import { plainText } from '#content/markup.ts';
 import { expect, morningAfter, open, test } from './support/app-test.ts';
 import { answerItem, canBeMissed, itemsLeft, putTogether } from './support/check-taker.ts';
-import { moduleContent } from './support/course.ts';
+import { conceptPages, moduleContent } from './support/course.ts';
 import { fixDraws } from './support/fixed-draw.ts';
 import { answerHook, sectionIsOpen, sectionsRead } from './support/learner.ts';
 
@@ -63,6 +64,10 @@ async function playSection(page: Page, met: Met): Promise<void> {
   await pressToTheEnding(page);
   await expect(sectionsRead(page)).toBeVisible();
   met.puzzles.push(...(await linksIn(page.getByRole('link', { name: 'Play the puzzle' }))));
+  for (const sentence of await page.locator('[data-summary] dd').all()) {
+    await expect(sentence).toBeInViewport();
+    met.concepts.push(await sentence.innerText());
+  }
   met.questions.push(...(await linksIn(page.getByRole('link', { name: /^A question to ask/ }))));
 }
 
@@ -104,7 +109,6 @@ async function studyForADay(page: Page, met: Met, pages: number): Promise<void> 
     else if (kind === 'review') await pressToTheEnding(page);
     else {
       await expect(mainButton(page)).toHaveText('Start');
-      met.concepts.push(...(await linksIn(page.getByRole('list', { name: 'Its key concepts' }).getByRole('link'))));
       await passCheck(page, module, module === '5.1' ? 3 : 0);
     }
   }
@@ -163,11 +167,13 @@ test(
       .flatMap(({ sections, practice }) =>
         sections.filter(({ id }) => practice.some(({ kind, section }) => kind === 'puzzle' && section === id)),
       );
-    expect([met.puzzles, met.questions, met.concepts].map((links) => new Set(links).size)).toEqual([
+    expect([new Set(met.puzzles).size, new Set(met.questions).size, met.questions.length]).toEqual([
       withPuzzle.length,
       6,
-      10,
+      6,
     ]);
+    const sentences = conceptPages().concepts.flatMap(({ summary }) => Object.values(summary ?? {}).map(plainText));
+    expect([sentences.length, met.concepts.toSorted()]).toEqual([30, sentences.toSorted()]);
 
     await open(page, 'you/finished/');
     await expect(mainButton(page)).toHaveText('Done');

@@ -48,7 +48,7 @@ async function predict(page: Page): Promise<void> {
 }
 
 async function recallAll(page: Page): Promise<void> {
-  const end = page.getByText('More on this section');
+  const end = page.locator('[data-summary] summary', { hasText: 'Go deeper' });
   const show = page.getByRole('button', { name: 'Show answer' });
   for (;;) {
     await end.or(show).first().waitFor();
@@ -191,7 +191,8 @@ export const readingScenes: readonly Scene[] = [
   { name: 'reader-table', path: `${text}#errors-and-outcomes`, shows: 'What an error tells you' },
   { name: 'reader-recall', path, study: at(5), shows: 'From memory' },
   { name: 'reader-recall-shown', path, study: at(5), act: (page) => press(page, 'Show answer'), shows: 'Got it' },
-  { name: 'reader-end', path, study: at(5), act: recallAll, shows: 'More on this section' },
+  { name: 'reader-end', path, study: at(5), act: recallAll, shows: /sections (read|done)$/ },
+  { name: 'ending-with-card', path: slowOrDead, act: (page) => press(page, 'Skip section'), shows: 'The catch' },
   {
     name: 'reader-end-of-module',
     path,

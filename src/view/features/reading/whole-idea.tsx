@@ -9,22 +9,33 @@ interface WholeIdeaProps {
   /** What the takeaway is on this page. */
   readonly heading: 'h1' | 'h2' | 'h3';
   readonly id?: string;
+  /** Takes the place of the picture, and is heard first. */
+  readonly card?: ComponentChildren;
   /** Stands between the takeaway and the points. */
   readonly children?: ComponentChildren;
 }
 
 /** The summary of a section: one picture, the takeaway, and the points in their order. */
-export function WholeIdea({ section: { summary, takeaway = '' }, heading: Heading, id, children }: WholeIdeaProps) {
+export function WholeIdea({
+  section: { summary, takeaway = '' },
+  heading: Heading,
+  id,
+  card,
+  children,
+}: WholeIdeaProps) {
   if (!summary) return null;
   return (
     <div class={css.frame} id={id}>
       <div class={css.idea}>
+        {card && <div class={`stack ${css.picture}`}>{card}</div>}
         <Heading class={css.takeaway}>
           <Prose text={takeaway} />
         </Heading>
-        <div class={css.picture}>
-          <PictureView picture={summary.picture} />
-        </div>
+        {!card && (
+          <div class={css.picture}>
+            <PictureView picture={summary.picture} />
+          </div>
+        )}
         <div class={`stack loose ${css.words}`}>
           {children}
           <ol class={css.points}>

@@ -16,7 +16,7 @@ import { loadConcept, type ConceptData } from './concept-data.ts';
 import { ConceptFolds, type ConceptProps } from './concept-folds.tsx';
 import { createConceptModel } from './concept-model.ts';
 import styles from './concept-screen.module.css';
-import { KeyCard } from './key-card.tsx';
+import { KeyCard } from '#features/reading/key-card.tsx';
 import { useSwipe } from './use-swipe.ts';
 
 const BACK = { path: '/concepts/', name: 'Concepts' };

@@ -7,7 +7,7 @@ import { citedOrder } from '#features/reading/cited-order.ts';
 import { referenceRow, useReferencePagesOf } from '#features/reading/reference-links.tsx';
 import { References } from '#features/reading/references.tsx';
 import { Prose } from '#figures/prose.tsx';
-import { href } from '#services/device/navigation-service.ts';
+import { CAME_FROM, href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
@@ -19,7 +19,7 @@ import { AnyBlock } from './any-block.tsx';
 import css from './lesson-end.module.css';
 import type { LessonModel } from './lesson-model.ts';
 import { missedSteps, stepsToRepeat } from './lesson-moves.ts';
-import { ASK_ID, ONE_PAGE_ID, pathOf, unplayedSteps, type LessonData } from './lesson-places.ts';
+import { ASK_ID, conceptsEnding, ONE_PAGE_ID, pathOf, unplayedSteps, type LessonData } from './lesson-places.ts';
 
 const loadYourAnswer = async () => (await import('./your-answer.tsx')).YourAnswer;
 
@@ -27,27 +27,16 @@ export interface EndProps extends LessonData {
   readonly model: LessonModel;
 }
 
-/** What else a learner can do with a section. One outage is in sight, and what is seldom needed is folded. */
+/** What else a learner can do with a section. Only the missed steps are in sight. */
 export function EndOffers(props: EndProps) {
-  const { content, section, model } = props;
+  const { model } = props;
   const state = model.state.value;
-  const [toRepeat, unplayed] = [stepsToRepeat(state).length, unplayedSteps(state).length];
+  const toRepeat = stepsToRepeat(state).length;
   const repeatTitle = missedSteps(state).length === toRepeat ? 'Retry what you missed' : 'Try again on your own';
-  const practice = content.practice.filter((link) => link.section === section.id && link !== puzzleOf(props));
-  const outage = practice.find(({ kind }) => kind === 'outage');
-  const isAtWorkOpen = state.unfolded.includes(section.id);
   return (
     <div class={`box lines ${css.offers}`}>
       {toRepeat > 0 && offer(repeatTitle, counted(toRepeat, 'step'), model.repeatMissed)}
-      {outage && practiceRow(outage)}
-      {section.extraTitle &&
-        offer(section.extraTitle, unplayed > 0 ? counted(unplayed, 'more step') : 'played', model.playExtra)}
-      {section.atWork && (
-        <Disclosure summary="At work" isOpen={isAtWorkOpen} onToggle={(isOpen) => model.unfold(section.id, isOpen)}>
-          {isAtWorkOpen && <AtWork {...props} />}
-        </Disclosure>
-      )}
-      <More {...props} practice={practice.filter((link) => link !== outage)} />
+      <GoDeeper {...props} />
     </div>
   );
 }
@@ -57,7 +46,7 @@ export const puzzleOf = ({ content, section }: LessonData): PracticeLink | undef
   content.practice.find((link) => link.kind === 'puzzle' && link.section === section.id);
 
 const offer = (title: string, amount: string, onClick: () => void) => (
-  <button type="button" onClick={onClick}>
+  <button type="button" class={css.offer} onClick={onClick}>
     <span>{title}</span>
     <span class="quiet">
       {WORD_GAP}
@@ -77,6 +66,7 @@ function AtWork({ content, section: { atWork = [] }, model }: EndProps) {
   const sources = useMemo(() => citedOrder(atWork, content.sources), []);
   return (
     <References sources={sources} meanings={content.meanings}>
+      <h2>At work</h2>
       {atWork.map((block) => (
         <AnyBlock key={block.id} block={block} records={content.records} model={model} />
       ))}
@@ -86,15 +76,31 @@ function AtWork({ content, section: { atWork = [] }, model }: EndProps) {
 }
 
 /** It is unfolded if the address names the question about the learner's own system, as the link of a note does. */
-function More({ content, section, practice }: LessonData & { readonly practice: readonly PracticeLink[] }) {
+function GoDeeper(props: EndProps) {
+  const { content, section, model } = props;
   const { navigation } = useServices();
-  const [isOpen, setOpen] = useState(() => navigation.address().fragment === ASK_ID);
-  useAddress({ onChange: ({ fragment }) => setOpen((wasOpen) => wasOpen || fragment === ASK_ID) });
-  const pages = useReferencePagesOf({ section: section.id });
+  const [isNamed, setNamed] = useState(() => navigation.address().fragment === ASK_ID);
+  useAddress({ onChange: ({ fragment }) => setNamed((wasNamed) => wasNamed || fragment === ASK_ID) });
+  const isOpen = isNamed || model.state.value.unfolded.includes(section.id);
+  const toggle = (isNowOpen: boolean): void => {
+    model.unfold(section.id, isNowOpen);
+    setNamed(false);
+  };
+  const unplayed = unplayedSteps(model.state.value).length;
+  const more = unplayed > 0 ? counted(unplayed, 'more step') : null;
   const { id, module, title, ask, furtherReading } = section;
   const place = { key: `${id}#${ASK_ID}`, module, title, quote: plainText(ask?.text ?? '') };
   return (
-    <Disclosure summary="More on this section" isOpen={isOpen} onToggle={setOpen}>
+    <Disclosure
+      summary={<>Go deeper {!isOpen && <span class="quiet">{more}</span>}</>}
+      isOpen={isOpen}
+      onToggle={toggle}
+    >
+      <div class="lines">
+        {section.extraTitle && offer(section.extraTitle, more ?? 'played', model.playExtra)}
+        <DeeperLinks {...props} />
+      </div>
+      {isOpen && section.atWork && <AtWork {...props} />}
       {ask && (
         <section id={ASK_ID} class="stack">
           <h2>Ask this about your system</h2>
@@ -112,22 +118,40 @@ function More({ content, section, practice }: LessonData & { readonly practice: 
           </div>
         );
       })}
-      <div class="lines">
-        <LinkRow href={href(`${pathOf(section)}#${ONE_PAGE_ID}`)}>
-          Read as one page{content.sources.length > 0 && ', with its sources'}
-        </LinkRow>
-        {ask && <LinkRow href={href(`/questions/#${ask.question}`)}>Questions to ask</LinkRow>}
-        <LinkRow href={href(`/cards/?from=section:${id}`)}>See its cards</LinkRow>
-        {practice.map(practiceRow)}
-        {content.designs
-          .filter((link) => link.section === id)
-          .map((link) => (
-            <LinkRow key={link.id} href={href(`/design/${link.id}/`)} end="your settings">
-              Try it: {link.title}
-            </LinkRow>
-          ))}
-        {pages.map(referenceRow)}
-      </div>
     </Disclosure>
+  );
+}
+
+function DeeperLinks(lesson: LessonData) {
+  const { content, section } = lesson;
+  const { id, ask } = section;
+  const { navigation } = useServices();
+  const pages = useReferencePagesOf({ section: id });
+  return (
+    <>
+      {content.practice.filter((link) => link.section === id && link !== puzzleOf(lesson)).map(practiceRow)}
+      {conceptsEnding(lesson).map((concept) => (
+        <LinkRow
+          key={concept.id}
+          href={href(`/concepts/${concept.id}/`)}
+          onClick={() => navigation.handOver(CAME_FROM, 'section')}
+        >
+          More on {concept.name}
+        </LinkRow>
+      ))}
+      <LinkRow href={href(`${pathOf(section)}#${ONE_PAGE_ID}`)}>
+        Read as one page{content.sources.length > 0 && ', with its sources'}
+      </LinkRow>
+      {ask && <LinkRow href={href(`/questions/#${ask.question}`)}>Questions to ask</LinkRow>}
+      <LinkRow href={href(`/cards/?from=section:${id}`)}>See its cards</LinkRow>
+      {content.designs
+        .filter((link) => link.section === id)
+        .map((link) => (
+          <LinkRow key={link.id} href={href(`/design/${link.id}/`)} end="your settings">
+            Try it: {link.title}
+          </LinkRow>
+        ))}
+      {pages.map(referenceRow)}
+    </>
   );
 }

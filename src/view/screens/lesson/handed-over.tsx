@@ -1,24 +1,15 @@
+import type { VNode } from 'preact';
 import { QuestionBanner } from '#features/questions/question-banner.tsx';
 import { QuestionsTable } from '#features/questions/questions-table.tsx';
-import { CAME_FROM, href } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
-import type { LessonData } from './lesson-places.ts';
+import { KeyCard } from '#features/reading/key-card.tsx';
+import { conceptsEnding, type LessonData } from './lesson-places.ts';
 
-/** The key concept or the question to ask that a section hands over, or all questions at the close of the course. */
-export function HandedOver({ content: { questions, conceptLinks, summary }, section }: LessonData) {
-  const { navigation } = useServices();
+/** The questions to ask that a section hands over, or all of them at the close of the course. */
+export function HandedOver({ content: { questions, summary }, section }: LessonData): VNode {
   if (summary.deeper.some(({ id, isClosing }) => isClosing && id === section.id))
     return <QuestionsTable questions={questions} />;
   return (
     <>
-      {conceptLinks
-        .filter((concept) => concept.section === section.id)
-        .map(({ id, name }) => (
-          <Button key={id} href={href(`/concepts/${id}/`)} onClick={() => navigation.handOver(CAME_FROM, 'section')}>
-            Key concept: {name}
-          </Button>
-        ))}
       {questions
         .filter((question) => question.section === section.id)
         .map((question) => (
@@ -27,3 +18,13 @@ export function HandedOver({ content: { questions, conceptLinks, summary }, sect
     </>
   );
 }
+
+/** A card can fill a phone's screen, so a question that the section hands over stands above it, and the card's own is left out. */
+export const EndingCards = (lesson: LessonData): VNode => (
+  <>
+    <HandedOver {...lesson} />
+    {conceptsEnding(lesson).map((concept, index) => (
+      <KeyCard key={concept.id} concept={concept} questions={[]} heading={index === 0 ? 'h1' : 'h2'} isEnding />
+    ))}
+  </>
+);

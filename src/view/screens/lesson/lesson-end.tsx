@@ -6,19 +6,21 @@ import type { Day } from '#services/study/read-day.ts';
 import { useDay } from '#features/day/use-day.ts';
 import { StopButton, wayAfterSection, type WayOn } from '#features/day/way-on.tsx';
 import { EndOffers, puzzleOf, type EndProps } from './end-offers.tsx';
-import { HandedOver } from './handed-over.tsx';
+import { EndingCards, HandedOver } from './handed-over.tsx';
 import css from './lesson-end.module.css';
-import type { LessonData } from './lesson-places.ts';
-import { WaysBack } from './recall-prompts.tsx';
+import { conceptsEnding, type LessonData } from './lesson-places.ts';
+import { UndoRecall } from './recall-prompts.tsx';
 import { Summary } from './summary-screen.tsx';
 
 /** The only ending of a section: its whole idea, what else the learner can do with it, and the way on. */
 export function LessonEnd(props: EndProps) {
   const { content, section, model } = props;
   const isSkipped = model.state.value.markedKnown.includes(section.id);
+  const handedOver =
+    conceptsEnding(props).length > 0 ? { card: <EndingCards {...props} /> } : { handedOver: <HandedOver {...props} /> };
   return (
     <>
-      <Summary content={content} section={section} handedOver={<HandedOver {...props} />}>
+      <Summary content={content} section={section} {...handedOver}>
         <EndOffers {...props} />
         {isSkipped ? (
           <div class={css.skipped}>
@@ -28,7 +30,7 @@ export function LessonEnd(props: EndProps) {
             </Button>
           </div>
         ) : (
-          <WaysBack model={model} />
+          <UndoRecall model={model} />
         )}
       </Summary>
       <Foot isOneRow>

@@ -131,3 +131,7 @@ function halfWithPlace(first: Lesson, sections: readonly Lesson[], rows: readonl
     parts.find(({ steps }) => steps.some(({ screen }) => screen === row.screen));
   return found === first ? undefined : found;
 }
+
+/** The key concepts whose cards end this section. */
+export const conceptsEnding = ({ content, section }: LessonData): ModuleContent['conceptCards'] =>
+  content.conceptCards.filter((concept) => concept.section === section.id);

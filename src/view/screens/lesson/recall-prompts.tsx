@@ -83,7 +83,7 @@ function RecallPrompt({ card, kicker, title, model }: RecallPromptProps) {
 }
 
 /** Leads back to the steps, or to the last recall prompt. */
-export const WaysBack = ({ model }: { readonly model: LessonModel }) => (
+const WaysBack = ({ model }: { readonly model: LessonModel }) => (
   <div class={`buttons ${styles.waysBack}`}>
     <Button variant="quiet" onClick={model.back}>
       <Icon name="back" /> Back to the steps
@@ -95,7 +95,7 @@ export const WaysBack = ({ model }: { readonly model: LessonModel }) => (
 /**
  * Undoes the last answer, also with the keys U and Z as in a review. Shows nothing if no prompt was answered since the page opened.
  */
-function UndoRecall({ model }: { readonly model: LessonModel }) {
+export function UndoRecall({ model }: { readonly model: LessonModel }) {
   const last = model.state.value.recalled.at(-1);
   const undo = () => {
     if (last?.reversal) announceUndo();

@@ -17,7 +17,7 @@ import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';
 import css from './lesson-end.module.css';
-import { loadLesson, ONE_PAGE_ID, pathOf, summaryPathOf, type LessonData } from './lesson-places.ts';
+import { conceptsEnding, loadLesson, ONE_PAGE_ID, pathOf, summaryPathOf, type LessonData } from './lesson-places.ts';
 import styles from './lesson-screen.module.css';
 
 export const summaryScreen: Screen<LessonData> = {
@@ -51,27 +51,31 @@ export const summaryScreen: Screen<LessonData> = {
 };
 
 interface SummaryProps extends LessonData {
+  /** The concept cards, which take the place of the picture. */
+  readonly card?: ComponentChildren;
   /** Stands right below the takeaway, where it is in view. */
   readonly handedOver?: ComponentChildren;
   readonly children?: ComponentChildren;
 }
 
 /** A section that has no summary shows its drawing and its takeaway. */
-export function Summary({ content, section, handedOver, children }: SummaryProps) {
-  const sources = useMemo(() => citedOrder([section.takeaway, textsOfSummary(section)], content.sources), []);
+export function Summary({ content, section, card, handedOver, children }: SummaryProps) {
+  const onCards = card ? conceptsEnding({ content, section }).map(({ summary }) => summary) : [];
+  const Heading = card ? 'h2' : 'h1';
+  const sources = useMemo(() => citedOrder([onCards, section.takeaway, textsOfSummary(section)], content.sources), []);
   return (
     <References sources={sources} meanings={content.meanings}>
       <article class={`stack loose ${css.summary}`} data-beside data-summary>
         {section.summary ? (
-          <WholeIdea section={section} heading="h1">
+          <WholeIdea section={section} heading={Heading} card={card}>
             {handedOver}
           </WholeIdea>
         ) : (
           <div class={css.plain}>
-            <div class={css.picture}>
-              <DrawingView drawing={section.drawing} />
+            <div class={card ? `stack ${css.cards}` : css.picture}>
+              {card ?? <DrawingView drawing={section.drawing} />}
             </div>
-            <h1>{section.takeaway ? <Prose text={section.takeaway} /> : section.title}</h1>
+            <Heading>{section.takeaway ? <Prose text={section.takeaway} /> : section.title}</Heading>
           </div>
         )}
         <div class={`stack ${css.below}`}>

@@ -7,12 +7,13 @@ interface LinkRowProps {
   readonly children: ComponentChildren;
   /** Shown at the end of the row, for example a count. */
   readonly end?: ComponentChildren;
+  readonly onClick?: () => void;
 }
 
 /** A row in a list of links. */
-export function LinkRow({ href, children, end }: LinkRowProps) {
+export function LinkRow({ href, children, end, onClick }: LinkRowProps) {
   return (
-    <a class={css.row} href={href}>
+    <a class={css.row} href={href} onClick={onClick}>
       <span>{children}</span>
       {end !== undefined && (
         <span class={css.end}>

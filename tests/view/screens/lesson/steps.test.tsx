@@ -288,7 +288,7 @@ test('"At work" is folded at the end, and whoever reads the section again is ask
   await press('Two');
   await finish(services);
   expect(screen.queryByText(/Ask the harbour master/)).toBeNull();
-  const fold = unfold('At work');
+  const fold = unfold('Go deeper');
   expect(await screen.findByText(/Ask the harbour master/)).toBeTruthy();
   expect(within(fold).getByRole('link', { name: 'Source 1' })).toBeTruthy();
   await open();

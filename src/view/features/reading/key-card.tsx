@@ -1,15 +1,16 @@
-import type { QuestionSummary } from '#content/compiled.ts';
-import type { Concept } from '#content/concept.ts';
+import type { ConceptCard, QuestionSummary } from '#content/compiled.ts';
 import { Prose } from '#figures/prose.tsx';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { QuestionBanner } from '#features/questions/question-banner.tsx';
 import css from './key-card.module.css';
 
 interface KeyCardProps {
-  readonly concept: Concept;
+  readonly concept: ConceptCard & { readonly question?: string | undefined };
   readonly questions: readonly QuestionSummary[];
   /** What the name is on this page. */
   readonly heading: 'h1' | 'h2';
+  /** At the end of a section, the card stays upright, and its label takes the place of the definition. */
+  readonly isEnding?: boolean;
 }
 
 const parts = [
@@ -19,15 +20,15 @@ const parts = [
 ] as const;
 
 /** The card of a key concept, on a screen and on paper. It shows as much as the course has written. */
-export function KeyCard({ concept, questions, heading: Heading }: KeyCardProps) {
+export function KeyCard({ concept, questions, heading: Heading, isEnding }: KeyCardProps) {
   const { name, meaning, drawing, summary } = concept;
   const question = questions.find(({ id }) => id === concept.question);
   return (
-    <article class={css.card}>
+    <article class={css.card} data-ending={isEnding}>
       <div class={css.words}>
         <div>
           <Heading tabIndex={-1}>{name}</Heading>
-          <Prose as="p" class="quiet" text={meaning} />
+          {isEnding ? <p class="quiet">Key concept</p> : <Prose as="p" class="quiet" text={meaning} />}
         </div>
         {summary && (
           <dl>
