@@ -17,7 +17,7 @@ export const otherScenes: readonly Scene[] = [
     act: (page) => page.getByText('Your flashcards').click(),
     shows: 'Each dot is a review',
   },
-  { name: 'concept-first-visit', path: 'concepts/distributed-lock/', shows: 'cards to learn' },
+  { name: 'concept-first-visit', path: 'concepts/distributed-lock/', shows: /^Read “/ },
   { name: 'concept-without-cards', path: 'concepts/fencing-token/', shows: 'Often confused with' },
   { name: 'reference', path: 'reference/raft/', shows: 'currentTerm' },
   { name: 'design-reviews', path: 'questions/review/', study: asUsual, shows: 'Checkout of the web shop' },

@@ -8,15 +8,6 @@ export interface GrownCard {
   readonly isSuspended: boolean;
 }
 
-/** How many cards were remembered for longer than a week at the end of an earlier study day, and how many are now. */
-export interface MemoryGrowth {
-  readonly cards: number;
-  readonly earlierDay: StudyDay;
-  readonly earlierCards: number;
-}
-
-/** Within the last six days, the name of a weekday can only mean one day. */
-const FURTHEST_BACK_DAYS = 6;
 const WEEK_DAYS = 7;
 /** A longer line takes several weeks at a step. */
 const MOST_STEPS = 52;
@@ -26,16 +17,6 @@ const countRemembered = (cards: readonly GrownCard[], on: StudyDay): number =>
 
 const firstDayOf = (cards: readonly GrownCard[], today: StudyDay): StudyDay =>
   Math.min(today, ...cards.map(({ introducedDay }) => introducedDay ?? today));
-
-/**
- * Compares today with a day within the last week: with the day six days ago, or with the first day of study if that is
- * later. Returns `null` on the first day, and as long as no card is remembered for longer than a week.
- */
-export function memoryGrowth(cards: readonly GrownCard[], today: StudyDay): MemoryGrowth | null {
-  const earlierDay = Math.max(today - FURTHEST_BACK_DAYS, firstDayOf(cards, today));
-  const growth = { cards: countRemembered(cards, today), earlierDay, earlierCards: countRemembered(cards, earlierDay) };
-  return earlierDay < today && growth.cards > 0 ? growth : null;
-}
 
 export interface RememberedCount {
   readonly day: StudyDay;

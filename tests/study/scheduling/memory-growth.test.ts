@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { recallProbability } from '#scheduling/forgetting-curve.ts';
-import { type GrownCard, memoryGrowth, rememberedByWeek } from '#scheduling/memory-growth.ts';
+import { type GrownCard, rememberedByWeek } from '#scheduling/memory-growth.ts';
 import { isRememberedOn, spansAfter } from '#scheduling/remembered-spans.ts';
 
 const TODAY = 20_500;
@@ -15,40 +15,6 @@ const card = (...grades: readonly (readonly [daysAgo: number, stability: number]
     }),
     { introducedDay: null, rememberedSpans: [], isSuspended: false },
   );
-
-test('on the first day there is nothing to compare with', () => {
-  expect(memoryGrowth([], TODAY)).toBeNull();
-  expect(memoryGrowth([card([0, 2])], TODAY)).toBeNull();
-});
-
-test('on the second day, today is compared with yesterday', () => {
-  expect(memoryGrowth([card([1, 2], [0, 9]), card([1, 2])], TODAY)).toEqual({
-    cards: 1,
-    earlierDay: TODAY - 1,
-    earlierCards: 0,
-  });
-});
-
-test('later, today is compared with the day six days ago', () => {
-  const old = card([40, 9], [20, 40]);
-  const cards = [old, old, card([10, 2], [5, 8]), card([9, 2], [3, 9]), card([8, 2], [2, 40])];
-  expect(memoryGrowth(cards, TODAY)).toEqual({ cards: 5, earlierDay: TODAY - 6, earlierCards: 2 });
-});
-
-test('if cards were forgotten, the numbers say so', () => {
-  expect(memoryGrowth([card([20, 9]), card([20, 9], [0, 2])], TODAY)).toMatchObject({ cards: 1, earlierCards: 2 });
-  expect(memoryGrowth([card([20, 9]), card([20, 9], [0, 0.5])], TODAY)).toMatchObject({ cards: 1, earlierCards: 2 });
-});
-
-test('a suspended card counts on neither day', () => {
-  expect(memoryGrowth([{ ...card([20, 9]), isSuspended: true }], TODAY)).toBeNull();
-});
-
-test('the measure is always a week, even if more cards have passed a day or a month', () => {
-  const [young, old] = [card([1, 0.5], [0, 2]), card([20, 9], [0, 40])];
-  expect(memoryGrowth([young], TODAY)).toBeNull();
-  expect(memoryGrowth([young, young, old], TODAY)).toMatchObject({ cards: 1, earlierCards: 1 });
-});
 
 test('for every day, the spans say the same as all grades, even with one dated tomorrow', () => {
   const anyGrades = fc.array(fc.tuple(fc.integer({ min: -1, max: 90 }), fc.constantFrom(0.5, 1, 7, 8, 40, 100, 400)));
@@ -86,7 +52,12 @@ test('the line runs from the first day through every week until today', () => {
 });
 
 test('there is no line in the first week, or while no card has counted', () => {
-  expect([line(), line(card([6, 9])), line(card([30, 2]))]).toEqual([[], [], []]);
+  expect([line(), line(card([6, 9])), line(card([30, 2])), line({ ...card([20, 9]), isSuspended: true })]).toEqual([
+    [],
+    [],
+    [],
+    [],
+  ]);
 });
 
 test('the line falls during a long break, but keeps its past', () => {

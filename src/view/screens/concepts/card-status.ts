@@ -41,9 +41,9 @@ export function statusWords(
   }
 }
 
-/** "2 new, 1 learning, 1 put away" */
+/** "2 new, 1 begun, 1 put away" */
 export function statusCounts(cards: readonly CardWithStatus[]): string {
-  const names = { new: 'new', learning: 'learning', suspended: 'put away' } as const;
+  const names = { new: 'new', learning: 'begun', suspended: 'put away' } as const;
   return (['new', 'learning', 'suspended'] as const)
     .map((kind) => ({ kind, count: cards.filter(({ status }) => status.kind === kind).length }))
     .filter(({ count }) => count > 0)

@@ -1,4 +1,3 @@
-import { capitalized } from '#base/capitalized.ts';
 import { Prose } from '#figures/prose.tsx';
 import { CAME_FROM, href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
@@ -6,7 +5,6 @@ import { Button } from '#ui/controls/button.tsx';
 import { IconButton } from '#ui/controls/icon-button.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { Foot } from '#ui/layout/foot.tsx';
-import { memoryWords } from '#features/memory/memory-words.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
 import type { Screen } from '#features/page/screen.ts';
@@ -91,16 +89,14 @@ function Definition({ concept: { name, meaning, below = '' }, module, names }: C
 
 function MainButton({ model }: Pick<ConceptProps, 'model'>) {
   const { navigation } = useServices();
-  const { action, memory } = model.state.value ?? {};
-  if (!action || !memory) return null;
+  const { action } = model.state.value ?? {};
+  if (!action) return null;
   // A review and a cram find the way back by their filter.
   const offerReturn = action.kind === 'section' ? () => navigation.handOver(CAME_FROM, 'concept') : undefined;
   return (
     <Foot isOneRow>
       <Button variant="go" href={href(action.path)} onClick={offerReturn}>
-        <span class={styles.action}>
-          {action.label} <small>{capitalized(memoryWords(memory))}</small>
-        </span>
+        {action.label}
       </Button>
     </Foot>
   );

@@ -1,7 +1,7 @@
-import { counted } from '#base/counted.ts';
 import { recallCurve, type RecallCurve, type RecallPoint } from '#scheduling/recall-curve.ts';
 import chart from '#ui/charts/chart.module.css';
 import { dateWords } from '#features/words/date-words.ts';
+import { memoryWords } from '#features/memory/memory-words.ts';
 import { percent } from './card-status.ts';
 import type { ConceptState } from './concept-model.ts';
 
@@ -9,6 +9,7 @@ import type { ConceptState } from './concept-model.ts';
 export function YourMemory({
   state: {
     cards,
+    memory,
     queue: { today },
   },
 }: {
@@ -18,16 +19,13 @@ export function YourMemory({
   const curve = recallCurve(histories, today);
   return (
     <section class="stack">
-      <h3>Your memory</h3>
+      <h3>Your memory{memory?.begun ? `: ${memoryWords(memory)}` : ''}</h3>
       {curve ? (
         <>
-          <p>
-            For the {counted(histories.length, 'card')} that you are learning, your chance of recall is about{' '}
-            {percent(curve.now.recall)} today. Without a review, it would be {percent(curve.last.recall)} in{' '}
-            {curve.last.day - today} days.
-          </p>
           <CurveChart curve={curve} />
-          <p class="quiet">Each dot is a review, and the dashed line is the forecast.</p>
+          <p class="quiet">
+            The line is your chance of recall. Each dot is a review, and the dashed part is the forecast.
+          </p>
         </>
       ) : (
         <p class="quiet">Your forgetting curve will appear here once you have answered one of this concept’s cards.</p>
@@ -41,7 +39,6 @@ const RIGHT = 316;
 const TOP = 22;
 const BASE = 120;
 
-/** Screen readers skip the chart, because the sentence above it says the same. */
 function CurveChart({ curve: { past, ahead, reviews, first, now, last } }: { readonly curve: RecallCurve }) {
   const lowest = Math.min(0.8, Math.floor(10 * Math.min(last.recall, ...past.map(({ recall }) => recall))) / 10);
   const xOf = ({ day }: RecallPoint) => LEFT + ((RIGHT - LEFT) * (day - first.day)) / (last.day - first.day);
@@ -50,7 +47,11 @@ function CurveChart({ curve: { past, ahead, reviews, first, now, last } }: { rea
     `M${points.map((point) => `${xOf(point)} ${yOf(point)}`).join('L')}`;
   return (
     <div class={chart.chart}>
-      <svg viewBox="0 0 320 140" aria-hidden="true">
+      <svg
+        viewBox="0 0 320 140"
+        role="img"
+        aria-label={`About ${percent(now.recall)} today, and ${percent(last.recall)} in ${last.day - now.day} days without a review`}
+      >
         <path class={chart.grid} d={`M${LEFT} ${TOP}H${RIGHT}M${xOf(now)} ${TOP - 8}V${BASE}`} />
         <path class={chart.axis} d={`M${LEFT} ${BASE}H${RIGHT}`} />
         <path class={chart.line} d={pathOf(past)} />

@@ -105,7 +105,7 @@ function conceptsWay({ track: { keyConcepts, modules } }: PractiseData, { queue 
     path: '/concepts/',
     title: 'Key concepts',
     picture: <ConceptsPicture rows={rows} />,
-    progress: tally(begun.size, keyConcepts.length, 'begun', 'learn'),
+    progress: counted(keyConcepts.length, 'main idea'),
     about: 'See each main idea on one card.',
   };
 }

@@ -10,7 +10,6 @@ import { describeDue } from '#scheduling/study-day.ts';
 import { dismiss, isDismissed } from '#services/device/dismissals.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
-import { memoriesIn } from '#services/study/concept-memories.ts';
 import { countDueCards } from '#services/study/due-count.ts';
 import { narrowedQueue } from '#services/study/narrowed-queue.ts';
 import { nextDueDay, queueOn } from '#services/study/returns.ts';
@@ -24,7 +23,7 @@ import { dayOf, type Day } from '#services/study/read-day.ts';
 import { WayOnFoot, wayThroughDay } from '#features/day/way-on.tsx';
 import { cardsToRetry } from '#services/study/retries.ts';
 import { reviewBeads } from './review-beads.ts';
-import { biggestGain, gainWords, knownWords } from './review-gains.ts';
+import { knownWords } from './known-words.ts';
 import type { ReviewModel } from './review-model.ts';
 import styles from './review-screen.module.css';
 
@@ -34,11 +33,11 @@ interface ReviewOverProps {
   readonly modules: readonly ModuleSummary[];
 }
 
-/** The end of the review: lights a node for each card that the learner knew, and says what was gained. */
+/** The end of the review: lights a node for each card that the learner knew, and says what is left. */
 export function ReviewOver({ model, modules, queue }: ReviewOverProps) {
   const { cards, today, entries, deck, settings, filter } = queue;
   const reviewed = filter ? narrowedQueue(queue, filter.ids) : queue;
-  const { session, rowsAtStart } = model.state.value;
+  const { session } = model.state.value;
   const { clock } = useServices();
   // The review has just read the rows, so its ending waits for nothing.
   const day = useMemo(() => dayOf({ modules, rows: queue.studyRows, deck, index: null, now: clock.now() }), [queue]);
@@ -58,7 +57,6 @@ export function ReviewOver({ model, modules, queue }: ReviewOverProps) {
   const ahead = (): string => (filter ? nextOfFilterWords(reviewed) : nextReviewWords(queue));
   const others = filter ? otherDueWords(queueOn(queue, today), filter.ids) : '';
   const outlook = (waiting || ahead()) + others;
-  const gain = biggestGain(memoriesIn({ ...queue, rows: rowsAtStart }).concepts, memoriesIn(queue).concepts);
   const asked = graded.size > 0 ? entries.map(({ card }) => card).filter((card) => graded.has(card)) : doneEarlier;
   const nodes = reviewBeads(asked, (card) => graded.get(card) !== 'again', model.moduleOf, modules);
   return (
@@ -70,9 +68,8 @@ export function ReviewOver({ model, modules, queue }: ReviewOverProps) {
           title={graded.size > 0 ? knownWords([...graded.values()]) : state}
           headingRef={heading}
         >
-          {gain ? gainWords(gain, deck.concepts) : outlook}
+          {outlook}
         </Milestone>
-        {gain && <p class="quiet">{outlook}</p>}
         {canGoOn && !task && <Button onClick={() => void model.goOn()}>Keep reviewing</Button>}
         {graded.size > 0 && isReminderOffered && <ReminderOffer settings={settings} />}
         {graded.size === 0 && !canGoOn && scheduled.length > 0 && (

@@ -29,7 +29,7 @@ export interface ReviewState {
   readonly queue: TodaysQueue | null;
   /** The learner's own cards in this review. No other texts are read. */
   readonly own: ReadonlyMap<string, StudyCard>;
-  /** The last screen compares these with the rows of the queue, which are read again at the end. */
+  /** These tell which cards were graded elsewhere. The rows of the queue are read again at the end. */
   readonly rowsAtStart: TodaysQueue['rows'];
   /** Set if the learner has asked for only a part of the queue. */
   readonly mostCards?: number | undefined;

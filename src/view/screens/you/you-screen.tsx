@@ -81,7 +81,7 @@ function Progress({ index, track, state, notes }: YouData & { readonly state: Yo
   const growth = <GrowthLine weeks={rememberedByWeek(graded, today)} today={today} />;
   return (
     <div class={styles.progress}>
-      {own && <Lead words={ownCardsWords(state, own)} />}
+      {own && <Lead words={ownCardsWords(own)} />}
       {own && (
         <div data-hue={index.modules[0]?.hue}>
           <Rail value={ownCardsBegun(own) / own.ownCards.length} />

@@ -6,9 +6,7 @@ import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
 import { moduleState } from '#progress/module-state.ts';
 import type { SectionRow } from '#progress/rows.ts';
 import { hasLength, stageOf } from '#scheduling/concept-memory.ts';
-import { memoryGrowth } from '#scheduling/memory-growth.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
-import { growthWords } from '#features/memory/memory-words.ts';
 import type { Standing } from '#progress/standing.ts';
 import type { YouState } from './you-model.ts';
 
@@ -51,14 +49,14 @@ export function memoryHeadline(state: YouState, { keyConcepts }: TrackIndex): He
 export function memoryNote(state: YouState): string {
   if (state.queue === null) return 'The course’s cards are not on this device yet. Go online to download them.';
   if (isMostlyFading(state)) return `${FADING} ${RETURNS}`;
-  return growthNote(state) ?? 'A concept fills as you review its cards.';
+  return 'A concept fills as you review its cards.';
 }
 
-export function ownCardsWords(state: YouState, queue: TodaysQueue): Headline {
+export function ownCardsWords(queue: TodaysQueue): Headline {
   const [begun, all] = [ownCardsBegun(queue), counted(queue.ownCards.length, 'card')];
   return [
     begun === 0 ? `You have ${all} of your own.` : `You have begun ${begun} of your ${all}.`,
-    growthNote(state) ?? 'Each review makes a card last longer.',
+    'Each review makes a card last longer.',
   ];
 }
 
@@ -66,12 +64,6 @@ export function ownCardsWords(state: YouState, queue: TodaysQueue): Headline {
 export const ownCardsBegun = ({ ownCards, rows, ownDeck }: TodaysQueue): number =>
   ownCards.filter((card) => (rows.has(card) ? rows.get(card)?.memory : ownDeck?.imported?.dueDays.has(card))).length;
 
-function growthNote({ graded, today }: YouState): string | null {
-  const growth = memoryGrowth(graded, today);
-  return growth && growthWords(growth, today);
-}
-
-/** The count of cards falls only after a long break, so it must not stand beside a map that is mostly fading. */
 const isMostlyFading = ({ memories, begun }: YouState): boolean =>
   [...memories.values()].filter(({ isFading }) => isFading).length > begun.size / 2;
 

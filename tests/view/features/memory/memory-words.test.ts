@@ -1,8 +1,5 @@
 import { expect, test } from 'vitest';
-import { growthWords, memoryWords } from '#features/memory/memory-words.ts';
-
-/** A Thursday. */
-const TODAY = Date.UTC(2026, 11, 17) / 86_400_000;
+import { memoryWords } from '#features/memory/memory-words.ts';
 
 test('the words for a memory say how long it lasts', () => {
   const words = (stage: Parameters<typeof memoryWords>[0]['stage'], days: number) =>
@@ -14,18 +11,5 @@ test('the words for a memory say how long it lasts', () => {
   expect(words('weeks', 20)).toBe('lasts 3 weeks');
   expect(words('months', 61)).toBe('lasts 2 months');
   expect(words('durable', 61)).toBe('lasts 2 months, durable');
-  expect(memoryWords({ stage: 'weeks', days: 20, begun: 3, cards: 3, filled: 0.5, isFading: true })).toBe(
-    'lasts 3 weeks, fading',
-  );
-});
-
-test('the growth of the memory is compared with an earlier day of the week', () => {
-  const growth = { cards: 31, earlierDay: TODAY - 3, earlierCards: 9 };
-  expect(growthWords(growth, TODAY)).toBe('You now remember 31 cards for longer than a week. On Monday, it was 9.');
-  expect(growthWords({ ...growth, earlierDay: TODAY - 1, earlierCards: 0 }, TODAY)).toBe(
-    'You now remember 31 cards for longer than a week. Yesterday, there were none.',
-  );
-  expect(growthWords({ ...growth, cards: 1, earlierCards: 1 }, TODAY)).toBe(
-    'You remember 1 card for longer than a week, as many as on Monday.',
-  );
+  expect(memoryWords({ stage: 'weeks', days: 20, begun: 3, cards: 3, filled: 0.5, isFading: true })).toBe('fading');
 });

@@ -138,11 +138,11 @@ test('after the first grade, the page shows how many cards are begun and how the
 test('the main button reviews what is due, or else opens the next section, or else practises', async () => {
   const services = await show();
   const pathOf = async (name: RegExp) => (await screen.findByRole('link', { name })).getAttribute('href');
-  expect(await pathOf(/^Read “Two harbours” 3 cards to learn/)).toBe('/learn/9.1/two-harbours/');
+  expect(await pathOf(/^Read “Two harbours”$/)).toBe('/learn/9.1/two-harbours/');
   await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
   expect(await pathOf(/^Review 3 cards/)).toBe('/review/?from=concept%3Acrossing');
   for (const { id } of (await services.content.deck()).cards) await grade(services, id);
-  expect(await pathOf(/^Practise 3 cards Lasts 2 days$/)).toBe('/cards/cram/?from=concept%3Acrossing');
+  expect(await pathOf(/^Practise 3 cards$/)).toBe('/cards/cram/?from=concept%3Acrossing');
   services.pass({ days: 20 });
   await append(services, { kind: 'conceptKept', concept: 'bridge' });
   await screen.findByRole('link', { name: 'Review 3 cards Lasts 2 days, fading' });

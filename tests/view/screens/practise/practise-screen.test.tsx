@@ -27,7 +27,7 @@ test('each tile says how far the learner has come', async () => {
     '1 check to pass',
     '1 to solve',
     '1 to work through',
-    '1 to learn',
+    '1 main idea',
     '6 for your own work',
   ])
     await screen.findByText(words);
@@ -49,7 +49,7 @@ test('each tile says how far the learner has come', async () => {
     '1 of 1 check passed',
     '1 of 1 solved',
     '1 of 1 finished',
-    '1 of 1 begun',
+    '1 main idea',
     '1 design review',
   ])
     expect(await screen.findByText(words)).toBeTruthy();
