@@ -18,9 +18,20 @@ const page = (path: string, title: string, about: string, words: string): Search
 
 /** Pages that are not part of the course, but that people search for by name. */
 const pages: readonly SearchEntry[] = [
-  page('/learn/', 'The track', 'The whole course on one page.', 'learn path modules books papers start'),
+  page(
+    '/learn/',
+    'The track',
+    'The whole course on one page.',
+    'learn path modules books papers start go deeper extra steps optional sections',
+  ),
   page('/review/', 'Review', 'The cards that are due today.', 'cards flashcards due practise practice recall'),
-  page('/cards/', 'Cards', 'Browse, add, edit and cram cards.', 'flashcards own new cram browse deck tags'),
+  page(
+    '/cards/',
+    'Flashcards',
+    'Browse, add, edit and cram cards.',
+    'cards own new cram core practise browse deck tags',
+  ),
+  page('/practise/questions/', 'Quiz and checks', 'Questions on what you have read.', 'mixed five drill'),
   page('/concepts/', 'Concepts', 'The key concepts and the glossary.', 'glossary terms words definitions'),
   page('/questions/', 'Questions to ask', 'The table of questions for any design.', 'your system design'),
   page(

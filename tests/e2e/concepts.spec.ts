@@ -65,7 +65,7 @@ test('a section, a review and a cram that the main button opens all lead back to
   for (let card = 0; card < 4; card++) await gradeCard(page, 'Good');
   await expect(page.getByText('Done with these cards')).toBeVisible();
   await mainButton(page).click();
-  await page.getByRole('link', { name: 'Practise 4 cards' }).click();
+  await page.getByRole('link', { name: 'Cram 4 cards' }).click();
   await page.getByRole('link', { name: 'The concept' }).click();
   await expect(title(page)).toHaveText('Latency');
 });

@@ -56,6 +56,7 @@ test('a new page is at its top before its first frame', async ({ page }) => {
 
 test('a shortcut works as soon as its screen is there', async ({ page }) => {
   await open(page, 'learn/');
+  await page.getByText('About this course').click();
   await followWithoutFrames(page.getByRole('link', { name: /^Seen on real servers/ }));
   await expect(page.getByRole('heading', { level: 1, name: 'Seen on real servers' })).toBeVisible();
   await page.keyboard.press('/');

@@ -42,16 +42,20 @@ test('with folds closed, each tab stays within its words, on a phone and on a la
 
 test('what the course has besides its lessons is one tap away from a tab', async ({ page }) => {
   await open(page, 'learn/');
-  for (const [fold, ...texts] of [
-    ['The path, and where it leads', 'START HERE', 'FOUNDATIONS COMPLETE', 'Leader election', 'SRE Discipline'],
-    ['Books and papers', 'Designing Data-Intensive Applications', 'Time, Clocks'],
-    ['The five foundations', 'Observability Theory'],
-    ['About this course', 'you didn’t even know existed'],
-  ] as const) {
-    for (const text of texts) await expect(shown(page, text)).toBeHidden();
-    await page.locator('summary', { hasText: fold }).tap();
-    for (const text of texts) await expect(shown(page, text)).toBeVisible();
-  }
+  const texts = [
+    'START HERE',
+    'FOUNDATIONS COMPLETE',
+    'Leader election',
+    'SRE Discipline',
+    'Designing Data-Intensive Applications',
+    'Time, Clocks',
+    'Observability Theory',
+    'you didn’t even know existed',
+  ];
+  for (const text of texts) await expect(shown(page, text)).toBeHidden();
+  await page.locator('summary').tap();
+  for (const text of texts) await expect(shown(page, text)).toBeVisible();
+  await open(page, 'practise/');
   await page.getByRole('link', { name: /^Key concepts/ }).tap();
   for (const { name } of conceptPages().concepts.filter(({ isKey }) => isKey))
     await expect(page.getByRole('list', { name: 'Key concepts' }).getByText(name, { exact: true })).toBeVisible();

@@ -147,7 +147,7 @@ test(
   otherCourses,
   async ({ page, context }) => {
     await open(page, 'practise/');
-    await expect(page.locator('main li a b')).toHaveText(['Key concepts', 'Flashcards', 'Checks']);
+    await expect(page.locator('main li a b')).toHaveText(['Key concepts', 'Flashcards', 'Quiz and checks']);
     await open(page, 'learn/');
     await page.getByText('About this course').click();
     await expect(page.getByText(/^1 module · about \d minutes$/)).toBeVisible();

@@ -45,7 +45,7 @@ for (const module of sampleOf(['5.1', '5.2', '5.3'], 1)) {
 test('if the drills cannot be loaded, their page says so and a check asks ten written questions', async ({ page }) => {
   await page.route('**/drill-of-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'cut off' }));
   await open(page, 'practise/drills/compare-vectors/');
-  await expect(page.locator('main').getByText('The drills are not on this device yet')).toBeVisible();
+  await expect(page.locator('main').getByText('Some questions are not on this device yet')).toBeVisible();
   await open(page, 'check/5.1/');
   await page.getByRole('button', { name: 'Start' }).click();
   await expect.poll(async () => (await itemsLeft(page, '5.1')).filter(({ id }) => !id.includes('/'))).toHaveLength(10);

@@ -88,7 +88,7 @@ export const tabScenes: readonly Scene[] = [
     path: 'questions/#what-if-it-is-slow',
     shows: 'A node pauses for garbage collection',
   },
-  { name: 'you-first-visit', path: 'you/', shows: 'All concepts' },
+  { name: 'you-first-visit', path: 'you/', shows: 'Course record' },
   { name: 'you', path: 'you/', study: halfWay, shows: 'Your reviews' },
   { name: 'you-finished', path: 'you/', study: passedAll, shows: 'Course record' },
   { name: 'you-unfolded', path: 'you/', study: asUsual, act: unfold, shows: 'These are the coming days' },

@@ -61,10 +61,10 @@ export const routes: readonly Route[] = [
   route('/practise/', 'practise', () =>
     import('#screens/practise/practise-screen.tsx').then((file) => file.practiseScreen),
   ),
-  route('/concepts/', 'learn', () =>
+  route('/concepts/', 'practise', () =>
     import('#screens/concepts/concepts-screen.tsx').then((file) => file.conceptsScreen),
   ),
-  route('/concepts/:concept/', 'learn', () =>
+  route('/concepts/:concept/', 'practise', () =>
     import('#screens/concepts/concept-screen.tsx').then((file) => file.conceptScreen),
   ),
   route('/questions/', 'practise', () =>
@@ -95,9 +95,7 @@ export const routes: readonly Route[] = [
   route('/learn/:module/:section/summary/', 'learn', () =>
     import('#screens/lesson/summary-screen.tsx').then((file) => file.summaryScreen),
   ),
-  route('/check/:module/', 'practise', () =>
-    import('#screens/check/check-screen.tsx').then((file) => file.checkScreen),
-  ),
+  route('/check/:module/', 'learn', () => import('#screens/check/check-screen.tsx').then((file) => file.checkScreen)),
   route('/practise/questions/', 'practise', () =>
     import('#screens/practise/checks-screen.tsx').then((file) => file.checksScreen),
   ),
@@ -112,7 +110,7 @@ export const routes: readonly Route[] = [
     import('#screens/card-import/import-screen.tsx').then((file) => file.importScreen),
   ),
   route('/cards/cram/', 'practise', () => import('#screens/cards/cram-screen.tsx').then((file) => file.cramScreen)),
-  route('/review/', 'practise', () => import('#screens/review/review-screen.tsx').then((file) => file.reviewScreen)),
+  route('/review/', 'today', () => import('#screens/review/review-screen.tsx').then((file) => file.reviewScreen)),
 ];
 
 /** Only a screen itself looks into its data, so its route does not say what type they have. */

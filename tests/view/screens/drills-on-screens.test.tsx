@@ -152,7 +152,7 @@ test('Mixed five offers a drill after a miss, and has drills among its questions
   await renderScreen(mixedScreen, {}, services);
   fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));
   await press('Check');
-  await press('Try a drill on this');
+  await press('Try a similar question');
   await answerDrill(1, false);
   await press('Next');
   expect(screen.getByText(/^Question 2 of/)).toBeTruthy();
@@ -169,7 +169,7 @@ async function reviewUntilDrill() {
   await press('Show answer');
   await vi.dynamicImportSettled();
   await press(/^Easy/);
-  await screen.findByText('A drill in place of a card you know');
+  await screen.findByText('A quiz question in place of a card you know');
 }
 
 test('in a review, a drill grades its card as soon as it is answered, and undoing that brings the card itself', async () => {
@@ -238,8 +238,8 @@ test('a missed question of a deeper section offers a drill, after which the sect
   await renderScreen({ ...mixedScreen, View }, {}, services);
   fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));
   await press('Check');
-  await press('Try a drill on this');
-  expect(screen.getByText('Extra drill · not scored')).toBeTruthy();
+  await press('Try a similar question');
+  expect(screen.getByText('Quiz · not scored')).toBeTruthy();
   await answerDrill(1, true);
   await press('Next');
   expect(screen.getByText(/^Question 2 of 2/)).toBeTruthy();

@@ -128,9 +128,9 @@ test.each([
   const linkOf = async (note: string) => (await screen.findByText(note)).closest('a')?.getAttribute('href');
   expect(screen.queryByText(/extra step/)).toBeNull();
   await append(...events);
-  expect(await linkOf(`${mark} · 3 extra steps`)).toBe(`/learn/9.1/two-harbours/#${fragment}`);
+  expect(await linkOf(`${mark} · go deeper: 3 steps`)).toBe(`/learn/9.1/two-harbours/#${fragment}`);
   await append(...playedOthers);
-  await screen.findByText(`${mark} · 1 extra step`);
+  await screen.findByText(`${mark} · go deeper: 1 step`);
   await append(playedOne);
   expect(await linkOf(mark)).toBe('/learn/9.1/two-harbours/');
 });
@@ -138,7 +138,7 @@ test.each([
 test('Learn counts them too', async () => {
   await append(...read);
   await renderScreen(learnScreen, {}, services);
-  expect(await screen.findByText('read · 3 extra steps')).toBeTruthy();
+  expect(await screen.findByText('read · go deeper: 3 steps')).toBeTruthy();
 });
 
 test('a section is in progress once its first step is answered, but not if an older version has only opened it', async () => {

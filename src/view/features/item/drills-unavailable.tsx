@@ -4,7 +4,7 @@ import { Notice } from '#ui/layout/notice.tsx';
 export function DrillsUnavailable() {
   return (
     <Notice>
-      <MissingPart offlineWords="The drills are not on this device yet. Reload this page when you are online again." />
+      <MissingPart offlineWords="Some questions are not on this device yet. Reload this page when you are online again." />
     </Notice>
   );
 }

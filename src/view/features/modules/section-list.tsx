@@ -76,7 +76,7 @@ function entryOf({ id, title, minutes }: SectionSummary, { module, marks, extras
   return {
     path: `/learn/${module.id}/${id}/${extra ? `#${extra.fragment}` : ''}`,
     title,
-    note: extra ? `${standing} · ${counted(extra.count, 'extra step')}` : standing,
+    note: extra ? `${standing} · go deeper: ${counted(extra.count, 'step')}` : standing,
     picture: <DrawingView drawing={drawings[`section:${id}`]} isDecorative />,
     isFinished: isDone(mark),
   };

@@ -96,5 +96,5 @@ function TakeAlong({
 /** Where a section is in its module, in words. */
 function placeWords({ sections }: ModuleSummary, id: string): string {
   const index = sections.findIndex((section) => section.id === id);
-  return index < 0 ? 'Deeper section' : `Section ${index + 1} of ${sections.length}`;
+  return index < 0 ? 'Go deeper' : `Section ${index + 1} of ${sections.length}`;
 }

@@ -62,7 +62,7 @@ export function PrintedSteps({ section, content: { records, questions }, heading
     <>
       {summary && <Heading>The steps</Heading>}
       {steps.slice(0, mainSteps).map(told)}
-      {extraTitle && <Heading>Extra steps: {extraTitle}</Heading>}
+      {extraTitle && <Heading>Go deeper: {extraTitle}</Heading>}
       {steps.slice(mainSteps).map(told)}
     </>
   );

@@ -39,5 +39,5 @@ export function conceptAction(
 
   const left = found.filter(({ card }) => !rows.get(card.id)?.isSuspended).length;
   if (left === 0) return undefined;
-  return { kind: 'practice', label: `Practise ${counted(left, 'card')}`, path: `/cards/cram/${query}` };
+  return { kind: 'practice', label: `Cram ${counted(left, 'card')}`, path: `/cards/cram/${query}` };
 }

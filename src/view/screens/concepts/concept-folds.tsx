@@ -96,7 +96,7 @@ function Practice({ data: { concept, modules, taughtIn, drills, records }, model
         .map(({ id, title, minutes }) => row(`/learn/${module}/${id}/`, `${module} ${title}`, `${minutes} min`)),
     ),
     Puzzles: usePuzzleRows(concept.id),
-    Drills: drills.map(({ id, title }) => row(`/practise/drills/${id}/`, title)),
+    Quiz: drills.map(({ id, title }) => row(`/practise/drills/${id}/`, title)),
     'In the check':
       items > 0 ? [row(`/check/${concept.module}/`, `Check ${concept.module}`, counted(items, 'question'))] : [],
     'Look it up': useReferencePagesOf({ concept: concept.id }).map(referenceRow),

@@ -1,8 +1,9 @@
+import type { ComponentChildren } from 'preact';
 import { counted } from '#base/counted.ts';
 import type { TrackFront, TrackIndex } from '#content/compiled.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Prose } from '#figures/prose.tsx';
-import { LinkRow } from '#ui/controls/link-row.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { SourceLine } from '#ui/text/source-line.tsx';
 import { FoldRow, Rows } from '#features/page/fold-row.tsx';
 import styles from './learn-screen.module.css';
@@ -12,37 +13,16 @@ interface PartProps {
   readonly front: TrackFront;
 }
 
-/** What there is to look up beside the modules. */
-export function Shelf({ index, front }: PartProps) {
-  const { books, papers } = front.track;
-  return (
-    <Rows>
-      <LinkRow href={href('/concepts/')} end={index.keyConcepts.length}>
-        Key concepts
-      </LinkRow>
-      {index.questions > 0 && (
-        <LinkRow href={href('/questions/')} end={index.questions}>
-          Questions to ask
-        </LinkRow>
-      )}
-      {!import.meta.env.WITHOUT_LAB && front.records > 0 && (
-        <LinkRow href={href('/learn/records/')}>Seen on real servers</LinkRow>
-      )}
-      {books.length + papers.length > 0 && (
-        <FoldRow title="Books and papers" end={books.length + papers.length}>
-          <Readings title="Books" readings={books} front={front} />
-          <Readings title="Papers" readings={papers} front={front} />
-        </FoldRow>
-      )}
-    </Rows>
-  );
-}
-
-export function AboutCourse({ index, front: { track } }: PartProps) {
+/** The background of the course, in one fold. */
+export function AboutCourse({ index, front }: PartProps) {
+  const { track } = front;
   const leadsOn = track.leadsTo.length > 0;
   return (
     <Rows>
-      <FoldRow title="About this course">
+      <FoldRow
+        title="About this course"
+        end={track.books.length > 0 && track.papers.length > 0 ? 'books, papers' : undefined}
+      >
         <p class="quiet">
           {track.subtitle && `${track.subtitle} · `}
           {counted(index.modules.length, 'module')} · about {lengthWords(index.minutes)}
@@ -54,40 +34,52 @@ export function AboutCourse({ index, front: { track } }: PartProps) {
             <footer class="quiet">{track.quote.by}</footer>
           </blockquote>
         )}
+        {track.difficulties.length + track.exactly.length > 0 && (
+          <Part title="Why it is hard">
+            <Named entries={track.difficulties} />
+            <Paragraphs texts={track.exactly} />
+          </Part>
+        )}
+        {(leadsOn || index.modules.some(({ topics }) => topics.length > 0)) && (
+          <Part title="The path">
+            <ol class={styles.stops}>
+              <li class="kicker quiet">{track.path.start}</li>
+              {index.modules.map(({ id, title, hue, topics }) => (
+                <li key={id} data-hue={hue}>
+                  <b>
+                    {id} {title}
+                  </b>
+                  <p class="quiet">{topics.join(' · ')}</p>
+                </li>
+              ))}
+              <li class="kicker quiet">{track.path.end}</li>
+            </ol>
+            {leadsOn && <h3>Where it leads</h3>}
+            <Named entries={track.leadsTo.toSorted((one, other) => Number(other.isOnPath) - Number(one.isOnPath))} />
+          </Part>
+        )}
+        {(track.recap.length > 0 || track.recapIntro) && (
+          <Part title={track.recapTitle ?? 'What it builds on'}>
+            {track.recapIntro !== undefined && <Prose as="p" class="quiet" text={track.recapIntro} />}
+            <Named entries={track.recap} />
+          </Part>
+        )}
+        <Readings title="Books" readings={track.books} front={front} />
+        <Readings title="Papers" readings={track.papers} front={front} />
+        {!import.meta.env.WITHOUT_LAB && front.records > 0 && (
+          <Button href={href('/learn/records/')}>Seen on real servers</Button>
+        )}
       </FoldRow>
-      {track.difficulties.length + track.exactly.length > 0 && (
-        <FoldRow title="Why it is hard">
-          <Named entries={track.difficulties} />
-          <Paragraphs texts={track.exactly} />
-        </FoldRow>
-      )}
-      {(leadsOn || index.modules.some(({ topics }) => topics.length > 0)) && (
-        <FoldRow title={leadsOn ? 'The path, and where it leads' : 'The path'}>
-          <ol class={styles.stops}>
-            <li class="kicker quiet">{track.path.start}</li>
-            {index.modules.map(({ id, title, hue, topics }) => (
-              <li key={id} data-hue={hue}>
-                <b>
-                  {id} {title}
-                </b>
-                <p class="quiet">{topics.join(' · ')}</p>
-              </li>
-            ))}
-            <li class="kicker quiet">{track.path.end}</li>
-          </ol>
-          {leadsOn && <h3>Where it leads</h3>}
-          <Named entries={track.leadsTo.toSorted((one, other) => Number(other.isOnPath) - Number(one.isOnPath))} />
-        </FoldRow>
-      )}
-      {(track.recap.length > 0 || track.recapIntro) && (
-        <FoldRow title={track.recapTitle ?? 'What it builds on'}>
-          {track.recapIntro !== undefined && <Prose as="p" class="quiet" text={track.recapIntro} />}
-          <Named entries={track.recap} />
-        </FoldRow>
-      )}
     </Rows>
   );
 }
+
+const Part = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
+  <section class="stack roomy">
+    <h3>{title}</h3>
+    {children}
+  </section>
+);
 
 /** Minutes for a short course, and otherwise hours, to the nearest half. */
 const lengthWords = (minutes: number): string =>

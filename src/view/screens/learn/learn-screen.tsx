@@ -8,7 +8,7 @@ import { CoreSections } from '#features/modules/section-list.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
 import type { Screen } from '#features/page/screen.ts';
-import { AboutCourse, Shelf } from './about-course.tsx';
+import { AboutCourse } from './about-course.tsx';
 import { createLearnModel } from './learn-model.ts';
 import styles from './learn-screen.module.css';
 
@@ -67,7 +67,6 @@ function LearnView({ data: { index, front, drawings } }: { readonly data: LearnD
       )}
       {path.note !== undefined && passed === 0 && <p class={`quiet ${styles.note}`}>{path.note}</p>}
       <div class={styles.more}>
-        <Shelf index={index} front={front} />
         <AboutCourse index={index} front={front} />
       </div>
     </div>

@@ -47,7 +47,7 @@ export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
     onNext: next,
   };
   if (drill && isDrillOpen)
-    return <UnscoredQuestion key={drill.id} item={drill} kicker="Extra drill · not scored" {...shared} />;
+    return <UnscoredQuestion key={drill.id} item={drill} kicker="Quiz · not scored" {...shared} />;
   return (
     <ReturningQuestion
       key={item.id}
@@ -56,7 +56,7 @@ export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
       onMissed={(elapsedMs) => void miss(elapsedMs)}
       {...shared}
     >
-      {drill && <Button onClick={() => change({ isDrillOpen: true, work: undefined })}>Try a drill on this</Button>}
+      {drill && <Button onClick={() => change({ isDrillOpen: true, work: undefined })}>Try a similar question</Button>}
     </ReturningQuestion>
   );
 }

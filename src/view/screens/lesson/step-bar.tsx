@@ -26,7 +26,7 @@ export function StepBar({ model, turnPage }: StepBarProps) {
   const lastLit = typeof at === 'number' && repeated.length === 0 ? at : section.steps.length;
   const missed = missedSteps(state);
   const stops = section.steps.map(({ page }, index): Stop => {
-    const number = isExtra(section, index) ? `extra step ${index - section.mainSteps + 1}` : `step ${index + 1}`;
+    const number = isExtra(section, index) ? `deeper step ${index - section.mainSteps + 1}` : `step ${index + 1}`;
     return {
       name: `Go to ${number}${page ? `: ${page.title}` : ''}`,
       isLit: index <= lastLit,
@@ -40,7 +40,7 @@ export function StepBar({ model, turnPage }: StepBarProps) {
   const end: Stop = { name: 'Go to the ending', isSquare: true, isLit: hasEnded(state), isOpen, go: model.goToEnd };
   const row = isInExtra ? [end, ...extra] : [...main, end];
   const open = row.findIndex((stop) => stop.isOpen);
-  const label = isInExtra ? `Extra step ${open} of ${extra.length}` : `Step ${open + 1} of ${main.length}`;
+  const label = isInExtra ? `Deeper step ${open} of ${extra.length}` : `Step ${open + 1} of ${main.length}`;
   const dots = (name: string, count: number, go: () => void) => (
     <button type="button" class={styles.dots} title={name} aria-label={name} onClick={() => turnPage(go)}>
       {Array.from({ length: count }, (_, index) => (
@@ -70,7 +70,7 @@ export function StepBar({ model, turnPage }: StepBarProps) {
           ))}
         </div>
       </div>
-      {!isInExtra && extra.length > 0 && dots('Go to the extra steps', extra.length, model.playExtra)}
+      {!isInExtra && extra.length > 0 && dots('Go to the deeper steps', extra.length, model.playExtra)}
     </nav>
   );
 }

@@ -115,7 +115,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
         {isReadable && module.deeper.length > 0 && (
           <div class={styles.deeper}>
             <Rows>
-              <FoldRow title="Go deeper" end={counted(module.deeper.length, 'optional section')}>
+              <FoldRow title="Go deeper" end={counted(module.deeper.length, 'section')}>
                 <p class="quiet">For people who build or run these systems. The check does not ask about them.</p>
                 <DeeperSections {...{ module, marks, extras, drawings }} />
               </FoldRow>

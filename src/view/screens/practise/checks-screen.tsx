@@ -1,4 +1,3 @@
-import { counted } from '#base/counted.ts';
 import type { FamilySummary, ModuleSummary } from '#content/compiled.ts';
 import { moduleState } from '#progress/module-state.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
@@ -27,7 +26,7 @@ export const checksScreen: Screen<ChecksData> = {
     const [{ modules }, deck] = await Promise.all([content.track(), content.deck().catch(nullIfUnavailable)]);
     return { modules: modules.filter(({ items }) => items > 0), drills: deck?.drills ?? [] };
   },
-  title: () => 'Checks',
+  title: () => 'Quiz and checks',
   View: ChecksView,
 };
 
@@ -45,11 +44,11 @@ function ChecksView({ data: { modules, drills } }: { readonly data: ChecksData }
   const five = Array.from({ length: 5 }, (_, index) => ({ isLit: true, hue: modules[index % modules.length]?.hue }));
   return (
     <div class={`page ${styles.page}`} data-columns>
-      <PageHeader title="Checks" back={{ path: '/practise/', name: 'Practise' }} />
+      <PageHeader title="Quiz and checks" back={{ path: '/practise/', name: 'Practise' }} />
       <Tile
         href={href('/practise/mixed/')}
         picture={<Ring nodes={five} />}
-        title="Mixed five"
+        title="Quiz"
         note="Five questions on what you have read."
       />
       <div class={styles.modules}>
@@ -82,8 +81,8 @@ function Drills({ drills, module }: { readonly drills: readonly FamilySummary[];
   if (drills.length === 0) return null;
   return (
     <Rows>
-      <FoldRow title={`${counted(drills.length, 'drill')} for ${module}`}>
-        <p class="quiet">A drill lets you practise one rule on new examples.</p>
+      <FoldRow title={`Quiz on one rule of ${module}`} end={drills.length}>
+        <p class="quiet">Each of these asks new examples every time.</p>
         <div class="lines">
           {drills.map(({ id, title }) => (
             <LinkRow key={id} href={href(`/practise/drills/${id}/`)}>

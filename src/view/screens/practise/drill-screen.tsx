@@ -32,7 +32,7 @@ export const drillScreen: Screen<DrillData> = {
     const bank = family && (await content.check(family.module));
     return family && bank && { family, bank };
   },
-  title: ({ family }) => `Drill: ${family.title}`,
+  title: ({ family }) => `Quiz: ${family.title}`,
   View: DrillView,
 };
 
@@ -51,13 +51,13 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
   return (
     <div class="page" data-hue={bank.module.hue}>
       <div class="stack tight">
-        <PageHeader title="Drills" isHeading={false} back={{ path: '/practise/', name: 'Practise' }} />
+        <PageHeader title="Quiz" isHeading={false} back={{ path: '/practise/questions/', name: 'Quiz and checks' }} />
         {open && (
           <QuestionBeads
             count={DRILLS_PER_SET}
             answers={answers.slice(setStart, setStart + open.number - 1).map(({ isRight }) => isRight)}
             at={open.number - 1}
-            label={`Drill ${open.number} of ${DRILLS_PER_SET}`}
+            label={`Question ${open.number} of ${DRILLS_PER_SET}`}
           />
         )}
       </div>
@@ -107,7 +107,7 @@ function BetweenSets({ family, bank, model, comesBack }: BetweenSetsProps) {
           nodes: Array.from({ length: DRILLS_PER_SET }, (_, index) => ({ isLit: set[index]?.isRight === true })),
           centre: hasBegun
             ? { count: String(right), unit: `of ${DRILLS_PER_SET}` }
-            : { count: String(DRILLS_PER_SET), unit: 'problems' },
+            : { count: String(DRILLS_PER_SET), unit: 'questions' },
         }}
         kicker={bank.concepts[family.concept]}
         heading="h1"
@@ -144,10 +144,10 @@ const endsOnTop = (answers: readonly DrillAnswer[]): boolean =>
 
 function advice(answers: readonly DrillAnswer[], level: number): string {
   if (answers.length === 0 && level > 1)
-    return `You go on at level ${level} of ${levels.length}, where you left off. Each set has five new problems.`;
+    return `You go on at level ${level} of ${levels.length}, where you left off. Each set has five new questions.`;
   if (answers.length === 0)
-    return 'Each set has five new problems. They get harder after two right answers in a row and easier after a miss.';
+    return 'Each set has five new questions. They get harder after two right answers in a row and easier after a miss.';
   if (endsOnTop(answers))
-    return 'You solved the last drill at the hardest level, so this is a good place to stop. You will get more out of another set in a few days.';
+    return 'You solved the last question at the hardest level, so this is a good place to stop. You will get more out of another set in a few days.';
   return `You can stop here, or go on at level ${level}.`;
 }

@@ -23,7 +23,7 @@ import { createMixedModel, type MixedModel } from './mixed-model.ts';
 export const mixedScreen: Screen<TrackIndex> = {
   isFocused: true,
   load: (_params, content) => content.track(),
-  title: () => 'Mixed five',
+  title: () => 'Quiz',
   View: MixedView,
 };
 
@@ -41,7 +41,7 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
   return (
     <div class="page" data-hue={open?.bank.module.hue}>
       <div class="stack tight">
-        <PageHeader title="Mixed five" isHeading={!open} back={{ path: '/practise/', name: 'Practise' }} />
+        <PageHeader title="Quiz" isHeading={!open} back={{ path: '/practise/questions/', name: 'Quiz and checks' }} />
         {open && questions && (
           <QuestionBeads
             count={questions.length}
@@ -56,7 +56,7 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
           key={extra.item.id}
           item={extra.item}
           module={model.moduleOfDrill(extra.item)}
-          kicker="Extra drill · not scored"
+          kicker="Quiz · not scored"
           {...shared}
         />
       )}
@@ -70,7 +70,7 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
           onMissed={(elapsedMs) => model.missed(open, elapsedMs)}
           {...shared}
         >
-          {extra && <Button onClick={() => model.askExtra(extra.item)}>Try a drill on this</Button>}
+          {extra && <Button onClick={() => model.askExtra(extra.item)}>Try a similar question</Button>}
         </ReturningQuestion>
       )}
       {questions === null && <p class="read">Five questions from the sections that you have read.</p>}
@@ -86,7 +86,7 @@ function NothingRead() {
     <>
       <RoundHead
         ring={{ nodes: Array.from({ length: 5 }, () => ({ isLit: false })), centre: { count: '5', unit: 'questions' } }}
-        title="Nothing to mix yet"
+        title="Nothing to ask yet"
       >
         Read a section first, then come back for five questions on what you have read.
       </RoundHead>

@@ -133,13 +133,13 @@ function checksWay({ track }: PractiseData, { standing }: PractiseState): Way {
   const passed = lines.filter(({ isPassed }) => isPassed).length;
   return {
     path: '/practise/questions/',
-    title: 'Checks',
+    title: 'Quiz and checks',
     picture: <ChecksPicture checks={lines} />,
     progress:
       passed > 0
         ? `${passed} of ${counted(lines.length, 'check')} passed`
         : `${counted(lines.length, 'check')} to pass`,
-    about: 'Answer a mixed five, or test yourself.',
+    about: 'Answer five questions, or take a check.',
   };
 }
 

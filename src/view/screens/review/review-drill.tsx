@@ -59,7 +59,7 @@ export function ReviewDrill({ drill, preview, onGrade, onClose, onLookUp }: Revi
       restored={work}
       onWork={(changed) => set({ work: changed })}
       onLookUp={onLookUp}
-      kicker={isMissed ? 'A question that you missed' : 'A drill in place of a card you know'}
+      kicker={isMissed ? 'A question that you missed' : 'A quiz question in place of a card you know'}
       isWaiting={!preview}
       hint={outcome ?? 'Your answer grades the card.'}
       onRight={() => answer(true)}

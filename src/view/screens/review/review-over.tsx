@@ -74,7 +74,7 @@ export function ReviewOver({ model, modules, queue }: ReviewOverProps) {
         {graded.size > 0 && isReminderOffered && <ReminderOffer settings={settings} />}
         {graded.size === 0 && !canGoOn && scheduled.length > 0 && (
           <Button variant="quiet" href={href(`/cards/cram/${filter?.query ?? '?show=started'}`)}>
-            Practise ahead (not graded)
+            Cram (changes no dates)
           </Button>
         )}
       </div>

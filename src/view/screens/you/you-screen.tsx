@@ -111,7 +111,6 @@ function Progress({ index, track, state, notes }: YouData & { readonly state: Yo
             Your notes and bookmarks
           </LinkRow>
         )}
-        <LinkRow href={href(own ? '/cards/' : '/concepts/')}>{own ? 'All cards' : 'All concepts'}</LinkRow>
       </Rows>
     </div>
   );

@@ -142,7 +142,7 @@ test('the main button reviews what is due, or else opens the next section, or el
   await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
   expect(await pathOf(/^Review 3 cards/)).toBe('/review/?from=concept%3Acrossing');
   for (const { id } of (await services.content.deck()).cards) await grade(services, id);
-  expect(await pathOf(/^Practise 3 cards$/)).toBe('/cards/cram/?from=concept%3Acrossing');
+  expect(await pathOf(/^Cram 3 cards$/)).toBe('/cards/cram/?from=concept%3Acrossing');
   services.pass({ days: 20 });
   await append(services, { kind: 'conceptKept', concept: 'bridge' });
   await screen.findByRole('link', { name: 'Review 3 cards Lasts 2 days, fading' });

@@ -31,7 +31,7 @@ beforeEach(() => {
   services = fakeServices(content);
 });
 
-const atExtra = (number: number) => screen.findByRole('img', { name: `Extra step ${number} of 4` });
+const atExtra = (number: number) => screen.findByRole('img', { name: `Deeper step ${number} of 4` });
 
 test('the main steps finish the section, whose ending offers the extra steps, which lead back to it', async () => {
   await openAnew(services);
@@ -93,8 +93,7 @@ test('the time and the cards of a section count only its main steps', async () =
 });
 
 test('the one page, a printout and the search have the extra steps with their answers', async () => {
-  const allSteps =
-    /South knows.*Extra steps: The fine print.*South\. The route ends there.*Tables tell.*Mind the tide/s;
+  const allSteps = /South knows.*Go deeper: The fine print.*South\. The route ends there.*Tables tell.*Mind the tide/s;
   await openAnew(services, '#one-page');
   await waitFor(() => expect(screen.getByRole('article').textContent).toMatch(allSteps));
   cleanup();

@@ -192,7 +192,7 @@ test('a learner who has not read any section is told that nothing is due', async
   await show();
   expect(await screen.findByRole('heading', { name: 'Nothing is due' })).toBeTruthy();
   expect(screen.getByText('Read a section to add cards to your reviews.')).toBeTruthy();
-  expect(screen.queryByRole('link', { name: /Practise ahead/ })).toBeNull();
+  expect(screen.queryByRole('link', { name: /^Cram/ })).toBeNull();
 });
 
 test('a learner who comes back after today’s review gets the card that they missed, and is then told that it is done', async () => {
@@ -212,7 +212,7 @@ test('after the review, the learner can cram the cards that are not due yet', as
   await begin(withManyCards(1));
   await grade(services, 'watch-1', 'easy');
   await show();
-  const link = await screen.findByRole('link', { name: /Practise ahead/ });
+  const link = await screen.findByRole('link', { name: /^Cram/ });
   expect(link.getAttribute('href')).toBe('/cards/cram/?show=started');
 });
 
