@@ -61,11 +61,11 @@ test('a section, a review and a cram that the main button opens all lead back to
   await page.getByRole('button', { name: 'Skip section' }).tap();
   await expect(page.getByRole('heading', { level: 1, name: 'Latency' })).toBeFocused();
   await page.getByRole('button', { name: 'Back to the concept' }).click();
-  await page.getByRole('link', { name: /^Review 4 cards/ }).click();
-  for (let card = 0; card < 4; card++) await gradeCard(page, 'Good');
+  await page.getByRole('link', { name: /^Review 5 cards/ }).click();
+  for (let card = 0; card < 5; card++) await gradeCard(page, 'Good');
   await expect(page.getByText('Done with these cards')).toBeVisible();
   await mainButton(page).click();
-  await page.getByRole('link', { name: 'Cram 4 cards' }).click();
+  await page.getByRole('link', { name: 'Cram 5 cards' }).click();
   await page.getByRole('link', { name: 'The concept' }).click();
   await expect(title(page)).toHaveText('Latency');
 });

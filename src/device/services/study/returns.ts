@@ -82,9 +82,6 @@ export function whenMissReturns(queue: TodaysQueue, card: string): string | null
   return describeDue(nextReviewDay(settings, today + 1), today);
 }
 
-/** How many missed questions a review asks. */
-export const countMissed = (queue: TodaysQueue): number => queue.missed.filter(({ card }) => asks(queue, card)).length;
-
 /** For a card that has to wait until there is room for it. */
 const LATER = 'in a later review';
 

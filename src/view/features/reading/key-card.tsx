@@ -5,7 +5,7 @@ import { QuestionBanner } from '#features/questions/question-banner.tsx';
 import css from './key-card.module.css';
 
 interface KeyCardProps {
-  readonly concept: ConceptCard & { readonly question?: string | undefined };
+  readonly concept: ConceptCard;
   readonly questions: readonly QuestionSummary[];
   /** What the name is on this page. */
   readonly heading: 'h1' | 'h2';
@@ -22,7 +22,6 @@ const parts = [
 /** The card of a key concept, on a screen and on paper. It shows as much as the course has written. */
 export function KeyCard({ concept, questions, heading: Heading, isEnding }: KeyCardProps) {
   const { name, meaning, drawing, summary } = concept;
-  const question = questions.find(({ id }) => id === concept.question);
   return (
     <article class={css.card} data-ending={isEnding}>
       <div class={css.words}>
@@ -40,7 +39,9 @@ export function KeyCard({ concept, questions, heading: Heading, isEnding }: KeyC
             ))}
           </dl>
         )}
-        {question && <QuestionBanner question={question} />}
+        {questions.map((question) => (
+          <QuestionBanner key={question.id} question={question} />
+        ))}
       </div>
       {drawing && (
         <div class={css.picture}>

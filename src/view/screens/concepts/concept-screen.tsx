@@ -65,7 +65,7 @@ function TurnableCard({ concept, keys, questions }: ConceptData) {
     <>
       <PageHeader title="Concepts" isHeading={false} back={BACK} end={buttons} />
       <div {...useSwipe(turn)}>
-        <KeyCard concept={concept} questions={questions} heading="h1" />
+        <KeyCard concept={concept} questions={questions.filter(({ id }) => id === concept.question)} heading="h1" />
       </div>
     </>
   );

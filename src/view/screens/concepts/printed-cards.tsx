@@ -16,7 +16,7 @@ export function PrintedCards({ concepts, questions, modules }: ConceptsData) {
         .filter(({ isKey }) => isKey)
         .map((concept) => (
           <div key={concept.id} data-hue={modules.find(({ id }) => id === concept.module)?.hue}>
-            <KeyCard concept={concept} questions={questions} heading="h2" />
+            <KeyCard concept={concept} questions={questions.filter(({ id }) => id === concept.question)} heading="h2" />
           </div>
         ))}
       {questions.length > 0 && <QuestionsTable questions={questions} />}

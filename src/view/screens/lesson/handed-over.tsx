@@ -19,12 +19,20 @@ export function HandedOver({ content: { questions, summary }, section }: LessonD
   );
 }
 
-/** A card can fill a phone's screen, so a question that the section hands over stands above it, and the card's own is left out. */
-export const EndingCards = (lesson: LessonData): VNode => (
-  <>
-    <HandedOver {...lesson} />
-    {conceptsEnding(lesson).map((concept, index) => (
-      <KeyCard key={concept.id} concept={concept} questions={[]} heading={index === 0 ? 'h1' : 'h2'} isEnding />
-    ))}
-  </>
-);
+/** The first card carries the question that the section hands over in place of its own, so that each question appears once. */
+export function EndingCards(lesson: LessonData): VNode {
+  const questions = lesson.content.questions.filter(({ section }) => section === lesson.section.id);
+  return (
+    <>
+      {conceptsEnding(lesson).map((concept, index) => (
+        <KeyCard
+          key={concept.id}
+          concept={concept}
+          questions={index === 0 ? questions : []}
+          heading={index === 0 ? 'h1' : 'h2'}
+          isEnding
+        />
+      ))}
+    </>
+  );
+}
