@@ -91,7 +91,7 @@ test('printing You gives the course record, with the day, sections, checks and c
     ),
   );
   await renderScreen(youScreen, {}, services);
-  await screen.findByRole('link', { name: 'Course record' });
+  await screen.findByRole('link', { name: /^Course record/ });
   await printScreen();
   expect(onPaper().getByText('22 November 2026')).toBeTruthy();
   expect(onPaper().getByRole('list', { name: 'Modules' }).textContent).toContain('Crossing 1 of 1');

@@ -89,6 +89,6 @@ test('a card with a new major revision is new again', () => {
 
 test('the summary leaves out states that no card has', () => {
   const cards = [undefined, undefined, row, { ...row, isSuspended: true }].map((each) => withStatus(card, each, today));
-  expect(statusCounts(cards)).toBe('2 new, 1 learning, 1 put away');
+  expect(statusCounts(cards)).toBe('2 new, 1 begun, 1 put away');
   expect(statusCounts(cards.slice(0, 2))).toBe('2 new');
 });

@@ -131,11 +131,11 @@ test('after the first grade, the page shows how many cards are begun and how the
   await screen.findByText(/^Your forgetting curve will appear/);
   const card = (await services.content.deck()).cards.find(({ concept }) => concept === 'crossing');
   await grade(services, card?.id ?? '', 'good');
-  await screen.findByText(/about 100 % today\. Without a review, it would be 81 % in 7 days/);
-  expect(screen.getByText('1 of 3 cards begun')).toBeTruthy();
+  await screen.findByRole('img', { name: /About 100\s% today, and 81\s% in 7 days without a review/ });
+  expect(screen.getByText('Your memory: 1 of 3 cards begun')).toBeTruthy();
 });
 
-test('the main button reviews what is due, or else opens the next section, or else practises', async () => {
+test('the main button reviews what is due, or else opens the next section, or else crams', async () => {
   const services = await show();
   const pathOf = async (name: RegExp) => (await screen.findByRole('link', { name })).getAttribute('href');
   expect(await pathOf(/^Read “Two harbours”$/)).toBe('/learn/9.1/two-harbours/');
@@ -145,7 +145,8 @@ test('the main button reviews what is due, or else opens the next section, or el
   expect(await pathOf(/^Cram 3 cards$/)).toBe('/cards/cram/?from=concept%3Acrossing');
   services.pass({ days: 20 });
   await append(services, { kind: 'conceptKept', concept: 'bridge' });
-  await screen.findByRole('link', { name: 'Review 3 cards Lasts 2 days, fading' });
+  await screen.findByRole('link', { name: 'Review 3 cards' });
+  screen.getByText('Your memory: fading');
 });
 
 test('the main button opens a section of the concept’s own module before an earlier one that prepares it', async () => {

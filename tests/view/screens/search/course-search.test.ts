@@ -47,6 +47,15 @@ test.each(['Istio retries', 'retry POST duplicate'])('“%s” finds the model o
   expect(searchCourse(index, query).found[0]?.path).toBe('/design/retry/'),
 );
 
+test.each([
+  ['Mixed five', '/practise/questions/'],
+  ['drills', '/practise/questions/'],
+  ['Cram core', '/cards/'],
+  ['extra steps', '/learn/'],
+])('the former name “%s” finds %s first', (query, path) =>
+  expect(searchCourse(index, query).found[0]?.path).toBe(path),
+);
+
 function previewsFor(query: string) {
   const { found, terms } = searchCourse(index, query);
   return found.filter(({ kind }) => kind === 'section').map((findable) => answeringPassage(findable, terms)?.text);
