@@ -16,7 +16,7 @@ export function bankOf(
   course: Course,
   paragraphs: ReadonlyMap<string, Paragraph>,
 ): CheckBank {
-  const items = asked.map(written).map(laidOut);
+  const items = asked.map((item) => laidOut(written(item)));
   const all = [...items, ...drills.map((family) => ({ ...family, card: family.cards[0] }))];
   const cards = allCards(course).filter((card) => all.some((item) => item.card === card.value.id));
   const concepts = course.concepts.filter(({ value }) => all.some((item) => item.concept === value.id));

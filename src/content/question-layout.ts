@@ -3,12 +3,12 @@ import type { Grid, Item } from './item.ts';
 import type { PictureOf } from './picture.ts';
 import { factsAndQuestion } from './question-words.ts';
 
-export function laidOut({ grid, solution, ...item }: Item): Item {
+export function laidOut({ grid, solution, ...item }: Item, boundary?: RegExp): Item {
   const isOneParagraph = item.text === undefined && item.picture === undefined && item.kind !== 'cloze';
   return {
     ...item,
     ...(grid && !item.picture && { picture: pictureOfGrid(grid) }),
-    ...(isOneParagraph && factsAndQuestion(item.prompt)),
+    ...(isOneParagraph && factsAndQuestion(item.prompt, boundary)),
     ...(solution && {
       solution: { text: solution.text, picture: solution.picture ?? (solution.grid && pictureOfGrid(solution.grid)) },
     }),

@@ -10,6 +10,13 @@ test.each([
   ['B is down.', 'Put the steps in order.'],
   ['She asks: “Is it up? Is it fast?”', 'What do you say?'],
   ['It runs `a ? b : c`.', '**Which** is read?'],
+  [undefined, 'In which year did John F. Kennedy promise a Moon landing?'],
+  [undefined, 'Which U.S. President spoke to Apollo 11?'],
+  [undefined, 'What does Fig. 8 of the Raft paper show?'],
+  [undefined, 'Raft vs. Paxos: which has a strong leader?'],
+  [undefined, 'When did Dr. Who first land?'],
+  [undefined, 'Was geschah am 20. Juli 1969?'],
+  ['A writes to B.', 'Where did John F. Kennedy speak?'],
   [undefined, 'Who says “Stop. Go” first?'],
   [undefined, '**B is down. Who** leads?'],
 ])('the facts “%s” are set apart from “%s”', (text, prompt) => {
