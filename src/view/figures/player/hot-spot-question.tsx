@@ -5,7 +5,6 @@ import { classNames } from '#ui/styles/class-names.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import { OptionList, type OptionListProps } from '#ui/answers/option-list.tsx';
 import { SpaceTimeDiagram } from '#ui/space-time/space-time-diagram.tsx';
-import { StepList } from '#ui/space-time/step-list.tsx';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { Prose } from '../prose.tsx';
 import css from './hot-spot-question.module.css';
@@ -45,7 +44,12 @@ export function HotSpotRun(props: HotSpotRunProps) {
         {...(!isAnswered && { onSelectSpot: point })}
       />
       <Disclosure summary="The steps, as text">
-        <StepList steps={run.events.map((event) => plainText(event.text))} current={null} />
+        {/* The steps have no numbers, which would be mistaken for those of the places. */}
+        <ul class={`box lines ${css.steps}`} aria-label="The steps, as text">
+          {run.events.map(({ text }, index) => (
+            <li key={index}>{plainText(text)}</li>
+          ))}
+        </ul>
       </Disclosure>
     </div>
   );

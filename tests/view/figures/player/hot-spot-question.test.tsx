@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
+import { plainText } from '#content/markup.ts';
 import { HotSpotList, HotSpotRun } from '#figures/player/hot-spot-question.tsx';
 import { sampleFigure } from '../sample-figure.ts';
 
@@ -37,6 +38,13 @@ test('every spot in the picture is also in the list, with the same number', () =
     '2',
     '3',
   ]);
+});
+
+test('the steps have no numbers that could be mistaken for those of the spots', () => {
+  const { container } = show(null, false);
+  fireEvent.click(screen.getByText('The steps, as text'));
+  const steps = [...container.querySelectorAll('details ul > li')].map((step) => step.textContent);
+  expect(steps).toEqual(run.events.map(({ text }) => plainText(text)));
 });
 
 test('a picture that is taller than its frame is shown from its beginning', () => {
