@@ -4,10 +4,11 @@ import type { WrittenItem, WrittenNumeric, WrittenSingle } from '#content/check-
 import type { Item, ItemOf, Twin } from '#content/item.ts';
 import { plainText } from '#content/markup.ts';
 import { changedPicture } from '#content/picture-changes.ts';
-import type { Picture } from '#content/picture.ts';
+import type { Picture, PictureChange } from '#content/picture.ts';
 import { withUnit } from '#content/with-unit.ts';
 import { issueAt, partAt, type ContentIssue, type Located } from '../issue.ts';
 import { changeErrors } from '../pictures/change-errors.ts';
+import { comparedPicture } from '../pictures/difference.ts';
 import { decidedOptions } from './decided-answers.ts';
 import type { RunSimulation } from './simulated-runs.ts';
 
@@ -16,16 +17,21 @@ type ChangedFact = Pick<
   NonNullable<WrittenNumeric['twin']>,
   'id' | 'rev' | 'revReason' | 'fact' | 'instead' | 'picture' | 'idea' | 'teaches' | 'card' | 'solution'
 >;
+type Solved<Written> = Omit<Written, 'solution'> & Pick<Item, 'solution'>;
+type WrittenPicture = NonNullable<ChangedFact['picture']>;
 type Items = Result<readonly Located<Item>[], ContentIssue>;
 
 export function itemsFrom(written: Located<WrittenItem>, runSimulation: RunSimulation): Items {
   const { value } = written;
-  if (value.kind === 'single') return singlesFrom({ ...written, value }, runSimulation);
-  if (value.kind === 'numeric') return numericsFrom({ ...written, value });
-  return ok([{ ...written, value }]);
+  if (value.kind !== 'single' && value.kind !== 'numeric') return ok([{ ...written, value }]);
+  const solved = solutionOf(value.picture, value.solution);
+  if (!solved.ok) return failed(issueAt(written, 'solution.picture', solved.error));
+  const solution = solved.value;
+  if (value.kind === 'single') return singlesFrom({ ...written, value: { ...value, solution } }, runSimulation);
+  return numericsFrom({ ...written, value: { ...value, solution } });
 }
 
-function singlesFrom(written: Located<WrittenSingle>, runSimulation: RunSimulation): Items {
+function singlesFrom(written: Located<Solved<WrittenSingle>>, runSimulation: RunSimulation): Items {
   const { twin, decidedBy, ...rest } = written.value;
   const options = decidedOptions(rest.options, decidedBy, runSimulation);
   if (!options.ok) return failed(issueAt(written, 'options', options.error));
@@ -48,7 +54,7 @@ function singlesFrom(written: Located<WrittenSingle>, runSimulation: RunSimulati
   return paired(written, first, { ...first, options: twinOptions.value }, twin);
 }
 
-function numericsFrom(written: Located<WrittenNumeric>): Items {
+function numericsFrom(written: Located<Solved<WrittenNumeric>>): Items {
   const { twin, ...first } = written.value;
   if (!twin) return ok([{ ...written, value: first }]);
   const { answer, why, traps } = twin;
@@ -59,12 +65,14 @@ function numericsFrom(written: Located<WrittenNumeric>): Items {
 
 /** `answered` is the first item with the answers of its twin. */
 function paired(written: Located<unknown>, first: Twinned, answered: Twinned, change: ChangedFact): Items {
-  const { id, rev, revReason, fact, instead, solution } = change;
+  const { id, rev, revReason, fact, instead } = change;
   const { idea = first.idea, teaches = first.teaches, card = first.card } = change;
   const words = wordsOfTwin(written, first, change);
   if (!words.ok) return words;
   const drawn = pictureOfTwin(first.picture, change.picture);
   if (!drawn.ok) return failed(issueAt(written, 'twin.picture', drawn.error));
+  const solved = solutionOf(drawn.value, change.solution);
+  if (!solved.ok) return failed(issueAt(written, 'twin.solution.picture', solved.error));
   const second = {
     ...answered,
     ...words.value,
@@ -75,18 +83,18 @@ function paired(written: Located<unknown>, first: Twinned, answered: Twinned, ch
     idea,
     teaches,
     card,
-    solution,
+    solution: solved.value,
   };
   if (answerOf(first) === answerOf(second))
     return failed(issueAt(written, 'twin', `both twins have the answer “${answerOf(first)}”`));
-  const asTwin = (item: Twinned): Twin => ({
+  const asTwin = (item: Twinned, asked: Twinned): Twin => ({
     id: item.id,
-    picture: change.picture && item.picture,
+    ...(change.picture && asked.picture && item.picture && comparedPicture(asked.picture, item.picture)),
     answer: answerOf(item),
   });
   return ok([
-    { ...written, value: { ...first, twin: { ...asTwin(second), fact, instead } } },
-    partAt(written, 'twin', { ...second, twin: { ...asTwin(first), fact: instead, instead: fact } }),
+    { ...written, value: { ...first, twin: { ...asTwin(second, first), fact, instead } } },
+    partAt(written, 'twin', { ...second, twin: { ...asTwin(first, second), fact: instead, instead: fact } }),
   ]);
 }
 
@@ -112,7 +120,23 @@ function pictureOfTwin(
 ): Result<Picture | undefined, string> {
   if (!change) return ok(first);
   if (!first) return failed('the question has no picture that its twin could change');
-  if (change.kind !== undefined && change.kind !== 'change') return ifDifferent(first, change as Picture);
+  return isWhole(change) ? ifDifferent(first, change) : withChange(first, change);
+}
+
+function solutionOf(asked: Picture | undefined, solution: ChangedFact['solution']): Result<Item['solution'], string> {
+  if (!solution) return ok(undefined);
+  const { picture } = solution;
+  if (!picture || isWhole(picture)) return ok({ ...solution, picture });
+  if (!asked) return failed('the question has no picture that its solution could change');
+  // The solution takes the place of the question's picture, so a listener still needs the facts from it.
+  const marked = withChange(asked, { ...picture, meaning: `${asked.meaning} ${picture.meaning}` });
+  return marked.ok ? ok({ ...solution, picture: marked.value }) : marked;
+}
+
+const isWhole = (picture: WrittenPicture): picture is Picture =>
+  picture.kind !== undefined && picture.kind !== 'change';
+
+function withChange(first: Picture, change: PictureChange): Result<Picture, string> {
   const errors = changeErrors(first, change);
   return errors.length > 0 ? failed(errors.join('; ')) : ifDifferent(first, changedPicture(first, change) as Picture);
 }

@@ -8,6 +8,21 @@ import { decidedBy, decidedKeys } from './simulation.ts';
 
 const { single, numeric } = kindsWithTwins;
 
+const pictureOrChange = z.discriminatedUnion('kind', [
+  ...picture.options,
+  pictureChange.extend({ kind: z.literal('change').optional().describe('May be left out.') }),
+]);
+
+const solution = single.shape.solution
+  .unwrap()
+  .extend({
+    picture: pictureOrChange
+      .optional()
+      .describe('A whole picture, or a change of the question’s picture, whose meaning is added to that picture’s.'),
+  })
+  .optional()
+  .describe('How to work out the answer, which is shown afterwards.');
+
 const changedFact = {
   id: shared.id,
   ...revised,
@@ -15,17 +30,13 @@ const changedFact = {
     .optional()
     .describe('The words of the text or prompt that change. They stand there exactly once, and make sense alone.'),
   instead: markup.optional().describe('The words that stand in their place in the twin.'),
-  picture: z
-    .discriminatedUnion('kind', [
-      ...picture.options,
-      pictureChange.extend({ kind: z.literal('change').optional().describe('May be left out.') }),
-    ])
+  picture: pictureOrChange
     .optional()
     .describe('A change of the question’s picture, or a whole picture. With it, fact and instead may be left out.'),
   idea: shared.idea,
   teaches: single.shape.teaches.optional().describe('The block that teaches the twin’s answer, if it is another.'),
   card: slug.optional().describe('The id of the card with the twin’s fact, if it is another.'),
-  solution: single.shape.solution,
+  solution,
 };
 const TWIN_MEANING = 'The same question with one changed fact and another answer. A check asks one of the two.';
 
@@ -36,6 +47,7 @@ const writtenSingle = single.extend({
     .max(4)
     .describe('The answers to choose from.'),
   decidedBy,
+  solution,
   twin: z
     .strictObject({
       ...changedFact,
@@ -48,6 +60,7 @@ const writtenSingle = single.extend({
 });
 
 const writtenNumeric = numeric.extend({
+  solution,
   twin: z
     .strictObject({ ...changedFact, answer: numeric.shape.answer, why: shared.why, traps: numeric.shape.traps })
     .optional()

@@ -60,7 +60,7 @@ const base = {
     .describe('A table of what some servers hold, with a row for each of them. The build turns it into the picture.'),
   solution: z
     .strictObject({
-      text: shared.text,
+      text: markup.optional().describe('The way to the answer, which stands below the verdict.'),
       picture: picture.optional().describe('Takes the place of the question’s picture.'),
       grid: grid.optional().describe('A table of what some servers hold, with a row for each of them.'),
     })
@@ -201,6 +201,16 @@ export interface Twin {
   readonly instead?: string | undefined;
   /** The twin's picture, if it differs. */
   readonly picture?: Picture | undefined;
+  readonly difference?: PictureDifference | undefined;
   /** The right answer of the twin. */
   readonly answer: string;
+}
+
+/** How the picture of a twin differs from that of the question. */
+export interface PictureDifference {
+  /** The parts of the twin's picture that are new or changed, named as in a target. */
+  readonly parts: readonly string[];
+  /** What the question's picture shows there, and what the twin's shows instead, without markup. */
+  readonly fact: string;
+  readonly instead: string;
 }

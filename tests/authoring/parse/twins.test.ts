@@ -145,3 +145,34 @@ test('the picture of a question is checked like that of a step, once for both tw
   const change = { meaning: 'Five wait.', set: { 'quay.value': 5 } };
   expect(issuesAfter((fixture) => Object.assign(addTwin(fixture, { picture: change }), { picture }))).toEqual([]);
 });
+
+const counting = (set: object) => ({
+  ...samples.numeric,
+  picture: { kind: 'network', meaning: 'A is up.', nodes: [{ id: 'a', label: 'A' }] },
+  solution: { picture: { meaning: 'It counts.', set: { 'a.note': 'counts' } } },
+  twin: {
+    id: 'other',
+    answer: -1000,
+    picture: { meaning: 'A is down.', set: { 'a.state': 'down' } },
+    solution: { picture: { meaning: 'It is gone.', set } },
+  },
+});
+
+test('each twin’s solution changes its own picture, and each twin knows how the other differs', () => {
+  const items = from(counting({ 'a.note': 'gone' }));
+  expect(items.ok && items.value.map(({ value }) => value)).toMatchObject([
+    {
+      solution: { picture: { meaning: 'A is up. It counts.', nodes: [{ note: 'counts' }] } },
+      twin: { difference: { instead: 'A: down' } },
+    },
+    {
+      solution: { picture: { meaning: 'A is down. It is gone.', nodes: [{ state: 'down', note: 'gone' }] } },
+      twin: { difference: { instead: 'A: up' } },
+    },
+  ]);
+});
+
+test('a solution may only change what its picture has', () => {
+  expect(JSON.stringify(from(counting({ 'z.note': 'gone' })))).toMatch(/twin\.solution\.picture.+has no part/);
+  expect(JSON.stringify(from({ ...counting({}), picture: undefined }))).toContain('no picture that its solution');
+});

@@ -2,17 +2,16 @@ import type { Ref } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { optionsAsRows } from '#assessment/arrange-parts.ts';
 import { rightIds } from '#assessment/kinds/options.ts';
-import type { Item, Twin } from '#content/item.ts';
+import type { Item } from '#content/item.ts';
 import { Prose } from '#figures/prose.tsx';
 import { countHint } from '#ui/answers/checkbox-list.tsx';
-import { AnswerFold } from '#ui/answers/other-options.tsx';
 import { moveFocus } from '#ui/layout/focus.ts';
 import { Icon } from '#ui/styles/icon.tsx';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 import { QuestionActions } from '#features/cards/question-actions.tsx';
-import { PictureView } from '#figures/pictures/picture-view.tsx';
 import type { Given, OpenItem } from './open-item.ts';
-import { adviceWords, answerVerdict, correctionWords, evidenceWords, withoutStop } from './answer-words.ts';
+import { adviceWords, answerVerdict, correctionWords, evidenceWords } from './answer-words.ts';
+import { ChangedFact } from './changed-fact.tsx';
 import { emptyDraft } from './draft.ts';
 import styles from './item.module.css';
 import type { AnswerProps } from './drawn-kind.ts';
@@ -51,6 +50,7 @@ export function AskedItem({
   const question = useRef<HTMLHeadingElement>(null);
   const verdict = useRef<HTMLDivElement>(null);
   const isAnswered = given !== null;
+  const isMissed = given?.isRight === false;
   // The focus moves before the next paint, because a screen reader stays silent once it has fallen to the document.
   useLayoutEffect(() => {
     if (isAnswered && !isPast) {
@@ -72,7 +72,8 @@ export function AskedItem({
     onChange,
     onSubmit,
     isAnswered,
-    confidence: given?.confidence ?? null,
+    // The verdict on a miss already says that the learner was sure.
+    confidence: isMissed && given.confidence === 'sure' ? null : (given?.confidence ?? null),
     labelledBy: `${id}-answer`,
     hasKeys: shortcutsEnabled.value,
   };
@@ -104,7 +105,7 @@ export function AskedItem({
             <below.Prompt {...props} />
           </p>
         )}
-        <div class={`stack ${styles.above}`}>
+        <div class={`stack ${styles.above}`} data-explains={isMissed && item.solution?.picture !== undefined}>
           <QuestionPicture {...props} />
         </div>
       </div>
@@ -121,8 +122,8 @@ export function AskedItem({
       </span>
       {given && <Verdict {...{ item, draft, given, comesBack, hintId }} id={`${id}-verdict`} elementRef={verdict} />}
       {isPointing ? <p class={styles.hint}>{pointingHint(item, draft.chosen)}</p> : <Answer {...props} />}
-      {given?.isRight === false && item.twin && <ChangedFact twin={item.twin} />}
-      {given && <QuestionActions item={item} isMissed={!given.isRight} />}
+      {isMissed && item.twin && <ChangedFact twin={item.twin} />}
+      {given && <QuestionActions item={item} isMissed={isMissed} />}
     </article>
   );
 }
@@ -165,7 +166,7 @@ function Verdict({ item, draft, given, comesBack, id, hintId, elementRef }: Verd
         {!given.isRight && <span class="hidden-text">{correctionOf(item, draft)}</span>}
         {adviceWords(given, comesBack)}
       </p>
-      {item.solution && <Prose as="p" class={styles.solution} text={item.solution.text} />}
+      {item.solution?.text && <Prose as="p" class={styles.solution} text={item.solution.text} />}
     </div>
   );
 }
@@ -174,39 +175,10 @@ function correctionOf(item: Item, draft: OpenItem['draft']): string {
   const { rightAnswer, reasons } = drawnKindOf(item);
   const { mistakes = [], corrections = [] } = reasons?.(item, draft) ?? {};
   // A solution is heard with the verdict anyway, and it explains the right answer.
-  return correctionWords(rightAnswer?.(item) ?? [], { mistakes, corrections: item.solution ? [] : corrections });
+  return correctionWords(rightAnswer?.(item) ?? [], { mistakes, corrections: item.solution?.text ? [] : corrections });
 }
 
 const pointingHint = (item: Item, chosen: readonly string[]): string =>
   item.kind === 'multiple'
     ? `Tap the rows in the picture. ${countHint(rightIds(item.options).length, chosen)}`
     : 'Tap a row in the picture.';
-
-/** After a miss: the fact on which the answer depends, and what the answer would be with another one. */
-function ChangedFact({ twin: { fact, instead, picture, answer } }: { readonly twin: Twin }) {
-  return (
-    <div class={styles.twin}>
-      <AnswerFold summary="With one fact changed">
-        {picture && <PictureView picture={picture} />}
-        {fact !== undefined && instead !== undefined && (
-          <dl>
-            <Row name="Instead of" text={withoutStop(fact)} />
-            <Row name="Suppose" text={withoutStop(instead)} />
-          </dl>
-        )}
-        <p>
-          The answer would then be: <Prose as="strong" text={answer} />
-        </p>
-      </AnswerFold>
-    </div>
-  );
-}
-
-const Row = ({ name, text }: { readonly name: string; readonly text: string }) => (
-  <>
-    <dt class="quiet">{name}</dt>
-    <dd>
-      <Prose text={text} />
-    </dd>
-  </>
-);

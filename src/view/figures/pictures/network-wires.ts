@@ -3,7 +3,20 @@ import type { Point } from '#content/drawing.ts';
 import type { PictureOf } from '#content/picture.ts';
 import { edgeOf, pillWidth, pointAlong } from '#ui/drawing/geometry.ts';
 import type { Place } from './network-places.ts';
-import { fitsIn, halfOfServer, inSlots, LINE, linesOf, most, NODE_RADIUS, RING, type Sketch, write } from './sketch.ts';
+import {
+  type Area,
+  fitsIn,
+  halfOfServer,
+  inSlots,
+  LINE,
+  linesOf,
+  most,
+  NODE_RADIUS,
+  RING,
+  type Sketch,
+  widthOf,
+  write,
+} from './sketch.ts';
 
 type Network = PictureOf<'network'>;
 type Wire = NonNullable<Network['wires']>[number] & { readonly id: string };
@@ -92,12 +105,16 @@ export function drawWire(
   const to = shifted(hasArrow ? tipOf(start, end, ends[1]) : edgeOf(start, end, [ends[1][0] - 4, ends[1][1] - 4]));
   const [x, y] = [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2];
   sketch.wires.push({ from, to, state, hasArrow, tone });
-  sketch.areas.set(id, { at: [x, y], size: [26, 26] });
+  const middle: Area = { at: [x, y], size: [26, 26] };
+  sketch.areas.set(id, middle);
   if (!label) return;
   if (isLevel) {
     const words = levelWords(link);
     const top = side > 0 ? start[1] + words.distance : start[1] - words.distance - words.lines.length * LINE;
     write(sketch, words.lines, [words.x, top], tone ?? 'strong');
+    const [upper, lower] = [Math.min(top - 2, y - 8), Math.max(top + words.lines.length * LINE + 2, y + 8)];
+    const withWords: Area = { at: [words.x, (upper + lower) / 2], size: [widthOf(...words.lines) + 12, lower - upper] };
+    sketch.areas.set(id, { ...middle, withWords });
   } else if (side === 0 && state !== 'cut') {
     sketch.notes.push({ at: [x, y], text: label, isPill: true, tone: tone === 'faint' ? undefined : tone });
     sketch.areas.set(id, { at: [x, y], size: [pillWidth(label) + 8, 28] });

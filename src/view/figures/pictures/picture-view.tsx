@@ -6,7 +6,7 @@ import css from './scene.module.css';
 import { SceneCanvas } from './scene.tsx';
 import { linesOf, most, UNIT_PX } from './sketch.ts';
 import { TablePicture } from './table-picture.tsx';
-import { CanvasTarget, type ShownTarget } from './targets.tsx';
+import { CanvasTarget, needsRoom, type ShownTarget } from './targets.tsx';
 import { type Room, useRoom } from './use-room.ts';
 
 interface PictureViewProps {
@@ -56,7 +56,7 @@ interface DrawnPictureProps {
 
 function DrawnPicture({ picture, states, targets, room }: DrawnPictureProps) {
   const wantedPx = Math.floor(room.widthPx / room.scale);
-  const widthPx = useMemo(() => fittingWidthPx(states, targets, wantedPx), [states, wantedPx]);
+  const widthPx = useMemo(() => fittingWidthPx(states, targets.filter(needsRoom), wantedPx), [states, wantedPx]);
   const opening = useMemo(() => layOut(states[0] ?? picture, states, targets, widthPx), [states, widthPx]);
   const shown = picture === states[0] ? opening : layOut(picture, states, targets, widthPx);
   const { reach } = shown;

@@ -26,6 +26,8 @@ export interface Area {
   /** Its centre. */
   readonly at: Point;
   readonly size: Point;
+  /** A larger area that includes the words beside the part. */
+  readonly withWords?: Area;
 }
 
 export interface Setting<Kind> {

@@ -10,7 +10,7 @@ import { sum } from './sketch.ts';
 import { labelOf, layOutTable, LETTERS_PX, type Row, serversOf, type TableLayout } from './table-layout.ts';
 import { cellWords, isCommitted, logWords, serverWords, toneOf } from './table-words.ts';
 import css from './table.module.css';
-import { CellTarget, type ShownTarget } from './targets.tsx';
+import { CellTarget, needsRoom, type ShownTarget } from './targets.tsx';
 import type { Room } from './use-room.ts';
 
 interface TablePictureProps {
@@ -25,11 +25,12 @@ const USUAL_LETTERS_PX = 14;
 const WIDE_LETTERS_PX = 16;
 
 export function TablePicture({ picture, states, targets, room }: TablePictureProps) {
-  const { leastPx } = layOutTable(picture, states, 0, targets);
+  const tappable = targets.filter(needsRoom);
+  const { leastPx } = layOutTable(picture, states, 0, tappable);
   const isWide = useIsWide() && room.isMeasured;
   const wantedPx = (isWide ? WIDE_LETTERS_PX : USUAL_LETTERS_PX) * room.scale;
   const lettersPx = Math.min(wantedPx, (LETTERS_PX * room.widthPx) / leastPx);
-  const layout = layOutTable(picture, states, (room.widthPx * LETTERS_PX) / lettersPx, targets);
+  const layout = layOutTable(picture, states, (room.widthPx * LETTERS_PX) / lettersPx, tappable);
   const columnIds = layout.columns.map((column) => column?.id);
   const targetAt = (id: string | undefined, index?: number) =>
     targets.find((target) => {

@@ -19,12 +19,16 @@ export function cellWords(row: Row, index: number): string {
   return joined(' ', [label, label !== '' && isCommitted(row, index) && 'committed', tone && SPOKEN_TONES[tone]]);
 }
 
+/** An index is left out before a number, because a listener could not tell the two apart. */
+const withHeading = (heading: string | undefined, words: string): string =>
+  /^\d+$/.test(heading ?? '') && /^\d/.test(words) ? words : joined(' ', [heading, words]);
+
 /** A whole log, as in “S1, down: 1 committed, 2, 4 (was leader).” */
 export function logWords(row: Row, columns: readonly (Column | undefined)[]): string {
   const cells = row.cells.map((_, index) => cellWords(row, index));
   const entries = cells
     .slice(0, cells.findLastIndex(Boolean) + 1)
-    .map((words, index) => joined(' ', [columns[index]?.label, words || 'empty']));
+    .map((words, index) => withHeading(columns[index]?.label, words || 'empty'));
   const log = joined(': ', [serverWords(row), entries.join(', ') || 'empty']);
   return row.note ? `${log} (${row.note}).` : `${log}.`;
 }

@@ -1,4 +1,4 @@
-/** The things in a picture that can be tapped, each with an outline and a badge that says how it stands. */
+/** The things in a picture that can be tapped or have changed, each with an outline that says how it stands. */
 import type { Target } from '#content/step.ts';
 import type { Area } from './sketch.ts';
 import css from './targets.module.css';
@@ -10,7 +10,7 @@ const SIGNS = {
   wrong: 'M-2.5-2.5l5 5m0-5l-5 5',
 };
 
-export type Look = keyof typeof SIGNS | 'open' | 'unchosen';
+export type Look = keyof typeof SIGNS | 'open' | 'unchosen' | 'changed';
 
 export interface ShownTarget extends Target {
   readonly look: Look;
@@ -19,6 +19,9 @@ export interface ShownTarget extends Target {
   /** Absent once the step is answered. */
   readonly onTap: (() => void) | undefined;
 }
+
+/** A part that is only outlined as changed needs no room for a finger, which would make the letters smaller. */
+export const needsRoom = ({ look }: ShownTarget): boolean => look !== 'changed';
 
 interface CanvasTargetProps {
   readonly target: ShownTarget;
@@ -30,7 +33,15 @@ interface CanvasTargetProps {
 export function CanvasTarget({ target, area, reach }: CanvasTargetProps) {
   if (!area) return null;
   const { label, look, onTap } = target;
-  const [[x, y], [width, height]] = [area.at, area.size];
+  const { at, size } = look === 'changed' ? (area.withWords ?? area) : area;
+  const [[x, y], [width, height]] = [at, size];
+  // A round outline would look like a server, and would cut through the head of an arrow.
+  if (look === 'changed')
+    return (
+      <g class={css.target} data-look={look} aria-hidden="true">
+        <rect x={x - width / 2 - 2} y={y - height / 2} width={width + 4} height={height} rx={4} />
+      </g>
+    );
   const [across, down] = [Math.max(reach, width), Math.max(reach, height)];
   return (
     <g class={css.target} data-look={look} data-labelled={label !== undefined} transform={`translate(${x} ${y})`}>
@@ -69,7 +80,7 @@ function TargetButton({ target: { id, name, look, isPressed, onTap } }: { readon
 }
 
 function Badge({ look }: { readonly look: Look }) {
-  if (look === 'open' || look === 'unchosen') return null;
+  if (look === 'open' || look === 'unchosen' || look === 'changed') return null;
   return (
     <g class={css.badge}>
       <circle r={7} />

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { arrangeParts } from '#assessment/arrange-parts.ts';
 import { mark } from '#assessment/mark.ts';
 import type { Grid, Item } from '#content/item.ts';
+import type { Picture } from '#content/picture.ts';
 import { AskedItem } from '#features/item/asked-item.tsx';
 import { type AnswerDraft, draftOf, emptyDraft } from '#features/item/draft.ts';
 import { samples } from '#tests/study/assessment/sample-items.ts';
@@ -132,6 +133,38 @@ test('a missed twin is heard with both reasons, and its other answer is folded a
   const fold = screen.getByText('With one fact changed').closest('details');
   expect(fold?.open).toBe(false);
   expect(fold?.textContent).toMatch(/It must be fresh.+It may be old.*The answer would then be: A nearby copy$/);
+});
+
+const log: Picture = {
+  kind: 'logs',
+  meaning: 'Terms.',
+  columns: ['1', '2'].map((label) => ({ id: `entry-${label}`, label })),
+  rows: [{ id: 'b', label: 'B', cells: ['4', '7'] }],
+};
+
+test('what a twin changes in the picture is ringed and named', () => {
+  const difference = { parts: ['b.entry-2'], fact: 'B: 4, 5', instead: 'B: 4, 7' };
+  missNumbered({ ...twinned, twin: { id: 'other', picture: log, difference, answer: 'A nearby copy' } });
+  expect([...document.querySelectorAll('dd')].map((each) => each.textContent)).toEqual(['B: 4, 5', 'B: 4, 7']);
+  const rings = [...document.querySelectorAll('[data-look="changed"]')];
+  expect(rings.map((ring) => ring.closest('td')?.textContent)).toEqual(['7']);
+});
+
+test('a log of terms is heard without its indexes', () => {
+  ask({ ...samples.single, picture: log });
+  expect(screen.getByText('B: 4, 7.')).toBeTruthy();
+});
+
+test('a solution that is only a picture leaves a listener the reason for the right answer', () => {
+  expect(missNumbered({ ...twinned, solution: { picture: log } })).toContain('The leader. Reason 2.');
+});
+
+test('an answer that was given by pointing is still shown once the question has worded options', () => {
+  const response = { kind: 'hot-spot', chosen: 'near' } as const;
+  const given = { response, isRight: false, score: 0, confidence: null };
+  const open = { item: twinned, shown: arrangeParts(twinned, 1), draft: draftOf(response), given };
+  render(<AskedItem open={open} isPast onChange={() => {}} />);
+  expect(screen.getByText('You chose this.').closest('li')?.textContent).toContain('A nearby copy');
 });
 
 test('a right answer says nothing of the twin', () => {

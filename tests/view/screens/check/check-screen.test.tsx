@@ -74,7 +74,7 @@ test('a choice and a level of confidence are an answer, and then every option ex
   expect(
     await screen.findByText(/You were sure, so this one is worth a closer look. It comes back tomorrow./),
   ).toBeTruthy();
-  expect(screen.getByText('You chose this and were sure.')).toBeTruthy();
+  expect(screen.getByText('You chose this.')).toBeTruthy();
   const whys = ['Right, the quay is free.', 'The misconception is haste.', 'The misconception is fear.'];
   for (const why of whys) expect(screen.getByText(why, shownText)).toBeTruthy();
   await waitFor(async () => expect(await kinds()).toEqual(['checkStarted', 'checkAnswered']));
@@ -304,7 +304,7 @@ test('a past attempt shows each mistake with both answers, the reasons and the w
   await waitFor(() => expect(location.hash).toMatch(/\/\d+$/));
   cleanup();
   await show();
-  expect(await screen.findByText('You chose this and were sure.')).toBeTruthy();
+  expect(await screen.findByText('You chose this.')).toBeTruthy();
   expect(screen.getByText('Right, the quay is free.', shownText)).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Show me where' }).getAttribute('href')).toMatch(/two-harbours\/#\w/);
   expect(document.activeElement).toBe(screen.getByRole('heading', { level: 1 }));

@@ -1,0 +1,40 @@
+import type { VNode } from 'preact';
+import type { Twin } from '#content/item.ts';
+import { PictureView } from '#figures/pictures/picture-view.tsx';
+import type { ShownTarget } from '#figures/pictures/targets.tsx';
+import { Prose } from '#figures/prose.tsx';
+import { AnswerFold } from '#ui/answers/other-options.tsx';
+import { withoutStop } from './answer-words.ts';
+import styles from './item.module.css';
+
+/** After a miss: the fact on which the answer depends, and what the answer would be with another one. */
+export function ChangedFact({ twin }: { readonly twin: Twin }): VNode {
+  const { picture, difference, answer } = twin;
+  // An author's words are markup, while those that the build has taken from the picture are plain text.
+  const words = (side: 'fact' | 'instead'): VNode | string | undefined =>
+    twin[side] === undefined ? difference?.[side] : <Prose text={withoutStop(twin[side])} />;
+  return (
+    <div class={styles.twin}>
+      <AnswerFold summary="With one fact changed">
+        <dl>
+          <dt class="quiet">Instead of</dt>
+          <dd>{words('fact')}</dd>
+          <dt class="quiet">Suppose</dt>
+          <dd>{words('instead')}</dd>
+        </dl>
+        {picture && <PictureView picture={picture} targets={difference?.parts.map(ringAround) ?? []} />}
+        <p>
+          The answer would then be: <Prose as="strong" text={answer} />
+        </p>
+      </AnswerFold>
+    </div>
+  );
+}
+
+const ringAround = (id: string): ShownTarget => ({
+  id,
+  name: '',
+  look: 'changed',
+  isPressed: undefined,
+  onTap: undefined,
+});

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { comparedPicture } from '#authoring/pictures/difference.ts';
+import { changedPicture } from '#content/picture-changes.ts';
+import type { Picture, PictureOf } from '#content/picture.ts';
+
+const meaning = 'Before.';
+const servers = ['A', 'B'].map((label) => ({ id: label.toLowerCase(), label }));
+const rows = [{ id: 'x', label: 'X', cells: ['1', '2'] }];
+const zones = [{ id: 'west', label: 'west', nodes: ['a'] }];
+const pictures = {
+  table: { kind: 'table', meaning, columns: servers, rows },
+  logs: { kind: 'logs', meaning, rows },
+  network: { kind: 'network', meaning, nodes: servers, wires: [{ from: 'a', to: 'b' }], zones },
+  bars: { kind: 'bars', meaning, unit: 'ms', bars: [{ id: 'x', label: 'X', value: 0 }] },
+} satisfies Record<string, Picture>;
+
+test.each([
+  ['table', { 'x.b': '3' }, 'x.b', 'X, B: 2', 'X, B: 3'],
+  ['logs', { 'x.3': '4' }, 'x.3', 'X: 1, 2', 'X: 1, 2, 4'],
+  ['network', { 'b.state': 'down' }, 'b', 'B: up', 'B: down'],
+  ['network', { 'a-b.state': 'cut' }, 'a-b', 'A to B: connected', 'A to B: cut'],
+  ['network', { 'west.nodes': ['a', 'b'] }, 'b', 'west: A', 'west: A, B'],
+  ['network', { 'b.tone': 'bad' }, 'b', 'Before.', 'After.'],
+  ['bars', { 'x.value': 5 }, 'x', 'X: 0 ms', 'X: 5 ms'],
+] as const)('in a %s picture, the change %j is found and named', (kind, set, part, fact, instead) => {
+  const changed = changedPicture(pictures[kind], { meaning: 'After.', set }) as Picture;
+  expect(comparedPicture(pictures[kind], changed).difference).toEqual({ parts: [part], fact, instead });
+});
+
+const sequenceOf = (...labels: string[]): Picture => ({
+  kind: 'sequence',
+  meaning: labels.join(', '),
+  lanes: servers,
+  events: labels.map((label) => ({ at: 'a', label })),
+});
+
+test('an inserted event without an id is ringed, and those after it are not', () => {
+  const { picture, difference } = comparedPicture(sequenceOf('read', 'read'), sequenceOf('write', 'read', 'read'));
+  const { events } = picture as PictureOf<'sequence'>;
+  expect(events.map(({ id = '' }) => difference.parts.includes(id))).toEqual([true, false, false]);
+});
