@@ -12,6 +12,9 @@ test.each([
   ['takeover-with-random-ids', /Each server[^."]*UUID[^."]*first try/],
   ['where-ballot-one-is-lost', /proposer[^."]*own ballot/],
   ['where-ballot-one-is-lost', /first step/],
+  ['traffic-after-two-zones-fall-silent', /Kubernetes Service/],
+  ['three-votes-against-two', /on a new primary/],
+  ['three-sales-plain-writes', /All reads come before the first write/],
 ])('%s states what its key depends on: %s', (id, terms) => {
   expect(JSON.stringify(items.get(id))).toMatch(terms);
 });
@@ -30,6 +33,14 @@ test.each([
   ['smallest-r-against-flicker', /unfinished/],
 ])('%s grades a main card about its own idea', (id, terms) => {
   expect(JSON.stringify(main.find((card) => card.id === items.get(id)?.card))).toMatch(terms);
+});
+
+test('every question that counts something in its picture marks the solution there', () => {
+  const counting = [...items.values()].filter(
+    ({ kind, picture, prompt }) => picture && (kind === 'numeric' || /how (many|much|often)/i.test(prompt)),
+  );
+  expect(counting).not.toEqual([]);
+  expect(counting.filter(({ solution }) => !solution?.picture).map(({ id }) => id)).toEqual([]);
 });
 
 test('the step on optimistic locking teaches that changes to different fields can be combined', async () => {

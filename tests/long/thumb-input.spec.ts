@@ -9,8 +9,8 @@ import { askOnly } from '../e2e/support/one-question.ts';
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
 async function ask(page: Page, kind: Item['kind'], change: object = {}): Promise<void> {
-  // Only the deeper sections ask for an order.
-  const bank = kind === 'ordering' ? deeperBank('5.3') : checkBank('5.1');
+  // Only the deeper sections ask for an order or a place.
+  const bank = kind === 'ordering' || kind === 'hot-spot' ? deeperBank('5.3') : checkBank('5.1');
   const item = bank.items.find((each) => each.kind === kind);
   if (!item) throw new Error(`the bank has no ${kind} item`);
   await askOnly(page, bank, { ...item, ...change });
