@@ -1,4 +1,4 @@
-/** Finds what a twin changes in the picture of its question, so that the app can ring those parts and name them. */
+/** Finds what a twin changes in the picture of its question, so that the app can outline those parts and name them. */
 import { isDeepStrictEqual } from 'node:util';
 import { hashText } from '#base/random.ts';
 import type { PictureDifference } from '#content/item.ts';
@@ -15,7 +15,7 @@ interface Change {
   readonly after: string | undefined;
 }
 
-/** Returns `second` too, because a part needs an id before it can be ringed. */
+/** Returns `second` too, because a part needs an id before it can be outlined. */
 export function comparedPicture(first: Picture, second: Picture): { picture: Picture; difference: PictureDifference } {
   const [before, after] = [withIds(first), withIds(second)];
   const changes = first.kind === second.kind ? changesBetween(before, after) : [];

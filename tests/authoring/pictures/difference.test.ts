@@ -34,7 +34,7 @@ const sequenceOf = (...labels: string[]): Picture => ({
   events: labels.map((label) => ({ at: 'a', label })),
 });
 
-test('an inserted event without an id is ringed, and those after it are not', () => {
+test('an inserted event without an id is outlined, and those after it are not', () => {
   const { picture, difference } = comparedPicture(sequenceOf('read', 'read'), sequenceOf('write', 'read', 'read'));
   const { events } = picture as PictureOf<'sequence'>;
   expect(events.map(({ id = '' }) => difference.parts.includes(id))).toEqual([true, false, false]);

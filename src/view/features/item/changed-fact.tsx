@@ -22,7 +22,7 @@ export function ChangedFact({ twin }: { readonly twin: Twin }): VNode {
           <dt class="quiet">Suppose</dt>
           <dd>{words('instead')}</dd>
         </dl>
-        {picture && <PictureView picture={picture} targets={difference?.parts.map(ringAround) ?? []} />}
+        {picture && <PictureView picture={picture} targets={difference?.parts.map(outlineOf) ?? []} />}
         <p>
           The answer would then be: <Prose as="strong" text={answer} />
         </p>
@@ -31,7 +31,7 @@ export function ChangedFact({ twin }: { readonly twin: Twin }): VNode {
   );
 }
 
-const ringAround = (id: string): ShownTarget => ({
+const outlineOf = (id: string): ShownTarget => ({
   id,
   name: '',
   look: 'changed',

@@ -142,7 +142,7 @@ const log: Picture = {
   rows: [{ id: 'b', label: 'B', cells: ['4', '7'] }],
 };
 
-test('what a twin changes in the picture is ringed and named', () => {
+test('what a twin changes in the picture is outlined and named', () => {
   const difference = { parts: ['b.entry-2'], fact: 'B: 4, 5', instead: 'B: 4, 7' };
   missNumbered({ ...twinned, twin: { id: 'other', picture: log, difference, answer: 'A nearby copy' } });
   expect([...document.querySelectorAll('dd')].map((each) => each.textContent)).toEqual(['B: 4, 5', 'B: 4, 7']);
