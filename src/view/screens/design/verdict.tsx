@@ -1,6 +1,6 @@
 /** What the page says about a set-up: the worst risk, the ranked answers, and the losses that the model cannot see. */
 import type { ComponentChildren, JSX, Ref } from 'preact';
-import type { SetUp } from '#design/model.ts';
+import type { SettingValues, SetUp } from '#design/model.ts';
 import { findingPath } from '#design/paths.ts';
 import { easiestFinding, worstRisk } from '#design/risks.ts';
 import { UNSEEN_LOSSES, unseenLossesOf } from '#design/unseen-losses.ts';
@@ -10,6 +10,7 @@ import { Foot } from '#ui/layout/foot.tsx';
 import { Notice } from '#ui/layout/notice.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { AddToReview } from './add-to-review.tsx';
+import { CauseFold } from './cause-fold.tsx';
 import { ruledOutWords } from './finding-words.ts';
 import { guessedQuestion, guessVerdict, truthOfGuess } from './guess-row.tsx';
 import type { Design } from './load-design.ts';
@@ -40,6 +41,7 @@ export function Verdict({ design, visit, report, headline, headingRef, onShow, h
   const found = report.answers;
   const worst = found && worstRisk(found.answers);
   const scope = worst && easiestFinding(worst) === worst.zone ? 'zone' : 'servers';
+  const onTry = (title: string, settings: SettingValues): void => onShow(afterTrying(visit, title, settings));
   const lead = leadOf(design, visit, report);
   const [, first = headline, second] = /^(.*?\.) (.*)$/.exec(headline) ?? [];
   return (
@@ -52,6 +54,7 @@ export function Verdict({ design, visit, report, headline, headingRef, onShow, h
         )}{' '}
         {first} {second && <strong>{second}</strong>}
       </h2>
+      {worst && <CauseFold {...{ design, setUp, report, onTry }} risk={{ question: worst.question.id, scope }} />}
       {tried.length > 0 && (
         <div class="buttons">
           <Button onClick={() => onShow(afterUndo(visit))}>Undo the change</Button>
@@ -60,12 +63,7 @@ export function Verdict({ design, visit, report, headline, headingRef, onShow, h
       {found && (
         <>
           {setUp.ruledOut.length > 0 && <p>{ruledOutWords(setUp)}</p>}
-          <RiskList
-            {...{ design, setUp, report }}
-            answers={found.answers}
-            hasZones={found.hasZones}
-            onTry={(title, settings) => onShow(afterTrying(visit, title, settings))}
-          />
+          <RiskList {...{ design, setUp, report }} answers={found.answers} hasZones={found.hasZones} onTry={onTry} />
           <UnseenLosses setUp={setUp} />
           {isBestOnList(design.page, setUp, report) && <p>No set-up on our list does better than this one.</p>}
           {worst && (

@@ -89,3 +89,14 @@ test('a course without advice says so, instead of saying that nothing helps', as
   await show('retry', withoutKey, fakeServices({ ...fixtureContent(), designs: async () => ({ ...pages, designs }) }));
   await screen.findAllByText('This course has no other set-ups to compare for this model.');
 });
+
+test('a verdict names the setting that causes it before the risks, and opens to the alternative with its price', async () => {
+  await show('kafka', 'replicas=3&zones=1%2B1%2B1&minInSync=2&v=1');
+  const verdict = await headline(/^One fault can stop writing/);
+  const cause = await screen.findByText('Controllers (process.roles): One or two', {}, { timeout: 60_000 });
+  const fold = cause.closest('details') as HTMLDetailsElement;
+  expect(verdict.nextElementSibling?.contains(fold)).toBe(true);
+  fold.open = true;
+  fireEvent(fold, new Event('toggle'));
+  await waitFor(() => expect(fold.textContent).toMatch(/Three controllers.*What gets worse/s));
+});
