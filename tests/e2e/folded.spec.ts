@@ -1,4 +1,4 @@
-/** Settings and Cards stay lean on a phone, and a card's figure comes without a network. */
+/** Settings and Flashcards stay lean on a phone, and a card's figure comes without a network. */
 import { expect, installed, open, test } from './support/app-test.ts';
 import { deck } from './support/course.ts';
 import { openCard } from './support/learner.ts';
@@ -16,8 +16,8 @@ test('Settings has at most 150 words while its folds are closed', async ({ page,
   expect(words.length).toBeLessThanOrEqual(150);
 });
 
-test('the first screen of Cards has one row of filters and at least four whole cards', async ({ page }) => {
-  await open(page, 'cards/');
+test('the first screen of all cards has one row of filters and at least four whole cards', async ({ page }) => {
+  await open(page, 'cards/?all');
   const cards = page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
   await expect(cards.nth(3)).toBeInViewport({ ratio: 1 });
   const uncovered = await cards.evaluateAll(
@@ -27,7 +27,7 @@ test('the first screen of Cards has one row of filters and at least four whole c
         return card.contains(document.elementFromPoint(left + 40, bottom - 2));
       }).length,
   );
-  console.log(`The first screen of Cards has ${uncovered} cards.`);
+  console.log(`The first screen of all cards has ${uncovered} cards.`);
   expect(uncovered).toBeGreaterThanOrEqual(4);
   const filters = page.getByRole('group', { name: 'Filters' }).getByRole('button');
   const tops = await filters.evaluateAll((all) => all.map((filter) => filter.getBoundingClientRect().top));

@@ -21,7 +21,10 @@ test('each entry of the history keeps its own folds, scroll position and focus, 
   await open(page, 'concepts/');
   const title = await page.title();
   const first = await follow(20);
-  await page.locator('main a[href$="/concepts/"]').first().click();
+  // As an ordinary link, the arrow opens the list afresh.
+  const arrow = page.locator('main a[href$="/concepts/"]').first();
+  await arrow.evaluate((link) => link.removeAttribute('data-returns'));
+  await arrow.click();
   await expect(page).toHaveTitle(title);
   await expect.poll(() => scrolled(page)).toBe(0);
   const second = await follow(60);

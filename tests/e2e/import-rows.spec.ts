@@ -43,7 +43,7 @@ test('a row is reviewed, updated with a reworded card that keeps its schedule, a
   await expect(page.locator('main')).toContainText('Why does a lok');
   await gradeCard(page, 'Good');
 
-  await open(page, 'cards/');
+  await open(page, 'cards/?all');
   await page.getByRole('link', { name: 'Update locks.md' }).tap();
   await choose(page, 'locks-2.md', locks('lock'));
   await expect(headline(page)).toHaveText('Found 2 cards: 1 changed and 1 unchanged.');

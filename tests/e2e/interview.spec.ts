@@ -35,7 +35,7 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
   });
 
   await test.step('they write a card of their own, and cram it until it sticks', async () => {
-    await page.getByRole('link', { name: 'Cards', exact: true }).tap();
+    await page.getByRole('link', { name: 'Flashcards', exact: true }).tap();
     await expect(button(page, '5.1')).toHaveAttribute('aria-pressed', 'true');
     await button(page, 'New card').tap();
     await page.getByLabel('Question', { exact: true }).fill('Why did <our> checkout go down?');

@@ -65,8 +65,10 @@ test('a shortcut works as soon as its screen is there', async ({ page }) => {
   await expect(page.getByRole('searchbox')).toBeFocused();
 });
 
-test('a search in Cards is in the address before the next frame, so that going back restores it', async ({ page }) => {
-  await open(page, 'cards/');
+test('a search in Flashcards is in the address before the next frame, so that going back restores it', async ({
+  page,
+}) => {
+  await open(page, 'cards/?all');
   await expect(page.getByRole('list', { name: 'Cards' })).toBeVisible();
   await stopFrames(page);
   await page.getByLabel('Search all cards').fill('quorum');
@@ -133,16 +135,16 @@ test('words that are selected right after a step of a lesson can become a card',
 });
 
 test('going back to an open card also restores the scroll position of the list behind it', async ({ page }) => {
-  await open(page, 'cards/');
+  await open(page, 'cards/?all');
   await page.getByRole('list', { name: 'Cards' }).getByRole('button').last().click();
   const scrolled = await page.evaluate(() => scrollY);
   expect(scrolled).toBeGreaterThan(0);
   await page.getByRole('dialog').getByText('Where it is taught').click();
   await page.getByRole('dialog').locator('a[href*="/learn/"]').first().click();
-  await expect(page).not.toHaveTitle(/^Cards/);
+  await expect(page).not.toHaveTitle(/^Flashcards/);
   await stopFrames(page);
   await page.goBack();
   await expect(page.getByRole('dialog')).toBeVisible();
-  await resumeFrames(page, 'Cards');
+  await resumeFrames(page, 'Flashcards');
   await expect.poll(() => page.evaluate(() => scrollY)).toBe(scrolled);
 });

@@ -66,7 +66,7 @@ test('a fill that says something is printed, although browsers leave out backgro
 });
 
 test('the list of cards prints its cards without its controls, and says how many it leaves out', async ({ page }) => {
-  await open(page, 'cards/');
+  await open(page, 'cards/?all');
   await page.emulateMedia({ media: 'print' });
   await expect(page.getByRole('list', { name: 'Cards' }).getByRole('button')).toHaveCount(20);
   await expect(page.getByText(/^These are the first 20 of \d+ cards/)).toBeVisible();

@@ -125,10 +125,10 @@ test(
 );
 
 test('no screen offers what the course does not have', otherCourses, async ({ page }) => {
-  await open(page, 'cards/');
+  await open(page, 'cards/?all');
   // The menu of concepts appears once the cards have loaded, and until then every course lacks these filters.
   await expect(page.locator('option', { hasText: 'Any concept' })).toBeAttached();
-  await expect.soft(page.locator('main')).not.toContainText(/The core|Optional sections|Any tag/);
+  await expect.soft(page.locator('main')).not.toContainText(/The core|Go deeper|Any tag/);
   await open(page, 'you/settings/');
   await page.getByRole('button', { name: 'Delete everything…' }).click();
   await expect(page.getByRole('dialog')).toContainText('written answers');

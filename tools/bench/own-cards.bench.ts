@@ -10,7 +10,7 @@ import { yearLearner } from './year-learner.ts';
 export const benchOwnCards = (bench: Bench): AsyncIterable<Measured> =>
   inChromium(dist, async function* (browser, url) {
     const page = await deviceWith(browser, url, await yearLearner(bench));
-    await page.goto(`${url}cards/`);
+    await page.goto(`${url}cards/?all`);
     await page.getByRole('button', { name: 'Select', exact: true }).waitFor();
     await slowDown(page);
     const text = bench.patience.scale < 1 ? 'qu' : 'question 12 topic3';

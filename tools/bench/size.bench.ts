@@ -58,7 +58,7 @@ async function timePages(page: Page, url: string): Promise<Times> {
   const restoreSpeed = await slowDown(page);
   const { today, card } = await timeDailyStart(page, url);
   const concept = await timeUntil('concepts/uncertainty/', '#your-memory > *');
-  const cards = await timeUntil('cards/', 'ul[aria-label=Cards]');
+  const cards = await timeUntil('cards/?all', 'ul[aria-label=Cards]');
   await restoreSpeed();
   // A long list shows its first rows before the rest is read, and the heap is measured with all of it.
   await page.getByRole('button', { name: 'Select', exact: true }).waitFor();

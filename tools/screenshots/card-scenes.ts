@@ -138,7 +138,8 @@ export const cardScenes: readonly Scene[] = [
     },
     shows: 'This is the same card',
   },
-  { name: 'cards', path: 'cards/', study: wroteCards, shows: 'Show 100 more' },
+  { name: 'cards-decks', path: 'cards/', study: wroteCards, shows: 'Your own cards' },
+  { name: 'cards', path: 'cards/?all', study: wroteCards, shows: 'Show 100 more' },
   {
     name: 'cards-filters',
     path: 'cards/?from=core',
@@ -160,7 +161,7 @@ export const cardScenes: readonly Scene[] = [
   { name: 'cards-selecting', path: 'cards/?module=5.1', study: asUsual, act: selectAll, shows: 'Actions' },
   {
     name: 'cards-actions',
-    path: 'cards/',
+    path: 'cards/?all',
     study: wroteCards,
     act: async (page) => {
       await selectAll(page);

@@ -3,7 +3,7 @@
  * has put there and where the learner was on the page. It does not know which pages exist.
  */
 import { signal, type ReadonlySignal } from '@preact/signals';
-import { href, type Address, type NavigationService } from '#services/device/navigation-service.ts';
+import { CAME_FROM, href, type Address, type NavigationService } from '#services/device/navigation-service.ts';
 import { canonical } from './canonical-path.ts';
 import { viewpointNow, type Viewpoint } from './scroll-and-focus.ts';
 
@@ -12,6 +12,8 @@ export interface HistoryMove {
   readonly path: string;
   /** False if the learner has gone back or forward to an entry that existed. */
   readonly isNewEntry: boolean;
+  /** Whether Back or Forward has led to another query of the same screen, which then shows something else. */
+  readonly isOtherQuery?: boolean;
   /** Where the learner was when they left the entry that they now return to. */
   readonly viewpoint: Viewpoint | undefined;
 }
@@ -29,7 +31,12 @@ type EntryState = Readonly<Record<string, unknown>> & { readonly id?: number | u
 
 interface Entry {
   readonly path: string;
+  readonly query: string;
   readonly state: EntryState;
+}
+
+interface LeftEntry extends Entry {
+  readonly viewpoint: Viewpoint;
 }
 
 /** The minifier would turn the length of a constant into a number, which is wrong once an export has replaced the base path. */
@@ -37,18 +44,18 @@ export const currentPath = (): string => canonical('/' + location.pathname.slice
 
 export function createRouter(): Router {
   const lastMove = signal<HistoryMove | null>(null);
-  const leftEntries = new Map<unknown, Entry & { readonly viewpoint: Viewpoint }>();
+  const leftEntries = new Map<unknown, LeftEntry>();
   const inMemory = new Map<string, { readonly id: unknown; readonly value: unknown }>();
   const listeners = new Set<() => void>();
   /** When the browser tells us about Back or Forward, it has already forgotten the entry that was left. */
-  let entry: Entry = { path: '', state: {} };
+  let entry: Entry = { path: '', query: '', state: {} };
   let handedOver: EntryState = {};
   let shownPath: string | undefined;
 
   const isShown = (path = currentPath()): boolean => (shownPath ?? path) === path;
 
   const enter = (state: EntryState): void => {
-    entry = { path: currentPath(), state: state.id ? state : { ...state, id: Math.random() } };
+    entry = { path: currentPath(), query: location.search, state: state.id ? state : { ...state, id: Math.random() } };
     if (entry.state !== history.state) history.replaceState(entry.state, '');
   };
 
@@ -59,12 +66,23 @@ export function createRouter(): Router {
     leftEntries.set(entry.state.id, { ...entry, viewpoint: viewpointNow(control) });
   };
 
+  /** A link that names only the path of another screen leads back to whichever query that screen was left with. */
+  const lastVisitHere = (): LeftEntry | undefined => {
+    const path = currentPath();
+    const takesAnyQuery = path !== entry.path && location.search + location.hash === '';
+    return [...leftEntries.values()].findLast(
+      (left) => left.path === path && (takesAnyQuery || left.query === location.search),
+    );
+  };
+
   const open = (url: string, method: 'pushState' | 'replaceState', link?: Element): void => {
     leave(link ?? document.activeElement);
     history[method](null, '', url);
     const path = currentPath();
-    const earlier = link?.closest('[data-returns]') && [...leftEntries.values()].findLast((each) => each.path === path);
-    enter({ ...earlier?.state, ...handedOver, id: undefined });
+    const earlier = link?.closest('[data-returns]') ? lastVisitHere() : undefined;
+    if (earlier && earlier.query !== location.search) history.replaceState(null, '', url + earlier.query);
+    // The way back to a search or a review is one step in the history, so it does not hold for this new entry.
+    enter({ ...earlier?.state, [CAME_FROM.name]: undefined, ...handedOver, id: undefined });
     handedOver = {};
     lastMove.value = { path, isNewEntry: true, viewpoint: earlier?.viewpoint };
     for (const listener of listeners) listener();
@@ -79,9 +97,16 @@ export function createRouter(): Router {
 
   const followButtons = (): void => {
     leave(document.activeElement);
+    const isOtherQuery = entry.path === currentPath() && entry.query !== location.search;
     // The entry of a footnote belongs to the same visit, so it begins with the same values.
     enter(history.state ?? (entry.path === currentPath() ? { ...entry.state, id: undefined } : {}));
-    lastMove.value = { path: entry.path, isNewEntry: false, viewpoint: leftEntries.get(entry.state.id)?.viewpoint };
+    lastMove.value = {
+      path: entry.path,
+      isNewEntry: false,
+      isOtherQuery,
+      viewpoint: leftEntries.get(entry.state.id)?.viewpoint,
+    };
+    if (isOtherQuery) for (const listener of listeners) listener();
   };
 
   const go = (path: string): void => open(href(path), 'pushState');
@@ -116,8 +141,9 @@ export function createRouter(): Router {
     address,
     rewriteAddress: ({ query = address().query, fragment = address().fragment }) => {
       const ending = query + (fragment && `#${fragment}`);
-      if (isShown() && ending !== location.search + location.hash)
-        history.replaceState(history.state, '', location.pathname + ending);
+      if (!isShown() || ending === location.search + location.hash) return;
+      history.replaceState(history.state, '', location.pathname + ending);
+      entry = { ...entry, query: location.search };
     },
     onAddressChange: (listener) => {
       const tell = (): void => {

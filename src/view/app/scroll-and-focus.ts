@@ -21,7 +21,9 @@ const controlsNamed = (name: string): readonly Element[] =>
   [...document.querySelectorAll(CONTROLS)].filter((control) => nameOf(control) === name);
 
 const foldsOnPage = (): readonly HTMLDetailsElement[] => [...document.querySelectorAll('details')];
-const titleOf = (fold: Element): string => fold.firstElementChild?.textContent ?? '';
+/** Leaves out what stands beside a heading, because such a count can load late or change in the meantime. */
+const titleOf = ({ firstElementChild: summary }: Element): string =>
+  (summary?.querySelector('h2') ?? summary)?.textContent ?? '';
 
 export function viewpointNow(control: Element | null): Viewpoint {
   const name = control ? nameOf(control) : '';
@@ -60,23 +62,23 @@ export function arrive(fragment: string): void {
  * appears once the screen has loaded, the title has the focus until then. What loads late also changes the height of the
  * page, so the position is held until the learner does something. Returns a function that stops this.
  */
-export function returnTo({ scrollTop, folds, control }: Viewpoint): (() => void) | undefined {
+export function returnTo({ scrollTop, folds, control }: Viewpoint): () => void {
   const find = () => (control ? (controlsNamed(control.name)[control.index] as HTMLElement | undefined) : undefined);
-  const restore = (): void => {
+  const restore = (focused: HTMLElement | null | undefined): void => {
     for (const fold of foldsOnPage()) fold.open ||= folds.includes(titleOf(fold));
-    moveFocus(find() ?? title());
+    moveFocus(focused);
     window.scrollTo(0, scrollTop);
   };
-  restore();
-  if (!control) return undefined;
+  restore(find() ?? title());
   let wasFound = find() !== undefined;
   // The title has not had the focus, so nothing else tells a listener which page this is.
   if (wasFound) announce(document.title);
   const observer = new MutationObserver(() => {
-    if (!find()) return;
-    if (wasFound ? document.activeElement !== find() : isFocusTaken()) return stop();
-    wasFound = true;
-    restore();
+    const found = find();
+    if (wasFound && !found) return;
+    if (wasFound ? document.activeElement !== found : isFocusTaken()) return stop();
+    wasFound = found !== undefined;
+    restore(found);
   });
   const timer = setTimeout(() => stop(), LONGEST_WAIT_MS);
   const stop = untilInput(() => {

@@ -108,6 +108,8 @@ test('going back gives the focus to the link that was followed, even if it appea
   let gate = Promise.resolve();
   const rows = (async (kind) => gate.then(() => services.progress.rows(kind))) as Services['progress']['rows'];
   await start('/cards/', { progress: { ...services.progress, rows } });
+  fireEvent.click(await screen.findByRole('link', { name: /^All cards/ }));
+  await isFocused(heading('Flashcards'));
   const link = () => screen.findByRole('link', { name: /^Cram \d/ });
   const goBack = entryNow();
   fireEvent.click(await link());
@@ -115,7 +117,7 @@ test('going back gives the focus to the link that was followed, even if it appea
   let load = () => {};
   gate = new Promise((resolve) => (load = resolve));
   goBack();
-  await isFocused(heading('Cards'));
+  await isFocused(heading('Flashcards'));
   load();
   await isFocused(link());
 });

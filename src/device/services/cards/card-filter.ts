@@ -110,5 +110,5 @@ export function pageOfFilter(filter: CardFilter): { readonly path: string; reado
   const concept = /^concept:([a-z\d-]+)$/.exec(filter.from)?.[1];
   return concept
     ? { path: `/concepts/${concept}/`, name: 'The concept' }
-    : { path: `/cards/${queryOfFilter(filter)}`, name: 'Cards' };
+    : { path: `/cards/${queryOfFilter(filter)}`, name: 'Flashcards' };
 }

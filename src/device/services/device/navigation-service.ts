@@ -14,7 +14,7 @@ export interface NavigationService {
   readonly address: () => Address;
   /** Changes parts of the address, without a new entry and without telling any listener. */
   readonly rewriteAddress: (change: AddressChange) => void;
-  /** Listens for another fragment of the page that is shown, and for links to it. Returns a function that stops this. */
+  /** Listens for another fragment or query of the open page, and for links to it. Returns a function that stops this. */
   readonly onAddressChange: (listener: (address: Address) => void) => () => void;
   /** What the current entry holds under this key. */
   readonly entryState: <Value>(key: EntryKey<Value>) => Value | undefined;

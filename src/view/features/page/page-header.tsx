@@ -6,8 +6,8 @@ import styles from './page-header.module.css';
 
 interface PageHeaderProps {
   readonly title: string;
-  /** The page above this one. With `returns`, it opens as the learner left it, as after the browser's Back. */
-  readonly back?: { readonly path: string; readonly name: string; readonly returns?: true };
+  /** The page above this one, which opens as the learner left it, as after the browser's Back. */
+  readonly back?: { readonly path: string; readonly name: string };
   readonly end?: ComponentChildren;
   /** False if the screen has its own `h1` below the header. */
   readonly isHeading?: boolean;
@@ -23,7 +23,7 @@ export function PageHeader({ title, back, end, start, onSearch, isHeading = true
       title={title}
       isHeading={isHeading}
       start={start}
-      {...(back && { back: { href: href(back.path), label: back.name, returns: back.returns } })}
+      {...(back && { back: { href: href(back.path), label: back.name } })}
       end={
         <>
           {end}

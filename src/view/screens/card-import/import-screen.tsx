@@ -42,7 +42,7 @@ function ImportView() {
     <article class={`page ${styles.page}`} ref={header}>
       <PageHeader
         title={model.updates.value ? 'Update cards' : 'Import cards'}
-        back={{ path: '/cards/', name: 'Cards' }}
+        back={{ path: '/cards/', name: 'Flashcards' }}
       />
       {step.kind === 'start' && <ImportStart model={model} />}
       {step.kind === 'preview' && <ImportPreview model={model} step={step} />}

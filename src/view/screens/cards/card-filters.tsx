@@ -21,7 +21,7 @@ const stateNames: Readonly<Record<CardState, string>> = {
 
 const courseParts = [
   ['core', 'The core'],
-  ['optional', 'Optional sections'],
+  ['optional', 'Go deeper'],
 ] as const;
 
 /** An imported deck can have thousands of tags. The search finds those that the menu leaves out. */

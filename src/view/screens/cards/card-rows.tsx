@@ -1,9 +1,9 @@
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ModuleSummary } from '#content/compiled.ts';
 import { statusOf } from '#services/cards/card-status.ts';
 import type { CardList, ListedCard } from '#services/cards/card-list.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { CardLine } from '#features/cards/card-line.tsx';
+import { useShownRows } from '#features/page/list-state.ts';
 import { aboutCard } from './card-words.ts';
 import styles from './cards-screen.module.css';
 
@@ -22,12 +22,8 @@ interface CardRowsProps {
 }
 
 export function CardRows({ found, modules, queue, query, ticked, onPress }: CardRowsProps) {
-  const [more, setMore] = useState({ query, from: 0, to: CARDS_PER_PAGE });
-  const shown = found.slice(0, more.query === query ? more.to : CARDS_PER_PAGE);
-  const list = useRef<HTMLUListElement>(null);
-  useLayoutEffect(() => {
-    if (more.from > 0) list.current?.querySelectorAll<HTMLElement>('button, input')[more.from]?.focus();
-  }, [more]);
+  const { list, count, showMore } = useShownRows<HTMLUListElement>(query, CARDS_PER_PAGE);
+  const shown = found.slice(0, count);
   const next = Math.min(found.length - shown.length, 5 * CARDS_PER_PAGE);
   return (
     <>
@@ -62,11 +58,7 @@ export function CardRows({ found, modules, queue, query, ticked, onPress }: Card
           These are the first {shown.length} of {found.length} cards. To print more, show more before you print.
         </p>
       )}
-      {next > 0 && (
-        <Button onClick={() => setMore({ query, from: shown.length, to: shown.length + next })}>
-          Show {next} more
-        </Button>
-      )}
+      {next > 0 && <Button onClick={() => showMore(next)}>Show {next} more</Button>}
     </>
   );
 }

@@ -20,7 +20,7 @@ export function aboutCard({ card, isDeleted }: ListedCard, queue: CardList['queu
   return [
     'text' in card && 'Mine',
     conceptName(deck, card.concept) ?? deckOf(card),
-    'isDeeper' in card && 'optional',
+    'isDeeper' in card && 'Go deeper',
     row?.reworded && 'edited',
     writing && needsChoice(writing) && 'changed on two devices',
     row && isWeak(row) && `missed on ${row.missedDays} days`,

@@ -64,6 +64,8 @@ export function createCardsModel(services: Services) {
     list,
     first,
     filter,
+    /** False among the decks, and during a search that began there, so that emptying the field brings them back. */
+    staysInList: signal(false),
     found,
     ticked,
     outcome,

@@ -1,10 +1,8 @@
-import { useLayoutEffect, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
 import { useCardDialog } from '#features/cards/use-card-dialog.tsx';
-import { type CardFilter, filterOfQuery, noFilter, queryOfFilter } from '#services/cards/card-filter.ts';
+import { type CardFilter, noFilter, queryOfFilter } from '#services/cards/card-filter.ts';
 import { href } from '#services/device/navigation-service.ts';
-import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { EmptyState } from '#ui/layout/empty-state.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
@@ -12,7 +10,6 @@ import { FindField } from '#features/page/find-field.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
 import type { Screen } from '#features/page/screen.ts';
-import { useAddress } from '#features/page/use-address.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { CardDetails } from './card-details.tsx';
 import { CardFilters } from './card-filters.tsx';
@@ -21,8 +18,10 @@ import { CardsFoot } from './cards-foot.tsx';
 import { type CardsModel, createCardsModel } from './cards-model.ts';
 import styles from './cards-screen.module.css';
 import { CramButton } from './cram-button.tsx';
+import { DeckRows } from './deck-rows.tsx';
 import { ImportRows } from './import-rows.tsx';
 import { ReviewButton } from './review-button.tsx';
+import { useCardsAddress } from './use-cards-address.ts';
 
 export const cardsScreen: Screen<TrackIndex> = {
   load: async (_params, content) => {
@@ -30,7 +29,7 @@ export const cardsScreen: Screen<TrackIndex> = {
     const [track] = await Promise.all([content.track(), content.deck()]);
     return track;
   },
-  title: () => 'Cards',
+  title: () => 'Flashcards',
   View: CardsView,
 };
 
@@ -41,22 +40,17 @@ const emptyTitles: Readonly<Record<string, string>> = {
 };
 
 function CardsView({ data: { modules } }: { readonly data: TrackIndex }) {
-  const { navigation } = useServices();
   const model = useWatched(createCardsModel);
-  const [openId, setOpenId] = useState('');
-  const [list, filter, found, ticked] = [model.list.value, model.filter.value, model.found.value, model.ticked.value];
-  const query = queryOfFilter(filter);
-  useLayoutEffect(() => {
-    const opened = navigation.address().query;
-    model.filter.value = filterOfQuery(opened);
-    setOpenId(new URLSearchParams(opened).get('card') ?? '');
-  }, []);
-  // Going back from a lesson or from cramming returns to the filter and the open card.
-  useAddress({ query: list ? queryOfFilter({ ...filter, ...{ card: openId } }) : undefined });
-  const change = (part: Partial<CardFilter>) => {
+  const { showsDecks, openId, setOpenId } = useCardsAddress(model);
+  const [list, filter] = [model.list.value, model.filter.value];
+  const find = (part: Partial<CardFilter>) => {
     model.filter.value = { ...model.filter.value, ...part };
     model.outcome.value = null;
     announce(counted(model.found.value.length, 'card'));
+  };
+  const change = (part: Partial<CardFilter>) => {
+    model.staysInList.value = true;
+    find(part);
   };
   const newCard = useNewCard(model);
   const { queue, own } = list ?? model.first.value ?? {};
@@ -69,8 +63,8 @@ function CardsView({ data: { modules } }: { readonly data: TrackIndex }) {
       data-columns
     >
       <PageHeader
-        title="Cards"
-        back={{ path: '/practise/', name: 'Practise' }}
+        title="Flashcards"
+        back={showsDecks ? { path: '/practise/', name: 'Practise' } : { path: '/cards/', name: 'All decks' }}
         end={
           <div class={styles.adding}>
             <Button variant="quiet" href={href('/cards/import/')}>
@@ -82,29 +76,16 @@ function CardsView({ data: { modules } }: { readonly data: TrackIndex }) {
       />
       <div class={styles.columns}>
         <div class={styles.filters} data-print="no">
-          <FindField isCompact label="Search all cards" value={filter.q} onInput={(q) => change({ q })} />
-          <CardFilters modules={modules} list={list} filter={filter} onChange={change} />
+          <FindField isCompact label="Search all cards" value={filter.q} onInput={(q) => find({ q })} />
+          {!showsDecks && <CardFilters modules={modules} list={list} filter={filter} onChange={change} />}
         </div>
         <div class={`page ${styles.results}`}>
           <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />
-          {list && !ticked && <ImportRows {...{ model, list }} onShow={(from) => change({ ...noFilter, from })} />}
-          {list && found.length > 0 && (
-            <>
-              <SelectionBar model={model} />
-              <CardRows
-                {...{ found, query, ticked, modules }}
-                queue={list.queue}
-                onPress={ticked ? model.toggle : setOpenId}
-              />
-            </>
+          {showsDecks ? (
+            <DeckRows {...{ model, modules }} />
+          ) : (
+            <FoundCards {...{ model, modules }} onPress={setOpenId} onChange={change} />
           )}
-          {list && found.length === 0 && (
-            <EmptyState
-              title={emptyTitles[query] ?? 'No card matches'}
-              action={<Button onClick={() => change(noFilter)}>Show all cards</Button>}
-            />
-          )}
-          {!list && <FirstRows model={model} modules={modules} onPress={setOpenId} />}
           <CardsFoot model={model} />
         </div>
       </div>
@@ -122,6 +103,36 @@ function CardsView({ data: { modules } }: { readonly data: TrackIndex }) {
         />
       )}
     </article>
+  );
+}
+
+interface FoundCardsProps extends FirstRowsProps {
+  readonly onChange: (part: Partial<CardFilter>) => void;
+}
+
+function FoundCards({ model, modules, onPress, onChange }: FoundCardsProps) {
+  const [list, found, ticked] = [model.list.value, model.found.value, model.ticked.value];
+  const query = queryOfFilter(model.filter.value);
+  if (!list) return <FirstRows {...{ model, modules, onPress }} />;
+  return (
+    <>
+      {!ticked && <ImportRows {...{ model, list }} onShow={(from) => onChange({ ...noFilter, from })} />}
+      {found.length > 0 ? (
+        <>
+          <SelectionBar model={model} />
+          <CardRows
+            {...{ found, query, ticked, modules }}
+            queue={list.queue}
+            onPress={ticked ? model.toggle : onPress}
+          />
+        </>
+      ) : (
+        <EmptyState
+          title={emptyTitles[query] ?? 'No card matches'}
+          action={<Button onClick={() => onChange(noFilter)}>Show all cards</Button>}
+        />
+      )}
+    </>
   );
 }
 
@@ -163,11 +174,19 @@ function useNewCard(model: CardsModel) {
   const { open, dialog } = useCardDialog((words) => {
     // The new card takes the filter's concept and tag, and the other filters would hide it.
     model.filter.value = { ...noFilter, from: from === 'mine' ? 'mine' : '', concept, tag };
+    model.staysInList.value = true;
     model.outcome.value = { words };
     scrollTo(0, 0);
   });
   const start = { concept, tags: tag === '' ? [] : [tag] };
-  return { button: <Button onClick={() => open({ kind: 'new', start })}>New card</Button>, dialog };
+  return {
+    button: (
+      <Button variant="quiet" onClick={() => open({ kind: 'new', start })}>
+        New card
+      </Button>
+    ),
+    dialog,
+  };
 }
 
 interface FirstRowsProps {

@@ -47,7 +47,7 @@ export function OptionalOffer({ model }: { readonly model: CramModel }) {
     model.addOptional();
     announce(`Added ${counted(optional.size, 'card')} at the end.`);
   };
-  return <Button onClick={add}>Add the {counted(optional.size, 'card')} of optional sections</Button>;
+  return <Button onClick={add}>Add the {counted(optional.size, 'card')} from “Go deeper”</Button>;
 }
 
 /** The place to stop between two batches. */

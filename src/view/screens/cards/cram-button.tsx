@@ -27,12 +27,12 @@ export function CramButton({ model }: { readonly model: CardsModel }) {
     );
   }
   if (cards.length === 0) return null;
-  const isCore = startsWithCore(filter) && cards.some(({ card }) => 'isDeeper' in card);
+  const asked = startsWithCore(filter) ? cards.filter(({ card }) => !('isDeeper' in card)) : cards;
   return (
     <Button variant="quiet" href={href(`/cards/cram/${queryOfFilter(filter)}`)}>
-      {/* The heading beside it has the number already, and a phone has no room for it twice. */}
-      {isCore ? 'Cram core' : 'Cram'}
-      <span class="hidden-text"> {isCore ? 'cards' : counted(cards.length, 'card')}</span>
+      {/* A phone has no room for another number in this row. */}
+      Cram
+      <span class="hidden-text"> {counted(asked.length, 'card')}</span>
     </Button>
   );
 }

@@ -164,7 +164,7 @@ function CramOver({ cram: { size, missed }, model, backTo }: CramOverProps) {
           </Button>
         )}
         <OptionalOffer model={model} />
-        <Button variant={missed.length > 0 ? 'plain' : 'go'} href={href(backTo)}>
+        <Button variant={missed.length > 0 ? 'plain' : 'go'} href={href(backTo)} returns>
           Done
         </Button>
       </Foot>

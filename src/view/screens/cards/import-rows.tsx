@@ -1,13 +1,14 @@
-import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import { keyOfOwnCard } from '#content/own-card-id.ts';
-import { type Import, nameInLabel } from '#progress/imports.ts';
+import type { Import } from '#progress/imports.ts';
 import { noFilter, queryOfFilter } from '#services/cards/card-filter.ts';
 import type { CardList } from '#services/cards/card-list.ts';
 import { filteredQueue } from '#services/cards/filtered-queue.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { useShownRows } from '#features/page/list-state.ts';
 import type { CardsModel } from './cards-model.ts';
+import { importsWithCards, nameAmong } from './decks.ts';
 import { cardsOf } from './import-changes.ts';
 import { RemoveDialog, SplitDialog } from './import-dialogs.tsx';
 import styles from './import-rows.module.css';
@@ -26,18 +27,14 @@ interface ImportRowsProps {
 
 /** A row for each import. A filter hides them, unless it is for one import or for all own cards. */
 export function ImportRows({ model, list, onShow }: ImportRowsProps) {
-  const [showsAll, setShowsAll] = useState(false);
+  const { list: rows, count, showMore } = useShownRows<HTMLUListElement>('', FIRST_IMPORTS, 'shownImports');
   const [asked, setAsked] = useState<{ readonly dialog: keyof typeof dialogs; readonly id: string }>();
-  const rows = useRef<HTMLUListElement>(null);
-  useLayoutEffect(() => {
-    if (showsAll) rows.current?.children[FIRST_IMPORTS]?.querySelector('button')?.focus();
-  }, [showsAll]);
   const withCards = useMemo(() => importsWithCards(list), [list]);
   const { from, ...others } = model.filter.value;
   const isFiltered = queryOfFilter(others) !== '';
   const listed = withCards.filter(({ id }) => !isFiltered && ['', 'mine', `import:${id}`].includes(from));
   if (listed.length === 0) return null;
-  const shown = showsAll ? listed : listed.slice(0, FIRST_IMPORTS);
+  const shown = listed.slice(0, count);
   const chosen = listed.find(({ id }) => id === asked?.id);
   const AskingDialog = asked && dialogs[asked.dialog];
   return (
@@ -56,7 +53,9 @@ export function ImportRows({ model, list, onShow }: ImportRowsProps) {
         ))}
       </ul>
       {listed.length > shown.length && (
-        <Button onClick={() => setShowsAll(true)}>Show {counted(listed.length - shown.length, 'more import')}</Button>
+        <Button onClick={() => showMore(listed.length)}>
+          Show {counted(listed.length - shown.length, 'more import')}
+        </Button>
       )}
       {chosen && AskingDialog && (
         <AskingDialog
@@ -71,17 +70,6 @@ export function ImportRows({ model, list, onShow }: ImportRowsProps) {
       )}
     </>
   );
-}
-
-function importsWithCards({ imports, own }: CardList): readonly Import[] {
-  const present = new Set(own.filter(({ isDeleted }) => !isDeleted).map(({ card }) => keyOfOwnCard(card.id)));
-  return imports.filter(({ keys }) => [...keys].some((key) => present.has(key)));
-}
-
-/** Imports with the same name are told apart by their times. */
-function nameAmong({ id, label }: Import, all: readonly Import[]): string {
-  const name = nameInLabel(label);
-  return all.some((other) => other.id !== id && nameInLabel(other.label) === name) ? label : name;
 }
 
 interface ImportRowProps extends Pick<ImportRowsProps, 'list' | 'onShow'> {

@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/concept.ts';
@@ -7,6 +7,7 @@ import { EmptyState } from '#ui/layout/empty-state.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { FindField } from '#features/page/find-field.tsx';
+import { useFindWords } from '#features/page/list-state.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
 import type { Screen } from '#features/page/screen.ts';
 import { memoryWords } from '#features/memory/memory-words.ts';
@@ -36,7 +37,7 @@ export const conceptsScreen: Screen<ConceptsData> = {
 function ConceptsView({ data }: { readonly data: ConceptsData }) {
   const { concepts, modules } = data;
   const model = useWatched(createConceptsModel);
-  const [query, setQuery] = useState('');
+  const [query, setQuery] = useFindWords();
   const found = useMemo(() => matching(concepts, query), [concepts, query]);
   const find = (words: string) => {
     setQuery(words);
@@ -50,7 +51,7 @@ function ConceptsView({ data }: { readonly data: ConceptsData }) {
       <div class={`page ${styles.page}`} data-columns>
         <PageHeader
           title="Concepts"
-          back={{ path: '/learn/', name: 'Learn' }}
+          back={{ path: '/practise/', name: 'Practise' }}
           end={
             <Button variant="quiet" onClick={() => print()}>
               Print<span class="hidden-text"> the cards{hasQuestions && ' and the questions to ask'}</span>

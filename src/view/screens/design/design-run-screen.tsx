@@ -49,10 +49,7 @@ function DesignRunView({ data: design }: { readonly data: Design }) {
   };
   return (
     <div class={layout.page} data-hue="indigo" data-wide>
-      <PageHeader
-        title={question?.text ?? page.title}
-        back={{ path: answersPath, name: 'Back to the answers', returns: true }}
-      />
+      <PageHeader title={question?.text ?? page.title} back={{ path: answersPath, name: 'Back to the answers' }} />
       {runOrStatus()}
     </div>
   );

@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { RecordPage } from '#content/compiled.ts';
 import { plainText } from '#content/markup.ts';
@@ -9,12 +9,13 @@ import { Button } from '#ui/controls/button.tsx';
 import { EmptyState } from '#ui/layout/empty-state.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { FindField } from '#features/page/find-field.tsx';
+import { useFindWords } from '#features/page/list-state.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
 import styles from './record-list.module.css';
 
 /** All runs that were recorded on real servers, for people who look something up at work. */
 export function RecordList({ records }: { readonly records: readonly RecordPage[] }) {
-  const [query, setQuery] = useState('');
+  const [query, setQuery] = useFindWords();
   const found = useMemo(() => matchingRecords(records, query), [records, query]);
   const find = (words: string) => {
     setQuery(words);

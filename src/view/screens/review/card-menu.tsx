@@ -91,7 +91,7 @@ function useCardActions({ card, model, onSetAside }: CardActionsProps): CardActi
       onSetAside(when ? `Postponed. It comes back ${when}.` : 'Postponed.');
     },
     suspend: async () => {
-      if (await model.suspend()) onSetAside('Put away. You can bring it back from the Cards screen.');
+      if (await model.suspend()) onSetAside('Put away. You can bring it back from Flashcards.');
     },
     edit: () => open({ kind: 'edit', card, row: model.rowOf(card.id) }),
     report: 'text' in card ? null : () => open({ kind: 'report', what: 'card', reported: card }),

@@ -96,7 +96,7 @@ function ReviewFoot({
   if (filter)
     return (
       <Foot>
-        <Button variant="go" href={href(filter.origin.path)}>
+        <Button variant="go" href={href(filter.origin.path)} returns>
           Done
         </Button>
       </Foot>

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useShownRows } from '#features/page/list-state.ts';
 import { CAME_FROM, href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -36,14 +36,8 @@ interface ResultListProps {
 }
 
 export function ResultList({ query, results: { found, terms } }: ResultListProps) {
-  const [asked, setAsked] = useState({ query, count: BATCH });
-  if (asked.query !== query && asked.count > BATCH) setAsked({ query, count: BATCH });
-  const count = asked.query === query ? asked.count : BATCH;
+  const { list, count, showMore } = useShownRows<HTMLOListElement>(query.trim(), BATCH);
   const hidden = found.length - count;
-  const list = useRef<HTMLOListElement>(null);
-  useEffect(() => {
-    if (count > BATCH) list.current?.querySelectorAll('a')[count - BATCH]?.focus();
-  }, [count]);
   return (
     <section class="stack tight">
       <ol class="box lines" aria-label="Results" ref={list}>
@@ -52,7 +46,7 @@ export function ResultList({ query, results: { found, terms } }: ResultListProps
         ))}
       </ol>
       {hidden > 0 && (
-        <Button variant="quiet" onClick={() => setAsked({ query, count: count + BATCH })}>
+        <Button variant="quiet" onClick={() => showMore(BATCH)}>
           Show {Math.min(hidden, BATCH)} more
         </Button>
       )}

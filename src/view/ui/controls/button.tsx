@@ -8,6 +8,8 @@ export interface ButtonProps {
   readonly variant?: 'plain' | 'go' | 'quiet';
   /** Turns the button into a link to this address, which must include the app's base path. */
   readonly href?: string | undefined;
+  /** The link opens its page as the learner left it, like the header's arrow. */
+  readonly returns?: true;
   readonly onClick?: ((event: MouseEvent) => void) | undefined;
   readonly type?: 'button' | 'submit';
   /** The button does nothing at present. It keeps the focus, which the attribute `disabled` would take away. */
@@ -28,6 +30,7 @@ export function Button({ children, variant = 'plain', href, elementRef, ...rest 
         class={look}
         href={href}
         data-print="no"
+        data-returns={rest.returns}
         onClick={rest.onClick}
         aria-describedby={rest.describedBy}
         ref={elementRef as Ref<HTMLAnchorElement>}

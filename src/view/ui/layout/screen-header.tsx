@@ -6,7 +6,7 @@ interface ScreenHeaderProps {
   readonly title: ComponentChildren;
   /** False if the `h1` of the screen is further down, for example because it is a question. */
   readonly isHeading?: boolean;
-  readonly back?: { readonly href: string; readonly label: string; readonly returns?: true | undefined } | undefined;
+  readonly back?: { readonly href: string; readonly label: string } | undefined;
   /** Shown before the title, like the logo on the Today screen. */
   readonly start?: ComponentChildren;
   /** A few words or one icon button. */
@@ -18,7 +18,7 @@ export function ScreenHeader({ title, isHeading = true, back, start, end }: Scre
   return (
     <header class={css.header}>
       {back && (
-        <a class={css.back} href={back.href} aria-label={back.label} title={back.label} data-returns={back.returns}>
+        <a class={css.back} href={back.href} aria-label={back.label} title={back.label} data-returns>
           <Icon name="back" />
         </a>
       )}

@@ -46,7 +46,7 @@ test('the list draws only its first cards, and finds the others by their words, 
     ...numberedCards(200),
     incoming({ prompt: 'Where?', answer: 'In the Café', tags: ['ops'] }),
   ]);
-  await open('/cards/');
+  await open('/cards/?all');
   await count('204 cards');
   expect(lines()).toHaveLength(20);
   await type('Search all cards', 'OPS cafe');
@@ -174,7 +174,7 @@ test('a tag is reviewed by itself, with its own share of new cards and with grad
 test('an export leaves out the course’s cards unless they are all that was selected', async () => {
   await importCards(services, numberedCards(2));
   for (const [path, name] of [
-    ['/cards/', 'Export 2 cards'],
+    ['/cards/?all', 'Export 2 cards'],
     ['/cards/?from=course', 'Export 3 cards'],
   ] as const) {
     await open(path);
@@ -208,7 +208,7 @@ test('many cards are put away, reset or deleted at once, and deleting can be und
   const act = async (name: string) => {
     for (const step of ['Select', 'All', 'Actions', name]) await press(step);
   };
-  await open('/cards/');
+  await open('/cards/?all');
   await act('Put away (5 cards)');
   await waitFor(() => expect(lines().filter((line) => line?.endsWith('put away'))).toHaveLength(5));
   await waitFor(() => expect(document.activeElement?.textContent).toBe('Put away 5 cards.'));
@@ -318,10 +318,10 @@ describe('a module with an optional section', () => {
   test('is crammed without it, until the learner adds its cards', async () => {
     const { all, core } = await sizes();
     await open('/cards/?module=9.1');
-    await screen.findByRole('link', { name: 'Cram core cards' });
+    await screen.findByRole('link', { name: new RegExp(`^Cram ${core} card`) });
     await open('/cards/cram/?module=9.1');
     await screen.findByText(`0 of ${core} known`);
-    await press('Add the 2 cards of optional sections');
+    await press('Add the 2 cards from “Go deeper”');
     await screen.findByText(`0 of ${all} known`);
     expect(screen.queryByRole('button', { name: /^Add the/ })).toBeNull();
   });
@@ -351,9 +351,61 @@ describe('a module with an optional section', () => {
 
 test('the learner’s own cards are counted, and empty groups are left out', async () => {
   await importCards(services, numberedCards(2));
-  await open('/cards/');
+  await open('/cards/?all');
   const yours = await screen.findByRole('group', { name: 'Your cards', hidden: true });
   expect(yours.textContent).toBe('Your own cards 2');
   fireEvent.click(within(yours).getByText('Your own cards'));
   await count('2 cards');
+});
+
+describe('the decks', () => {
+  const decks = async () => within(await screen.findByRole('group', { name: 'Decks' })).getAllByRole('link');
+  const pathOf = async (name: string | RegExp) =>
+    (await screen.findByRole('link', { name })).getAttribute('href') ?? '';
+
+  test('begin with the learner’s own, and each has as many cards for today as its list reviews', async () => {
+    await open('/cards/');
+    expect((await decks()).map(({ textContent }) => textContent)).toEqual([
+      expect.stringMatching(/^Crossing\s+3 cards$/),
+      expect.stringMatching(/^All cards\s+3 cards$/),
+    ]);
+    await importCards(services, numberedCards(2));
+    await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+    await open('/cards/');
+    const rows = (await decks()).map((deck) => ({ path: deck.getAttribute('href') ?? '', words: deck.textContent }));
+    expect(rows).toHaveLength(4);
+    expect(rows[0]?.words).toMatch(/^Your own cards\s+2 for today$/);
+    for (const { path, words } of rows) {
+      await open(path);
+      await screen.findByRole('link', { name: `Review ${/(\d+) for today/.exec(words)?.[1]} cards` });
+    }
+  });
+
+  test('count a concept as its page does, and its review leads back to the list', async () => {
+    await importCards(services, [incoming({ prompt: 'Where?', answer: 'Here', concept: 'crossing' })]);
+    await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+    await renderScreen(conceptScreen, { concept: 'crossing' }, services);
+    await screen.findByRole('link', { name: /^Review 3 cards/ });
+    await open('/cards/');
+    const list = await pathOf(/^Crossing\s+3 for today/);
+    await open(list);
+    await count('3 cards');
+    history.replaceState(null, '', await pathOf('Review 3 cards'));
+    cleanup();
+    await renderScreen(reviewScreen, {}, services);
+    await screen.findByText('1 of 3');
+    expect(await pathOf('Flashcards')).toBe(list);
+  });
+
+  test('give way to a search and return when it is emptied, while the field keeps the focus', async () => {
+    await open('/cards/');
+    await decks();
+    const field = screen.getByLabelText('Search all cards');
+    field.focus();
+    await type('Search all cards', 'watch-2');
+    await count('1 card');
+    await type('Search all cards', '');
+    await decks();
+    expect(document.activeElement).toBe(field);
+  });
 });

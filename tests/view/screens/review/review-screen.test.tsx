@@ -242,14 +242,14 @@ test('a notice says that a card was put off or put away, and its Undo button bri
   const second = await question();
   expect(second).not.toBe(first);
   await option('Put away');
-  const notice = (await said('Put away. You can bring it back from the Cards screen.')).parentElement;
+  const notice = (await said('Put away. You can bring it back from Flashcards.')).parentElement;
   expect(await kinds()).toEqual(['sectionRead', 'cardBuried', 'cardSuspended']);
   fireEvent.click(within(notice ?? document.body).getByRole('button', { name: 'Undo' }));
   await waitFor(async () => expect(await kinds()).toContain('cardResumed'));
   expect(await question()).toBe(second);
   expect(screen.queryByText(/^Put .*\./, { selector: 'main *' })).toBeNull();
   await option('Put away');
-  await said('Put away. You can bring it back from the Cards screen.');
+  await said('Put away. You can bring it back from Flashcards.');
   await answer(/^Good/);
   await screen.findByText('2 of 3');
   expect(screen.queryByText(/^Put .*\./, { selector: 'main *' })).toBeNull();

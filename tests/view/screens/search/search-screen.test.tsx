@@ -95,7 +95,7 @@ test('eight results are shown at first, and a button shows more and moves the fo
   fireEvent.click(more);
   await waitFor(() => expect(document.activeElement?.textContent).toBe('Tide 8'));
   // Every query starts with eight again, even one that was asked before.
-  for (const query of ['tide ', 'tide']) {
+  for (const query of ['Tide', 'tide']) {
     find(query);
     expect(await screen.findByRole('button', { name: 'Show 2 more' })).toBeTruthy();
   }

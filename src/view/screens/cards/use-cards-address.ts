@@ -1,0 +1,38 @@
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { useAddress } from '#features/page/use-address.ts';
+import { filterOfQuery, queryOfFilter } from '#services/cards/card-filter.ts';
+import type { Address } from '#services/device/navigation-service.ts';
+import { useServices } from '#services/services.ts';
+import type { CardsModel } from './cards-model.ts';
+import { TICKED_CARDS } from './cram-round.ts';
+import { ALL_QUERY } from './decks.ts';
+
+interface CardsAddress {
+  readonly showsDecks: boolean;
+  /** The card whose details are shown, or an empty text. */
+  readonly openId: string;
+  readonly setOpenId: (id: string) => void;
+}
+
+/** Keeps the filter and the open card in the address, and the ticked cards in its entry, so that going back finds them. */
+export function useCardsAddress(model: CardsModel): CardsAddress {
+  const { navigation } = useServices();
+  const [openId, setOpenId] = useState<string>();
+  const follow = ({ query }: Address): void => {
+    const ticked = navigation.entryState(TICKED_CARDS);
+    model.filter.value = filterOfQuery(query);
+    model.staysInList.value = query !== '';
+    model.ticked.value = ticked ? new Set(ticked) : null;
+    setOpenId(new URLSearchParams(query).get('card') ?? '');
+  };
+  useLayoutEffect(() => follow(navigation.address()), []);
+  const isRead = openId !== undefined;
+  const ticked = model.ticked.value;
+  const named = { ...model.filter.value, card: openId ?? '' };
+  const query = queryOfFilter(named) || (model.staysInList.value || ticked ? ALL_QUERY : '');
+  useAddress({ query: isRead ? query : undefined, onChange: follow });
+  useLayoutEffect(() => {
+    if (isRead) navigation.setEntryState(TICKED_CARDS, ticked ? [...ticked] : undefined);
+  }, [ticked]);
+  return { showsDecks: query === '', openId: named.card, setOpenId };
+}

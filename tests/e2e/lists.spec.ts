@@ -1,0 +1,67 @@
+/** Every list comes back as it was left, by the header's arrow as by the browser's Back. */
+import type { Page } from '@playwright/test';
+import { expect, open } from './support/app-test.ts';
+import { test } from './support/looking-test.ts';
+
+test.use({ viewport: { width: 360, height: 500 }, reducedMotion: 'reduce' });
+
+interface List {
+  readonly path: string;
+  /** A part of the address of the link to follow. */
+  readonly to: string;
+  readonly words?: string;
+  readonly buttons?: readonly string[];
+  /** Set if the arrow of the opened page leads to another page above it. */
+  readonly isBackOnly?: true;
+}
+
+const lists: readonly List[] = [
+  { path: 'learn/', to: '/reference/' },
+  { path: 'learn/5.1/', to: '/learn/5.1/' },
+  { path: 'learn/records/', to: '/learn/records/', words: 'leader' },
+  { path: 'practise/', to: '/outages/' },
+  { path: 'practise/questions/', to: '/drills/', isBackOnly: true },
+  { path: 'concepts/', to: '/concepts/' },
+  { path: 'concepts/', to: '/concepts/', words: 'clock' },
+  { path: 'puzzles/', to: '/puzzles/' },
+  { path: 'outages/', to: '/outages/' },
+  { path: 'design/', to: '/design/outbox/' },
+  { path: 'questions/', to: '/questions/review/' },
+  { path: 'cards/', to: '?concept=' },
+  { path: 'cards/', to: '/cram/', words: 'leader' },
+  { path: 'cards/?concept=raft&from=course', to: '/cram/' },
+  { path: 'cards/?all', to: '/cram/', buttons: ['Show 100 more', 'Select', 'All'] },
+  { path: 'cards/?module=5.2', to: '/import/' },
+  { path: 'search/', to: '/concepts/', words: 'clock', buttons: ['Show 8 more'], isBackOnly: true },
+  { path: 'you/', to: '/concepts/raft/', isBackOnly: true },
+  { path: 'you/settings/', to: '/you/sources/' },
+];
+
+const viewOf = (page: Page) =>
+  page.locator('main').evaluate((main) => ({
+    address: location.href,
+    scrollTop: Math.round(scrollY),
+    words: main.querySelector<HTMLInputElement>('[type=search]')?.value,
+    counts: ['li', 'details[open]', 'input:checked'].map((part) => main.querySelectorAll(part).length),
+  }));
+
+for (const { path, to, words, buttons = [], isBackOnly } of lists)
+  test(`${path}${words ? ` with “${words}”` : ''} comes back as it was left`, async ({ page }) => {
+    await open(page, path);
+    if (words) await page.getByRole('searchbox').fill(words);
+    for (const name of buttons) await page.getByRole('button', { name, exact: true }).click();
+    const link = page.locator(`main a[href*="${to}"]`).last();
+    await link.evaluate((inner) => {
+      for (const fold of document.querySelectorAll('details')) fold.open ||= fold.contains(inner);
+    });
+    const arrow = page.locator('main header [data-returns]');
+    for (const way of isBackOnly ? ['Back'] : ['arrow', 'Back']) {
+      await link.focus();
+      const [left, followed] = [await viewOf(page), await link.elementHandle()];
+      await page.keyboard.press('Enter');
+      await followed?.waitForElementState('hidden');
+      await (way === 'arrow' ? arrow.click() : page.goBack());
+      await expect(link, way).toBeFocused();
+      await expect.poll(() => viewOf(page), way).toEqual(left);
+    }
+  });
