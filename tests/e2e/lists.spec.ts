@@ -16,7 +16,7 @@ interface List {
 }
 
 const lists: readonly List[] = [
-  { path: 'learn/', to: '/reference/' },
+  { path: 'learn/', to: '/learn/records/' },
   { path: 'learn/5.1/', to: '/learn/5.1/' },
   { path: 'learn/records/', to: '/learn/records/', words: 'leader' },
   { path: 'practise/', to: '/outages/' },

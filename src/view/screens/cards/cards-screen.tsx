@@ -39,7 +39,8 @@ const emptyTitles: Readonly<Record<string, string>> = {
   '?show=due': 'No cards are left in today’s review',
 };
 
-function CardsView({ data: { modules } }: { readonly data: TrackIndex }) {
+function CardsView({ data: course }: { readonly data: TrackIndex }) {
+  const { modules } = course;
   const model = useWatched(createCardsModel);
   const { showsDecks, openId, setOpenId } = useCardsAddress(model);
   const [list, filter] = [model.list.value, model.filter.value];
@@ -82,7 +83,7 @@ function CardsView({ data: { modules } }: { readonly data: TrackIndex }) {
         <div class={`page ${styles.results}`}>
           <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />
           {showsDecks ? (
-            <DeckRows {...{ model, modules }} />
+            <DeckRows {...{ model, course }} />
           ) : (
             <FoundCards {...{ model, modules }} onPress={setOpenId} onChange={change} />
           )}

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import type { ModuleSummary } from '#content/compiled.ts';
+import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
 import { Rows } from '#features/page/fold-row.tsx';
 import { filterCards, queryOfFilter } from '#services/cards/card-filter.ts';
 import type { CardList } from '#services/cards/card-list.ts';
@@ -13,15 +13,15 @@ import { ALL_QUERY, allCards, conceptDecks, countForToday, type NamedDeck, ownCa
 
 interface DeckRowsProps {
   readonly model: CardsModel;
-  readonly modules: readonly ModuleSummary[];
+  readonly course: TrackIndex;
 }
 
 /** While very many own cards are still being read, the decks are shown without their counts. */
-export function DeckRows({ model, modules }: DeckRowsProps): JSX.Element | null {
+export function DeckRows({ model, course }: DeckRowsProps): JSX.Element | null {
   const list = model.list.value;
-  const course = (list ?? model.first.value)?.queue.deck;
+  const { modules } = course;
   const own = useMemo(() => (list ? ownDecks(list) : [ownCards]), [list]);
-  if (!course) return null;
+  if (!list && !model.first.value) return null;
   const row = (deck: NamedDeck): JSX.Element => (
     <DeckRow key={queryOfFilter(deck.filter)} {...{ deck, list, modules }} />
   );

@@ -1,5 +1,5 @@
 /** A deck is only a filter with a name, so it counts exactly as its list and its review do. */
-import type { Deck } from '#content/compiled.ts';
+import type { TrackIndex } from '#content/compiled.ts';
 import { keyOfOwnCard } from '#content/own-card-id.ts';
 import { type Import, nameInLabel } from '#progress/imports.ts';
 import { type CardFilter, noFilter, queryOfFilter } from '#services/cards/card-filter.ts';
@@ -19,10 +19,8 @@ export const allCards: NamedDeck = { name: 'All cards', filter: noFilter };
 export const ownCards: NamedDeck = { name: 'Your own cards', filter: { ...noFilter, from: 'mine' } };
 
 /** Each has the cards that the page of its key concept lists, which are only those of the course. */
-export const conceptDecks = ({ concepts, cards }: Deck): readonly NamedDeck[] =>
-  concepts
-    .filter(({ id }) => cards.some(({ keyConcept }) => keyConcept === id))
-    .map(({ id, name, module }) => ({ name, module, filter: { ...noFilter, concept: id, from: 'course' } }));
+export const conceptDecks = ({ keyConcepts }: TrackIndex): readonly NamedDeck[] =>
+  keyConcepts.map(({ id, name, module }) => ({ name, module, filter: { ...noFilter, concept: id, from: 'course' } }));
 
 /** Empty if the learner has no cards of their own. */
 export function ownDecks(list: CardList): readonly NamedDeck[] {

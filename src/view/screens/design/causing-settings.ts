@@ -22,8 +22,8 @@ export function causingSettings(
   report: DesignReport,
   risk: Risk,
 ): Cause | null {
-  const alternatives = alternativesUnder(report, risk);
-  const better = alternatives.find(needsMoreFaults) ?? alternatives[0];
+  const decisive = alternativesUnder(report, risk).find(needsMoreFaults);
+  const better = decisive ?? alternativesUnder(report, { question: risk.question })[0];
   if (!better) return null;
   const differs = (setting: Setting): boolean =>
     choiceLabel(setting, better.settings) !== undefined && better.settings[setting.id] !== settings[setting.id];
@@ -31,5 +31,5 @@ export function causingSettings(
     const choice = choiceLabel(setting, settings);
     return choice === undefined || setting.operating ? [] : settingLine(setting, choice);
   });
-  return lines.length > 0 ? { lines, isPartial: !needsMoreFaults(better) } : null;
+  return lines.length > 0 ? { lines, isPartial: !decisive } : null;
 }
