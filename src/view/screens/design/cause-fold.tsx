@@ -1,9 +1,8 @@
 import type { JSX } from 'preact';
-import { counted } from '#base/counted.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { AlternativeList, COMPARED_WITH, type AlternativeListProps } from './alternative-list.tsx';
-import { causingSettings } from './causing-settings.ts';
+import { causingSettings, type Cause } from './causing-settings.ts';
 import { useFold } from './use-fold.ts';
 import styles from './verdict.module.css';
 
@@ -18,14 +17,11 @@ export function CauseFold(props: AlternativeListProps): JSX.Element | null {
   if (!cause && (report.combinations || report.hasFailed)) return null;
   // This keeps the room, so that the risks do not move away under a finger.
   if (!cause) return <p class={`quiet ${styles.cause}`}>Looking for the cause…</p>;
-  const { lines, isPartial } = cause;
+  const { lines } = cause;
   const others = lines.slice(MOST_NAMED);
   const summary = (
     <span>
-      <span class={styles.assumption}>
-        The model {isPartial && 'partly '}blames {counted(lines.length, 'setting')}
-        {others.length > 0 && ', including'}:
-      </span>
+      <span class={styles.assumption}>{leadOf(cause)}</span>
       {lines.slice(0, MOST_NAMED).map(named)}
     </span>
   );
@@ -36,7 +32,7 @@ export function CauseFold(props: AlternativeListProps): JSX.Element | null {
           <div class={styles.compared}>
             {others.map(named)}
             <h3>{COMPARED_WITH}</h3>
-            <AlternativeList {...props} />
+            <AlternativeList {...props} risk={{ question: risk.question }} />
           </div>
         )}
       </Disclosure>
@@ -50,3 +46,10 @@ const named = (line: string): JSX.Element => (
     <WithCode text={line} />
   </strong>
 );
+
+/** Of several settings, one may only make up for the price of another, so they are not all called causes. */
+function leadOf({ lines, isPartial }: Cause): string {
+  if (lines.length === 1) return `The model ${isPartial ? 'partly ' : ''}blames this setting:`;
+  const more = lines.length - MOST_NAMED;
+  return `The model does better if these ${more > 0 ? `and ${more} more ` : ''}change:`;
+}
