@@ -20,7 +20,7 @@ const lists: readonly List[] = [
   { path: 'learn/5.1/', to: '/learn/5.1/' },
   { path: 'learn/records/', to: '/learn/records/', words: 'leader' },
   { path: 'practise/', to: '/outages/' },
-  { path: 'practise/questions/', to: '/drills/', isBackOnly: true },
+  { path: 'practise/questions/', to: '/drills/' },
   { path: 'concepts/', to: '/concepts/' },
   { path: 'concepts/', to: '/concepts/', words: 'clock' },
   { path: 'puzzles/', to: '/puzzles/' },
