@@ -1,5 +1,8 @@
 /** Every list comes back as it was left, by the header's arrow as by the browser's Back. */
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { sample } from '#tests/released/samples.ts';
+import { restoreBackup } from '#tests/support/browser.ts';
 import { expect, open } from './support/app-test.ts';
 import { test } from './support/looking-test.ts';
 
@@ -7,12 +10,14 @@ test.use({ viewport: { width: 360, height: 500 }, reducedMotion: 'reduce' });
 
 interface List {
   readonly path: string;
-  /** A part of the address of the link to follow. */
+  /** A part of the address of the link to follow. It is empty if the entries are buttons. */
   readonly to: string;
   readonly words?: string;
   readonly buttons?: readonly string[];
   /** Set if the arrow of the opened page leads to another page above it. */
   readonly isBackOnly?: true;
+  /** Set if the list is empty until the learner has written something. */
+  readonly isWritten?: true;
 }
 
 const lists: readonly List[] = [
@@ -35,6 +40,9 @@ const lists: readonly List[] = [
   { path: 'search/', to: '/concepts/', words: 'clock', buttons: ['Show 8 more'], isBackOnly: true },
   { path: 'you/', to: '/concepts/raft/', isBackOnly: true },
   { path: 'you/settings/', to: '/you/sources/' },
+  { path: 'you/notes/', to: '/learn/', isBackOnly: true, isWritten: true },
+  { path: 'you/record/', to: '/check/', isBackOnly: true, isWritten: true },
+  { path: 'questions/review/', to: '', isWritten: true },
 ];
 
 const viewOf = (page: Page) =>
@@ -45,12 +53,13 @@ const viewOf = (page: Page) =>
     counts: ['li', 'details[open]', 'input:checked'].map((part) => main.querySelectorAll(part).length),
   }));
 
-for (const { path, to, words, buttons = [], isBackOnly } of lists)
-  test(`${path}${words ? ` with “${words}”` : ''} comes back as it was left`, async ({ page }) => {
+for (const { path, to, words, buttons = [], isBackOnly, isWritten } of lists)
+  test(`${path}${words ? ` with “${words}”` : ''} comes back as it was left`, async ({ page, sharedTab: site }) => {
+    if (isWritten) await restoreBackup(page, site.url, readFileSync(sample('backup-ac334263.jsonl'), 'utf8'));
     await open(page, path);
     if (words) await page.getByRole('searchbox').fill(words);
     for (const name of buttons) await page.getByRole('button', { name, exact: true }).click();
-    const link = page.locator(`main a[href*="${to}"]`).last();
+    const link = (to ? page.locator(`main a[href*="${to}"]`) : page.getByRole('button', { name: /answered/ })).last();
     await link.evaluate((inner) => {
       for (const fold of document.querySelectorAll('details')) fold.open ||= fold.contains(inner);
     });

@@ -27,6 +27,8 @@ export function createDesignReviewModel(services: Services) {
   const queue = createWriteQueue(services, (error) => set({ error }));
   const newReview = () => blankWriting(newVersion(services));
 
+  const namedKey = (): string | null => new URLSearchParams(navigation.address().query).get('review');
+
   /** Reads the reviews from the log. At first, this opens the one that the address names, or a new one if there are none. */
   const load = async () => {
     await queue.leftoversWritten;
@@ -39,9 +41,8 @@ export function createDesignReviewModel(services: Services) {
       .filter(isPresent)
       .sort((one, other) => other.changedAt - one.changedAt);
     const isFirst = state.value.kept === null;
-    const named = new URLSearchParams(navigation.address().query).get('review');
     set({ kept });
-    const opened = kept.length === 0 ? newReview() : kept.find(({ key }) => key === named);
+    const opened = kept.length === 0 ? newReview() : kept.find(({ key }) => key === namedKey());
     if (isFirst && opened) show(opened);
   };
 
@@ -50,11 +51,21 @@ export function createDesignReviewModel(services: Services) {
     navigation.rewriteAddress({ query: opened ? designReviewQuery(opened.key) : '' });
   };
 
+  /** A review has its own entry in the history, so that Back leads to the list. */
+  const open = (opened: WritingRow): void => {
+    set({ opened });
+    navigation.go(`/questions/review/${designReviewQuery(opened.key)}`);
+  };
+
   return {
     state,
     watch: () => keepLoading(progress, load, ['designReview']),
-    begin: () => show(newReview()),
-    open: show,
+    begin: () => open(newReview()),
+    open,
+    followAddress: (): void => {
+      const { kept, opened } = state.value;
+      if (opened?.key !== namedKey()) set({ opened: kept?.find(({ key }) => key === namedKey()) ?? null });
+    },
     close: () => show(null),
     remove: (review: WritingRow) =>
       queue.write(textsWritten('designReview', [deletionOf(review)], newVersion(services))),

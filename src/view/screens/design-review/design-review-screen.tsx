@@ -8,6 +8,7 @@ import { KeptReviews } from './kept-reviews.tsx';
 import { ReviewForm } from './review-form.tsx';
 import { WorkedExamples } from './worked-examples.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
+import { useAddress } from '#features/page/use-address.ts';
 
 export const designReviewScreen: Screen<QuestionPages> = {
   load: async (_params, content) => {
@@ -24,9 +25,14 @@ function DesignReviewView({ data: pages }: { readonly data: QuestionPages }) {
   const { kept, opened, error } = model.state.value;
   const shown = opened?.key ?? (kept === null ? null : 'list');
   useFocusOnChange(shown);
+  useAddress({ onChange: model.followAddress });
+  const back =
+    opened && kept?.length
+      ? { path: '/questions/review/', name: 'Your reviews' }
+      : { path: '/questions/', name: 'Questions to ask' };
   return (
     <div class="page">
-      <PageHeader title="Design review" back={{ path: '/questions/', name: 'Questions to ask' }} />
+      <PageHeader title="Design review" back={back} />
       {!opened && <StorageNotice error={error} onRetry={() => void model.retry()} />}
       {pages.workedExamples.length > 0 && <WorkedExamples pages={pages} />}
       {shown === null && <p class="read">Name a system of your own, and put the course’s questions to it.</p>}
