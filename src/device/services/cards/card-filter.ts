@@ -2,6 +2,7 @@
 import type { Deck } from '#content/compiled.ts';
 import { keyOfOwnCard } from '#content/own-card-id.ts';
 import { isWeak } from '#progress/weak-card.ts';
+import { withRetries } from '#services/study/retries.ts';
 import type { CardList, ListedCard } from './card-list.ts';
 import { isUnderTag, testOfQuery } from './card-query.ts';
 import { isStarted } from './card-status.ts';
@@ -31,7 +32,7 @@ const hasId = (ids: readonly string[]): Test => {
 
 /** `due` and `new` come from the day's queue, so their counts are those that Today and the settings show. */
 const states = {
-  due: ({ entries }) => hasId(entries.map(({ card }) => card)),
+  due: (queue) => hasId(withRetries(queue).entries.map(({ card }) => card)),
   new: ({ toStart, ownToStart }) => hasId([...toStart, ...ownToStart()]),
   started:
     ({ rows }) =>

@@ -5,6 +5,7 @@ import { type Import, nameInLabel } from '#progress/imports.ts';
 import { type CardFilter, noFilter, queryOfFilter } from '#services/cards/card-filter.ts';
 import type { CardList, ListedCard } from '#services/cards/card-list.ts';
 import { filteredQueue } from '#services/cards/filtered-queue.ts';
+import { withRetries } from '#services/study/retries.ts';
 
 export interface NamedDeck {
   readonly name: string;
@@ -35,7 +36,7 @@ export function ownDecks(list: CardList): readonly NamedDeck[] {
 
 /** Without a filter, the review is the one that Today offers. */
 export function countForToday(list: CardList, filter: CardFilter, found: readonly ListedCard[]): number {
-  const queue = queryOfFilter(filter) === '' ? list.queue : filteredQueue(list, filter, found);
+  const queue = queryOfFilter(filter) === '' ? withRetries(list.queue) : filteredQueue(list, filter, found);
   return queue.entries.length;
 }
 

@@ -152,7 +152,7 @@ describe('the review', () => {
     const filtered = async (from: string) =>
       (await valueOf(readFilteredQueue(learner.services, `?from=${from}`))).entries;
     expect([await asked(), await tasks()]).toEqual([[missed], ['reviewDone', 'course']]);
-    expect([await filtered('core'), await filtered('mine')]).toEqual([[{ card: missed, isNew: false }], []]);
+    expect([await filtered('core&show=due'), await filtered('mine')]).toEqual([[{ card: missed, isNew: false }], []]);
     await set('reviewMinutesPerDay', 1);
     expect([await asked(), (await learner.day()).left.toRetry]).toEqual([[], 1]);
     await learner.grade(missed, 'review');
