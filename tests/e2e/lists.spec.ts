@@ -1,5 +1,4 @@
 /** Every list comes back as it was left, by the header's arrow as by the browser's Back. */
-import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
@@ -55,7 +54,7 @@ const viewOf = (page: Page) =>
 
 for (const { path, to, words, buttons = [], isBackOnly, isWritten } of lists)
   test(`${path}${words ? ` with “${words}”` : ''} comes back as it was left`, async ({ page, sharedTab: site }) => {
-    if (isWritten) await restoreBackup(page, site.url, readFileSync(sample('backup-ac334263.jsonl'), 'utf8'));
+    if (isWritten) await restoreBackup(page, site.url, sample('backup-ac334263.jsonl'));
     await open(page, path);
     if (words) await page.getByRole('searchbox').fill(words);
     for (const name of buttons) await page.getByRole('button', { name, exact: true }).click();

@@ -26,14 +26,14 @@ const MOST_OFFERS = 3;
 
 export function dayOffers(request: OfferRequest): readonly Offer[] {
   const { standing, plan, newCards, outage } = request;
-  const [check, puzzle, deeper] = [otherCheck(request), latestPuzzle(request), deeperSection(request)];
+  const [check, puzzle, section] = [otherCheck(request), latestPuzzle(request), otherSection(request)];
   const offers: Offer[] = [];
   if (plan.step && plan.open.every(({ kind }) => kind !== 'course')) offers.push({ kind: 'step', step: plan.step });
   if (check) offers.push({ kind: 'step', step: check });
   if (newCards > 0) offers.push({ kind: 'newCards', cards: newCards });
   if (puzzle) offers.splice(MOST_OFFERS - 1, 0, { kind: 'puzzle', puzzle });
   if (outage && standing.isCoursePassed) offers.push({ kind: 'outage', outage });
-  if (deeper) offers.push({ kind: 'step', step: deeper });
+  if (section) offers.push({ kind: 'step', step: section });
   return offers.slice(0, MOST_OFFERS);
 }
 
@@ -56,9 +56,8 @@ function latestPuzzle({ unsolved, standing: { sections, known } }: OfferRequest)
     .sort((one, other) => turnOf(other) - turnOf(one))[0];
 }
 
-/** After the course: the section that the learner is in the middle of, or else the least familiar deeper one. */
-function deeperSection({ modules, standing, plan }: OfferRequest): CourseStep | null {
-  if (plan.step) return null;
+/** Any other section that the learner is in the middle of or, after the course, the least familiar deeper one. */
+function otherSection({ modules, standing, plan }: OfferRequest): CourseStep | null {
   const { sections, begun, known } = standing;
   const last = sections.findLast(({ section, isRead }) => isRead || begun.has(section));
   const all = modules.flatMap((module) =>
@@ -68,6 +67,8 @@ function deeperSection({ modules, standing, plan }: OfferRequest): CourseStep | 
   const [unread] = all
     .filter(({ section }) => !known.has(section.id) && !section.isClosing)
     .sort((one, other) => familiarityOf(one.section, finishedAt) - familiarityOf(other.section, finishedAt));
-  const next = all.find(({ section }) => section.id === last?.section && !last.isRead) ?? unread;
-  return next ? sectionStep(next.module, next.section, standing) : null;
+  const next =
+    all.find(({ section }) => section.id === last?.section && !last.isRead) ?? (plan.step ? undefined : unread);
+  if (!next || (plan.step?.kind === 'section' && plan.step.section === next.section)) return null;
+  return sectionStep(next.module, next.section, standing);
 }

@@ -31,10 +31,11 @@ interface CheckStartProps {
 /** The first page of a check. It explains the rules, and lists the key concepts, the objectives and the earlier attempts. */
 export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStartProps) {
   const { attempts, history } = model.state.value;
-  const drawn = openAttempt(attempts ?? []);
+  const all = attempts ?? [];
+  const drawn = openAttempt(all);
   // An attempt without an answer is not mentioned, but its questions stay, with anything that was typed into the first.
   const open = drawn?.answers.length ? drawn : undefined;
-  const finished = (attempts ?? []).filter(({ result }) => result !== null);
+  const finished = all.filter(({ result }) => result !== null);
   const startLabel = finished.length > 0 ? 'Take it again' : 'Start';
   const passed = finished.some(({ result }) => result?.passed);
   const isLost = open !== undefined && !canStillPass(open);
@@ -67,22 +68,7 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
             Revision sheet
           </LinkRow>
         )}
-        <Disclosure summary={bank.objectives.length > 0 ? 'What it tests' : 'How it works'}>
-          {bank.objectives.length > 0 && (
-            <>
-              <p>It tests whether you can</p>
-              <ul class="bullets">
-                {bank.objectives.map(({ id, text }) => (
-                  <Prose as="li" key={id} text={text} />
-                ))}
-              </ul>
-            </>
-          )}
-          <p class="quiet">
-            You also say how sure you are of each answer. This does not affect your score, but it shows where you are
-            overconfident.
-          </p>
-        </Disclosure>
+        <Objectives bank={bank} />
         {!open && !passed && unread[0] && (
           <Disclosure summary={`It covers ${counted(unread.length, 'unread section')}`}>
             <p>
@@ -113,6 +99,25 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
     </>
   );
 }
+
+const Objectives = ({ bank }: { readonly bank: CheckBank }) => (
+  <Disclosure summary={bank.objectives.length > 0 ? 'What it tests' : 'How it works'}>
+    {bank.objectives.length > 0 && (
+      <>
+        <p>It tests whether you can</p>
+        <ul class="bullets">
+          {bank.objectives.map(({ id, text }) => (
+            <Prose as="li" key={id} text={text} />
+          ))}
+        </ul>
+      </>
+    )}
+    <p class="quiet">
+      You also say how sure you are of each answer. This does not affect your score, but it shows where you are
+      overconfident.
+    </p>
+  </Disclosure>
+);
 
 /** Lists the finished attempts. Each entry is a link to the result. */
 function History({ attempts, history }: { readonly attempts: readonly CheckRow[]; readonly history: CheckHistory }) {
