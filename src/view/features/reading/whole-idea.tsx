@@ -11,6 +11,8 @@ interface WholeIdeaProps {
   readonly id?: string;
   /** Takes the place of the picture, and is heard first. */
   readonly card?: ComponentChildren;
+  /** Follows the points, so that a tall card beside them leaves no gap. */
+  readonly below?: ComponentChildren;
   /** Stands between the takeaway and the points. */
   readonly children?: ComponentChildren;
 }
@@ -21,6 +23,7 @@ export function WholeIdea({
   heading: Heading,
   id,
   card,
+  below,
   children,
 }: WholeIdeaProps) {
   if (!summary) return null;
@@ -45,6 +48,7 @@ export function WholeIdea({
               </li>
             ))}
           </ol>
+          {below}
         </div>
       </div>
     </div>

@@ -63,11 +63,18 @@ export function Summary({ content, section, card, handedOver, children }: Summar
   const onCards = card ? conceptsEnding({ content, section }).map(({ summary }) => summary) : [];
   const Heading = card ? 'h2' : 'h1';
   const sources = useMemo(() => citedOrder([onCards, section.takeaway, textsOfSummary(section)], content.sources), []);
+  const below = (
+    <div class={`stack ${css.below}`}>
+      {!section.summary && handedOver}
+      {children}
+      {sources.length > 0 && <SourceList sources={sources} />}
+    </div>
+  );
   return (
     <References sources={sources} meanings={content.meanings}>
       <article class={`stack loose ${css.summary}`} data-beside data-summary>
         {section.summary ? (
-          <WholeIdea section={section} heading={Heading} card={card}>
+          <WholeIdea section={section} heading={Heading} card={card} below={below}>
             {handedOver}
           </WholeIdea>
         ) : (
@@ -78,11 +85,7 @@ export function Summary({ content, section, card, handedOver, children }: Summar
             <Heading>{section.takeaway ? <Prose text={section.takeaway} /> : section.title}</Heading>
           </div>
         )}
-        <div class={`stack ${css.below}`}>
-          {!section.summary && handedOver}
-          {children}
-          {sources.length > 0 && <SourceList sources={sources} />}
-        </div>
+        {!section.summary && below}
       </article>
     </References>
   );
