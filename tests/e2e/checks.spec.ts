@@ -119,7 +119,7 @@ test('a senior tests out of two modules, skips a section, takes a note, finishes
   await tap(page, '9 of 10 in check 5.3: see your answers');
   await expect(heading(page, 'Passed: 9 of 10')).toBeVisible();
   await open(page, '');
-  await expect(heading(page, 'You have finished the course')).toBeVisible();
+  await expect(heading(page, 'Done for today')).toBeVisible();
   await expect(page.locator(`main a[href*="/${hook!.goesDeeperIn}/"]`)).toHaveCount(0);
   await tap(page, 'See where you stand');
   await page.getByLabel(/^Name on the record/).fill('Ada Example');

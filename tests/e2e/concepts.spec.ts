@@ -105,5 +105,5 @@ test('after the last check, the main button leads once to the closing section, w
   await expect(page.getByRole('rowheader', { name: /\?$/ })).toHaveCount(6);
   await open(page, 'you/finished/');
   await expect(page.getByRole('heading', { name: 'You have finished the course' })).toBeVisible();
-  await expect(mainButton(page)).toHaveText('Play this week’s outage');
+  await expect(mainButton(page)).toHaveText('Done');
 });

@@ -82,7 +82,7 @@ async function leaveThingsOpen(page: Page): Promise<void> {
 async function finishCheck(page: Page, module: string): Promise<void> {
   const bank = checkBank(module);
   for (;;) {
-    const attempt = openAttempt(await storedRows(page, 'check'));
+    const attempt = openAttempt((await storedRows(page, 'check')).filter((row) => row.module === module));
     const head = attempt && nextItem(withSubstitutes(attempt, bank), bank);
     if (!head) return;
     await answerItem(page, bank.items.find(({ id }) => id === head.id) ?? drillOf(head), true, 'Sure');
@@ -108,12 +108,13 @@ test(
     await runs(page, thisVersion);
     await context.setOffline(true);
 
-    await expect(page.getByText('You were working on this today.')).toBeVisible();
+    const begun = page.locator(`main section li a[href$="${LESSON}"]`);
+    await expect(begun).toContainText(/Step \d of/);
     expect((await stored(page)).events).toEqual(events);
     expect(await dueDays(page)).toEqual(due);
     // Today knows a saved place only by its number, which the lesson corrects, so only their counts of steps agree.
-    const total = (await place(page).getAttribute('aria-label'))!.split(' ').at(-1);
-    await page.getByRole('link', { name: 'Continue' }).tap();
+    const total = /Step \d of (\d+)/.exec(await begun.innerText())?.[1];
+    await begun.tap();
     // The release had its fourth step on ZooKeeper, and so the learner goes on with the first step about that.
     await expect(page.locator('[data-opens-step]')).toContainText('ZooKeeper');
     await expect(place(page)).toHaveAccessibleName(`Step 3 of ${total}`);
@@ -125,7 +126,7 @@ test(
     await answerAnyhow(page);
     await expectSaved(page, '"stepIndex":2');
     await open(page, '');
-    await expect(place(page)).toHaveAccessibleName(`Step 3 of ${total}`);
+    await expect(begun).toContainText(`Step 3 of ${total}`);
 
     await open(page, 'learn/');
     await expect(page.getByText('5.1 · passed, 9 of 10')).toBeVisible();
@@ -145,6 +146,6 @@ test(
     await finishCheck(page, '5.2');
     await expect(page.getByRole('heading', { name: 'Passed: 9 of 10' })).toBeVisible();
     await open(page, '');
-    await expect(page.getByText('You passed with 9 of 10')).toBeVisible();
+    await expect(page.getByRole('link', { name: /^The course .*check/ })).toBeVisible();
   },
 );

@@ -202,6 +202,6 @@ export const readingScenes: readonly Scene[] = [
       await at(5)(learner, course);
     },
     act: recallAll,
-    shows: 'Take the check',
+    shows: /^(Take|Try) check 5.1/,
   },
 ];

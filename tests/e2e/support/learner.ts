@@ -28,7 +28,7 @@ export async function answerHook(page: Page, isRight: boolean): Promise<void> {
 
 /** The progress in a section, for example "Step 2 of 7". The cards belong to the ending. */
 export const place = (page: Page): Locator =>
-  page.getByRole('img', { name: /^((Step|Extra step) \d+ of \d+|The ending)$/ });
+  page.getByRole('img', { name: /^((Step|Deeper step) \d+ of \d+|The ending)$/ });
 
 /** Waits until a section has read the log, which is when its story, its title or its card takes the focus. */
 export const sectionIsOpen = (page: Page): Promise<void> =>
