@@ -139,7 +139,7 @@ async function everythingIsThere(page: Page): Promise<void> {
   await open(page, 'check/5.1/');
   await expect(page.getByText('9 of 10 · passed')).toBeVisible();
   await open(page, 'learn/');
-  await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+  await expect(page.getByRole('link', { name: /Consensus and Coordination/ }).first()).toBeVisible();
 }
 
 async function goOnOffline(page: Page): Promise<void> {

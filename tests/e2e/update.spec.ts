@@ -130,7 +130,9 @@ test('a version that was fetched in the middle of a deployment is not installed,
   }
 });
 
-test('the prompt leaves the end of a page free on a phone, and all of it on a laptop', async ({ page }) => {
+test('the prompt leaves the end of a page free on a phone and all of it on a laptop, and can be closed', async ({
+  page,
+}) => {
   const site = await serveReplaceable(thisVersion);
   const edge = (selector: string, side: 'top' | 'bottom' | 'left' | 'right') =>
     page
@@ -149,6 +151,9 @@ test('the prompt leaves the end of a page free on a phone, and all of it on a la
     expect(await edge('main a', 'bottom')).toBeLessThanOrEqual(await edge(prompt, 'top'));
     await page.setViewportSize({ width: 1280, height: 800 });
     expect(await edge(prompt, 'right')).toBeLessThanOrEqual(await edge('main', 'left'));
+    await page.getByRole('button', { name: 'Update later' }).click();
+    await expect(page.locator(prompt)).toBeHidden();
+    await runs(page, thisVersion);
   } finally {
     await site.close();
   }

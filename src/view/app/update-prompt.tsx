@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { Button } from '#ui/controls/button.tsx';
+import { IconButton } from '#ui/controls/icon-button.tsx';
 import type { Updates } from './app-navigation.ts';
 import styles from './update-prompt.module.css';
 
@@ -15,9 +16,13 @@ const buttonLabels = { offered: 'Update now', switching: 'Updating…', slow: 'U
 
 const SLOW_MS = 8_000;
 
-/** Says that a new version is ready, and lets the learner decide when to reload. */
+/**
+ * Says that a new version is ready, and lets the learner decide when to reload. It can be closed, because it may cover
+ * what they are reading, and then returns after the next cards or check.
+ */
 export function UpdatePrompt({ updates }: { readonly updates: Pick<Updates, 'apply' | 'applyAnyway'> }) {
   const [step, setStep] = useState<keyof typeof messages>('offered');
+  const [isClosed, setClosed] = useState(false);
   useEffect(() => {
     const timer = step === 'switching' ? setTimeout(() => setStep('slow'), SLOW_MS) : undefined;
     return () => clearTimeout(timer);
@@ -28,13 +33,15 @@ export function UpdatePrompt({ updates }: { readonly updates: Pick<Updates, 'app
     if (outcome !== 'reloading') setStep(outcome === 'postponed' ? 'offered' : outcome);
   };
   const isSwitching = step === 'switching' || step === 'slow';
+  if (isClosed) return null;
   return (
-    <aside class={styles.prompt} aria-label="New version">
+    <aside class={styles.prompt} aria-label="New version" data-step={step}>
       <span role="status">{messages[step]}</span>
       {step === 'wouldLose' && <Button onClick={() => void accept(updates.applyAnyway)}>Reload and lose them</Button>}
       <Button variant="go" isOff={isSwitching} onClick={() => void accept(updates.apply)}>
         {buttonLabels[step]}
       </Button>
+      {step === 'offered' && <IconButton icon="cross" label="Update later" onClick={() => setClosed(true)} />}
     </aside>
   );
 }

@@ -62,7 +62,8 @@ function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, others } 
   const goOn =
     isLastCheck && isFirstPassSaved(model.state.value) ? () => services.navigation.go('/you/finished/') : model.next;
   usePageInAddress(model);
-  useEffect(() => (isOpen ? services.navigation.holdUpdates() : undefined), [isOpen]);
+  const showsQuestion = isOpen || isInAttempt;
+  useEffect(() => (showsQuestion ? services.navigation.holdUpdates() : undefined), [showsQuestion]);
 
   return (
     <div
