@@ -18,6 +18,7 @@ interface Visit {
 }
 
 const BARE = 'a bare Preact page';
+const FIRST_SECTION = 'learn/5.1/two-machines-is-enough/';
 const otherPages = { review: 'review/', section: 'learn/5.1/slow-or-dead/' };
 
 export async function* benchPages(bench: Bench): AsyncIterable<Measured> {
@@ -36,6 +37,9 @@ export async function* benchPages(bench: Bench): AsyncIterable<Measured> {
       [LAST_RELEASE]: 1,
     });
     yield shiftRow(what, all[0]?.results ?? []);
+    const appSites = sites.filter(({ name }) => name !== BARE);
+    const sections = await inTurns(appSites, loads, ({ url }) => visit(browser, url + FIRST_SECTION));
+    yield* comparedRows(`${what}: the first section works`, sections, ({ worksMs }) => worksMs, { [LAST_RELEASE]: 1 });
     for (const [name, path] of scale < 1 ? [] : Object.entries(otherPages)) {
       const own = await inTurns(sites.slice(0, 1), Math.min(loads, 3), ({ url }) => visit(browser, url + path));
       yield* comparedRows(`first visit to a ${name}: largest paint`, own, ({ paintMs }) => paintMs);
