@@ -21,7 +21,7 @@ test('Today offers the cards of the new day when the learner returns to it in th
   await openReview(page);
   await reviewAll(page, 'Hard');
   await open(page, '');
-  const review = page.getByRole('main').locator('a[href*="/review/"]');
+  const review = page.getByRole('main').getByRole('link', { name: /^Review \d+ / });
   await expect(page.getByRole('main')).toContainText(/done/i);
   await expect(review).toHaveCount(0);
   await page.clock.setFixedTime(morningAfter(2));
