@@ -96,8 +96,8 @@ const BUNDLER_HELPERS = /vite\/preload-helper|@oxc-project.runtime/;
  */
 const SMALL_BYTES = 7000;
 
-/** Nor is a module that needs the simulator or the pictures of steps, because every page that shares its file would wait for them. */
-const HEAVY_FOLDERS = /^src\/(simulation\/simulator|view\/figures\/pictures)\//;
+/** Nor is a module that needs the simulator, the pictures or the timeline, because every page that shares its file would wait for them. */
+const HEAVY_FOLDERS = /^src\/(simulation\/simulator|view\/figures\/(pictures|timeline))\//;
 
 /** The packages that the daily path loads anyway. A module that imports any other is not small. */
 const LOADED_PACKAGES = /^(preact|@preact\/signals|idb$)/;

@@ -25,8 +25,23 @@ const issuesOfPuzzle = remembered((puzzle: Located<Puzzle>): readonly ContentIss
   ...puzzle.value.rounds.flatMap((round, index) =>
     roundIssues(partAt(puzzle, `rounds[${index}]`, round), puzzle.value.hides),
   ),
+  ...laneIssues(puzzle),
   ...(puzzle.value.repair ? repairIssues(partAt(puzzle, 'repair', puzzle.value.repair)) : []),
 ]);
+
+function laneIssues(puzzle: Located<Puzzle>): readonly ContentIssue[] {
+  const { rounds, repair, timeline } = puzzle.value;
+  const games = [...rounds, ...(repair ? [repair] : [])].map(({ system }) => gameFor(system));
+  const names = new Set(games.flatMap((game) => (game.ok ? game.value.names : [])));
+  const unknownIn = (key: string, lanes: readonly string[] = []): readonly ContentIssue[] =>
+    lanes.flatMap((lane) =>
+      issueIf(!names.has(lane), puzzle, key, `there is no machine “${lane}”; there are ${[...names].join(', ')}`),
+    );
+  return [
+    ...unknownIn('timeline.lanes', timeline?.lanes),
+    ...unknownIn('repair.timeline.lanes', repair?.timeline?.lanes),
+  ];
+}
 
 /** `hides` are those of the puzzle. */
 export function roundIssues(located: Located<Round>, hides?: readonly string[]): readonly ContentIssue[] {

@@ -5,6 +5,7 @@ import { markup, revised, schemaKey, slug } from './ids.ts';
 import { claim, reasons } from './puzzle-claim.ts';
 import { condition, moveNames, puzzleSystem, refusal } from './puzzle-system.ts';
 import { shared } from './shared-keys.ts';
+import { runTimeline } from './run-timeline.ts';
 
 /**
  * A strategy that looks promising but fails. It only makes certain moves, or avoids certain states. A search proves
@@ -18,6 +19,8 @@ const trap = z
     without: condition.optional().describe('The strategy never enters a state that meets this condition.'),
   })
   .refine(({ moves, without }) => moves !== undefined || without !== undefined, 'a trap limits moves or states');
+
+const pieces = z.array(z.string().min(1)).min(1);
 
 const searched = {
   states: z.int().min(1).describe('How many states the search found.'),
@@ -141,9 +144,7 @@ export const round = z.strictObject({
       'The moves after start of a good try that fails. A claim asks its question there, and a round that cannot be solved ends there.',
     ),
   claim: claim.optional().describe('What is asked of whoever says that the round is impossible, whether it is or not.'),
-  marks: z
-    .array(z.string().min(1))
-    .min(1)
+  marks: pieces
     .optional()
     .describe('Pieces of text. The final board marks each phrase with one, unless a claim names the facts.'),
   evidence: z
@@ -154,11 +155,7 @@ export const round = z.strictObject({
     .describe(
       'Pieces of text. For each, the final board draws the latest message that says it, or the forbidden move.',
     ),
-  causes: z
-    .array(z.string().min(1))
-    .min(1)
-    .optional()
-    .describe('Like marks, but only on the machines that sent the evidence.'),
+  causes: pieces.optional().describe('Like marks, but only on the machines that sent the evidence.'),
   lesson: markup
     .optional()
     .describe(
@@ -253,15 +250,12 @@ const repair = z
     problem: markup.describe('What has gone wrong, and which faults the repair has to withstand.'),
     system: puzzleSystem.describe('What all repairs have in common, above all the limits of the search.'),
     harm: outcome.describe('What must never happen. The text continues “It must never happen that”.'),
-    marks: z
-      .array(z.string().min(1))
-      .min(1)
-      .optional()
-      .describe('What to mark on the board once the harm is done, as in a round.'),
+    marks: pieces.optional().describe('What to mark on the board once the harm is done, as in a round.'),
     hides: z
       .array(z.string().min(1))
       .optional()
       .describe('Takes the place of the puzzle’s hides while the search attacks.'),
+    timeline: runTimeline.optional().describe('Takes the place of the puzzle’s timeline while the search attacks.'),
     good: outcome.describe(
       'What must still be possible, so that doing nothing is no repair. It continues “It must still be possible that”.',
     ),
@@ -312,6 +306,7 @@ export const puzzle = z.strictObject({
     .describe(
       'The names of facts that decide no round, which then take a tap on their node. “role” stands for the roles of servers, and “clock” for the clocks.',
     ),
+  timeline: runTimeline.optional().describe('The lanes, facts and words with which a run on a protocol is drawn.'),
   cards: z.array(slug).describe('The ids of the cards that join the reviews when the puzzle is solved.'),
   rounds: z
     .array(

@@ -1,7 +1,7 @@
 /** A puzzle on a phone by touch, and with the keyboard alone. The long tests play all of them. */
 import type { Page } from '@playwright/test';
 import { expect, open, test } from './support/app-test.ts';
-import { inboxes, machine, node, reachOf, tapMachine, tapMessage } from './support/board.ts';
+import { brokenFacts, inboxes, machine, node, reachOf, tapMachine, tapMessage } from './support/board.ts';
 import { roundOf } from './support/course.ts';
 import { expectAnnounced } from './support/heard.ts';
 import { press } from './support/keyboard.ts';
@@ -32,7 +32,7 @@ test('a learner practises on the board, solves a round by touch, and proves that
   await expect(page.getByText('customer charged, reached')).toBeVisible();
   await tapMachine(page, 'Customer', /times out/);
   await expect(page.getByRole('heading', { name: 'Charged without knowing it' })).toBeFocused();
-  await expect(machine(page, 'Customer')).toHaveAttribute('data-marked', 'broken');
+  await expect(brokenFacts(page)).toHaveText('cannot know');
   expect((await reachOf(page.getByText(/^The shop took the money/))).isInView).toBe(true);
 
   await open(page, 'puzzles/charged-or-not/');

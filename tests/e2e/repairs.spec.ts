@@ -1,7 +1,7 @@
 /** The end of a puzzle, and a dead end, on a phone. */
 import type { Page } from '@playwright/test';
 import { expect, open } from './support/app-test.ts';
-import { machine } from './support/board.ts';
+import { brokenFacts } from './support/board.ts';
 import { roundOf } from './support/course.ts';
 import { claimRightly } from './support/puzzle-player.ts';
 import { test } from './support/looking-test.ts';
@@ -24,7 +24,7 @@ test('a learner sees one repair broken, finds one that holds, and is led to no p
   await page.getByRole('switch', { name: /order number/ }).check();
   await button(page, 'Let the search attack it').tap();
   await expect(page.getByRole('heading', { name: 'The search breaks it in 5 moves' })).toBeFocused();
-  await expect(machine(page, 'Shop')).toHaveAttribute('data-marked', 'broken', { timeout: 30_000 });
+  await expect(brokenFacts(page)).toHaveText('charges: 20, 20', { timeout: 30_000 });
   await button(page, 'Change the repair').tap();
   await page.getByRole('switch', { name: /^Reject requests/ }).check();
   await button(page, 'Let the search attack it').tap();
@@ -50,7 +50,7 @@ for (const { puzzle, dear, cheap } of [
     await button(page, 'Story').tap();
     await page.getByRole('dialog').getByRole('button', { name: 'Repair' }).tap();
     await button(page, 'Watch it fail as it is').tap();
-    await expect(page.locator('[data-marked="broken"]').first()).toBeVisible();
+    await expect(brokenFacts(page).first()).toBeVisible();
     await button(page, 'Change the repair').tap();
     for (const name of dear) await page.getByRole('switch', { name }).check();
     await button(page, 'Let the search attack it').tap();
@@ -67,7 +67,7 @@ test('the attack on a second writer shows the versions that the rounds hide', as
   await openAt(page, 'reading-the-past', 'Repair');
   await page.getByRole('switch', { name: /W = 3/ }).check();
   await button(page, 'Let the search attack it').tap();
-  await expect(page.getByRole('rowheader', { name: 'version' })).toBeVisible();
+  await expect(page.locator('[data-timeline] text', { hasText: 'version' }).first()).toBeVisible();
 });
 
 test('the last round of gossip can be played to its end, and then one may say that it is impossible', async ({

@@ -96,7 +96,9 @@ export async function playByTouch(
   }
   if (isPossible) await expect(page.getByRole('heading', { name: round.outcome ?? 'Solved' })).toBeVisible();
   else await expectMoves(page, position, given);
-  await inspect();
+  if (isPossible && game.picture.kind === 'worlds')
+    await expect(page.getByRole('group', { name: 'The whole run' })).toBeVisible();
+  else await inspect();
   if (isPossible || !round.claim) return;
   await page.getByRole('button', { name: 'Impossible', exact: true }).dispatchEvent('click');
   await page.getByRole('button', { name: 'Keep trying' }).waitFor();

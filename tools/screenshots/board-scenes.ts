@@ -95,11 +95,7 @@ export const boardScenes: readonly Scene[] = [
   {
     name: 'puzzle-repair-broken',
     path: repaired,
-    act: async (page, host) => {
-      await attack(/30 days/)(page, host);
-      // With reduced motion, the run waits for the player.
-      for (let move = 0; move < 4; move++) await press(page, 'Next step');
-    },
+    act: attack(/30 days/),
     shows: 'Move 4 of 4:',
   },
   { name: 'puzzle-repair-holds', path: repaired, act: attack(/order number/, /^Reject/), shows: 'What it costs' },

@@ -98,8 +98,6 @@ export interface Labels<Durable, Volatile, Message, Timer, Request, Response> {
    * node's own.
    */
   readonly summary: (durable: Durable, volatile: Volatile | null, self: NodeId, clock: number) => NodeSummary;
-  /** Whether the role says what the node has been asked for, so that a picture needs no second bar for the request. */
-  readonly doesRoleTellRequest?: boolean;
   /** A change at the node that no message shows, such as "charged 20" or "voted for A". `null` for none. */
   readonly change?: (
     before: { readonly durable: Durable; readonly volatile: Volatile },

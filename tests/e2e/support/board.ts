@@ -15,6 +15,9 @@ export const inboxes = (page: Page): Locator => page.locator('[data-inbox]');
 
 export const selectedChip = (page: Page): Locator => page.locator('[data-chip][data-selected=true]');
 
+/** The facts that a timeline marks as what went wrong. */
+export const brokenFacts = (page: Page): Locator => page.locator('[data-timeline] [data-tone=bad] > rect + text');
+
 const inMenu = (page: Page, verb: string | RegExp): Locator =>
   page.locator('[data-menu]').getByText(verb, { exact: true });
 

@@ -54,7 +54,6 @@ export const quorumRegisterLabels = (replicas: number, clients: number): QuorumR
     if (open.phase === 'store') return `writes ${open.held.value ?? 'nothing'}${isRead ? ' back' : ''}`;
     return isRead ? 'reads' : 'asks for versions';
   },
-  doesRoleTellRequest: true,
   summary: ({ held, hints }, memory, self) => {
     if (self < replicas)
       return { facts: heldFacts('holds', held, clients).map((fact) => ({ ...fact, isOnDisk: true })) };

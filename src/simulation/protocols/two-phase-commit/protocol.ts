@@ -169,7 +169,6 @@ export function twoPhaseCommit({ unwilling = [], broken }: TwoPhaseCommitOptions
         if (operation !== null) return 'collects votes';
         return isPrepared ? 'prepared' : null;
       },
-      doesRoleTellRequest: true,
       summary: summaryOf,
       nodeNoun: (self) => (self === coordinator ? 'the coordinator' : undefined),
       node: (self) => (self === coordinator ? 'Coordinator' : `P${self}`),

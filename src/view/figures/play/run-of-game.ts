@@ -1,68 +1,26 @@
 /**
  * Turns the moves that were made in a game into a run for the diagram, and describes the possible moves in sentences.
  */
+import { assert } from '#base/assert.ts';
 import type { Run, RunEvent } from '#content/figure.ts';
 import type { DrawnEvent } from '#puzzles/games/game-entry.ts';
 import type { Game } from '#puzzles/game.ts';
-import { reworded } from '#puzzles/story-words.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';
 import type { Replay } from '#simulator/replay.ts';
 import type { Happening } from '#simulator/schedule.ts';
 import { scriptLine } from '#simulator/script-line.ts';
-import type { RunConfig, World } from '#simulator/world.ts';
+import type { World } from '#simulator/world.ts';
 import { UNITS_A_MOVE } from '#figures/runs/diagram-time.ts';
 import { drawnCells } from '#figures/runs/drawn-cells.ts';
-import { runOfTrace } from '#figures/runs/run-of-trace.ts';
 import type { BoardMove } from '#figures/play/board-move.ts';
 
 /** In a game written by hand, messages have no travel time of their own, so each is drawn with this length. */
 const UNITS_A_MESSAGE = 3;
 
-/** Messages that have not arrived are drawn too. If the round `isOver`, those that its last move has sent are left out. */
-export function runOfGame(game: Game, replay: Replay<unknown, unknown>, isOver = false): Run {
-  const { picture } = game;
-  if (picture.kind === 'steps') return runOfSteps(game, picture.draw, replay);
-  const worlds = replay as Replay<World<AnyProtocol>, Happening<AnyProtocol>['move']>;
-  return reworded(runOfWorlds(picture.config, worlds, isOver), picture.variant.words);
-}
-
-function runOfWorlds(
-  config: RunConfig<AnyProtocol>,
-  { states, moves }: Replay<World<AnyProtocol>, Happening<AnyProtocol>['move']>,
-  isOver: boolean,
-): Run {
-  const [start, ...after] = states;
-  const happenings = after.flatMap((world, index) => {
-    const move = moves[index];
-    return move ? [{ at: (index + 1) * UNITS_A_MOVE, move, world }] : [];
-  });
-  const showsTimers = moves.flatMap((move) => ('timer' in move ? [config.protocol.labels.timer(move.timer)] : []));
-  const run = runOfTrace(config, start as World<AnyProtocol>, happenings, {
-    scale: 1,
-    showsClocks: true,
-    showsTimers,
-    isTerse: true,
-    hides: [],
-  });
-  // What the last move of a round has sent comes too late to matter. Without it, the run ends with what that move has changed.
-  const end = moves.length * UNITS_A_MOVE;
-  return { ...run, events: run.events.filter((event) => !(isOver && isSentAt(event, end))).map(shortened) };
-}
-
-const isSentAt = (event: RunEvent, at: number): boolean =>
-  event.kind === 'message' && event.isUnderWay === true && event.at >= at;
-
-/** Of a message that has not arrived, only the beginning is drawn. An arrow down to the end would run through everything. */
-const shortened = (event: RunEvent): RunEvent =>
-  event.kind === 'message' && event.isUnderWay
-    ? { ...event, arrives: Math.min(event.arrives, event.at + UNITS_A_MOVE) }
-    : event;
-
-function runOfSteps(
-  game: Game,
-  draw: (before: unknown, step: unknown, after: unknown) => readonly DrawnEvent[],
-  { states, moves }: Replay<unknown, unknown>,
-): Run {
+/** For a game that is written by hand. The run of a protocol has a timeline instead. */
+export function runOfGame(game: Game, { states, moves }: Replay<unknown, unknown>): Run {
+  assert(game.picture.kind === 'steps', 'only a game that is written by hand draws its own moves');
+  const { draw } = game.picture;
   const events = moves.flatMap((step, index) => {
     const [before, after] = [states[index], states[index + 1]];
     const text = `${game.say(before, step)}.`;

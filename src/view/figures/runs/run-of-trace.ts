@@ -19,8 +19,6 @@ export interface TraceOptions {
   readonly showsRows?: boolean;
   /** Labels of the timers that are marked whenever they fire, even if that changes nothing. */
   readonly showsTimers: readonly string[];
-  /** Whether a request gets no bar where the node’s role tells the same, or where it is answered in the same move. */
-  readonly isTerse?: boolean;
   /** Messages to leave out with their marks, such as heartbeats, by the number of the happening in which they end. */
   readonly hidesMessageAt?: (index: number) => boolean;
   /** Parts to leave out: the bars of roles or of clients’ operations, the marks for changes, or messages under way. */
@@ -260,17 +258,11 @@ function followHistory<P extends AnyProtocol>(
   after: World<P>,
 ): void {
   if (isHidden(drawing, 'operations')) return;
-  const { request, response, doesRoleTellRequest } = drawing.config.protocol.labels;
-  const { isTerse } = drawing.options;
+  const { request, response } = drawing.config.protocol.labels;
   for (const event of after.history.slice(before.history.length)) {
     const key = `operation ${event.operation}`;
-    const bar = drawing.open.get(key);
     if (event.kind === 'invoked') {
-      if (isTerse && doesRoleTellRequest) continue;
       drawing.open.set(key, { node: event.node, label: request(event.request), at });
-    } else if (isTerse && bar?.at === at) {
-      drawing.open.delete(key);
-      drawLocal(drawing, at, event.node, `${bar.label} → ${response(event.response)}`);
     } else {
       closeBar(drawing, key, at);
       drawLocal(drawing, at, event.node, response(event.response));

@@ -57,7 +57,7 @@ export function nodeButtons(name: string, all: readonly Choice[], room: ButtonRo
   const { width, lines, hasFaultsInMenus } = room;
   const choices = all
     .filter((choice) => !hasFaultsInMenus || !isFault(choice))
-    .map((choice) => ({ ...choice, verb: withoutSubject(choice.verb, name) }));
+    .map((choice) => ({ ...choice, verb: capitalized(withoutSubject(choice.verb, name)) }));
   const groups = [
     choices.filter((choice) => !isLink(choice)),
     choices.filter((choice) => !isFault(choice)),
@@ -93,7 +93,7 @@ export function buttonWidth({ verb }: Choice, lines: number): number {
 }
 
 /** Beside A, "A’s election timer runs out" needs no name. */
-function withoutSubject(verb: string, name: string): string {
+export function withoutSubject(verb: string, name: string): string {
   const subject = [`${name} `, `${name}’s `, `${name}’ `].find((start) => verb.startsWith(start)) ?? '';
-  return capitalized(verb.slice(subject.length));
+  return verb.slice(subject.length);
 }

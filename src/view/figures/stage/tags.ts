@@ -39,10 +39,13 @@ function isHiddenBy(hides: Hidden, ...names: readonly string[]): boolean {
 }
 
 /** Such as "B: voted for A". A tag that only names its node has none. */
-export function tagWords(owner: string | undefined, { kind, name = '', value, row }: Tag): string | undefined {
-  if (owner === undefined || kind === 'name') return undefined;
+export const tagWords = (owner: string | undefined, tag: Tag): string | undefined =>
+  owner === undefined || tag.kind === 'name' ? undefined : `${owner}: ${tagPhrase(tag)}`;
+
+/** Such as "voted for A". */
+export function tagPhrase({ name = '', value, row }: Tag): string {
   const said = row ? listWords(row) : [name, value ?? []].flat().join(' ');
-  return `${owner}: ${said.replaceAll('\u00A0', ' ')}`;
+  return said.replaceAll('\u00A0', ' ');
 }
 
 /** What stands before the text of a cell, as in "A:1" or "term 2: x". */

@@ -2,8 +2,6 @@ import { useMemo, useState } from 'preact/hooks';
 import type { Claim } from '#content/puzzle.ts';
 import page from '#features/page/board-page.module.css';
 import { claimBoard } from '#figures/play/claim-board.ts';
-import { GrowingDiagram } from '#figures/play/growing-diagram.tsx';
-import { runOfGame } from '#figures/play/run-of-game.ts';
 import { Prose } from '#figures/prose.tsx';
 import { Board } from '#figures/stage/board.tsx';
 import { PointingContext, Target, type Pointing } from '#figures/stage/target.tsx';
@@ -16,6 +14,8 @@ import css from './claiming.module.css';
 import { Goal } from './goal.tsx';
 import styles from './puzzle-screen.module.css';
 import type { StageProps } from './stage-props.ts';
+import { RunHistory } from './run-history.tsx';
+import { tellingOf } from './telling.ts';
 
 interface ClaimingProps extends StageProps {
   readonly claim: Claim;
@@ -37,7 +37,6 @@ interface Miss {
 export function Claiming({ model, roundInPlay: { game, round }, claim, onWatch, onEnd }: ClaimingProps) {
   const { hides } = model.puzzle;
   const { replay, state, scenery } = useMemo(() => claimBoard(game, round, hides), [game]);
-  const run = useMemo(() => runOfGame(game, replay), [replay]);
   const [miss, setMiss] = useState<Miss | null>(null);
   const said = useFocus<HTMLParagraphElement>(miss ?? true);
   const isWide = useIsWide();
@@ -84,7 +83,7 @@ export function Claiming({ model, roundInPlay: { game, round }, claim, onWatch, 
       </div>
       {isWide && (
         <aside class={page.beside} aria-label="Messages over time">
-          <GrowingDiagram run={run} title="The good try" />
+          <RunHistory game={game} replay={replay} telling={tellingOf(model.puzzle)} title="The good try" />
         </aside>
       )}
     </>

@@ -8,6 +8,7 @@ import { Goal } from './goal.tsx';
 import styles from './puzzle-screen.module.css';
 import type { StageProps } from './stage-props.ts';
 import { PlayedRun } from './stored-run.tsx';
+import { tellingOf } from './telling.ts';
 
 interface GoodTryProps extends StageProps {
   /** Goes on to the question, which happens by itself when the try has played to its end. */
@@ -28,7 +29,8 @@ export function GoodTry({ model, roundInPlay: { game, round, start }, onWatched 
           given={start.length}
           title="The moves of the try"
           marks={undefined}
-          hides={model.puzzle.hides}
+          evidence={round.claim?.evidence}
+          telling={tellingOf(model.puzzle)}
           onPlayedOut={onWatched}
         />
       </div>

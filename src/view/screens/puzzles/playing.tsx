@@ -1,12 +1,10 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
-import type { Run } from '#content/figure.ts';
 import { faultsLeft } from '#figures/play/faults-left.ts';
-import { GrowingDiagram } from '#figures/play/growing-diagram.tsx';
 import { OtherPaths } from '#figures/play/other-paths.tsx';
 import type { MovePath } from '#puzzles/play.ts';
-import { runOfGame, boardMoves } from '#figures/play/run-of-game.ts';
+import { boardMoves } from '#figures/play/run-of-game.ts';
 import { boardOfReplay } from '#figures/play/board-of-replay.ts';
 import { Board } from '#figures/stage/board.tsx';
 import { testOf } from '#puzzles/condition.ts';
@@ -38,6 +36,8 @@ import { useRest } from './use-rest.ts';
 import { useScenery } from './use-scenery.ts';
 import styles from './puzzle-screen.module.css';
 import page from '#features/page/board-page.module.css';
+import { RunHistory } from './run-history.tsx';
+import { tellingOf } from './telling.ts';
 
 type OpenDialog = 'moves' | 'help' | 'claim' | null;
 
@@ -63,7 +63,6 @@ export function Playing(stage: StageProps) {
   const board = useMemo(() => boardOfReplay(game, replay), [game, replay]);
   const scenery = useScenery(stage);
   const { letArrive, undo } = useRest(stage);
-  const run = useMemo(() => runOfGame(game, replay), [game, replay]);
   const last = lastMoveWords(game, replay);
   // Once another move has been made or taken back, what was shown no longer applies.
   const next = shown?.after === replay.indexes ? moves.find(({ index }) => index === shown.index) : undefined;
@@ -158,10 +157,10 @@ export function Playing(stage: StageProps) {
       </div>
       {isWide && (
         <aside class={page.beside} aria-label="Messages over time">
-          <GrowingDiagram run={run} title="The run so far" />
+          <RunSoFar {...stage} />
         </aside>
       )}
-      <MovesDialog {...stage} run={run} isOpen={dialog === 'moves'} onClose={close} />
+      <MovesDialog {...stage} isOpen={dialog === 'moves'} onClose={close} />
       <HelpDialog {...stage} isOpen={dialog === 'help'} onClose={close} onShowMove={showMove} />
       {round.reasons && (
         <ClaimDialog reasons={round.reasons} isOpen={dialog === 'claim'} onClose={close} onClaim={claim} />
@@ -225,18 +224,21 @@ function useSpokenMoves(
   }, [path]);
 }
 
+const RunSoFar = ({ model, roundInPlay: { game }, attempt }: StageProps) => (
+  <RunHistory game={game} replay={attempt.play.replay} telling={tellingOf(model.puzzle)} title="The run so far" />
+);
+
 interface MovesDialogProps extends StageProps {
-  readonly run: Run;
   readonly isOpen: boolean;
   readonly onClose: () => void;
 }
 
 /** The moves made so far as messages over time, and the ways back. */
-function MovesDialog({ run, isOpen, onClose, ...stage }: MovesDialogProps) {
+function MovesDialog({ isOpen, onClose, ...stage }: MovesDialogProps) {
   const { model, attempt } = stage;
   return (
     <Dialog title="What has happened" isOpen={isOpen} onClose={onClose}>
-      <GrowingDiagram run={run} title="The run so far" />
+      <RunSoFar {...stage} />
       <OtherPaths
         play={attempt.play}
         onFollow={(path) => {

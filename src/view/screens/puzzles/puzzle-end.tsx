@@ -1,26 +1,18 @@
-import { useId, useMemo } from 'preact/hooks';
+import { useId } from 'preact/hooks';
 import type { ProvenRound } from '#content/compiled.ts';
-import { Board } from '#figures/stage/board.tsx';
-import { finalBoard } from '#figures/play/final-board.ts';
 import { formattedCount } from '#figures/proof/proof-words.ts';
-import { Forbidden } from '#figures/stage/move-menu.tsx';
-import { withoutSpareRoom } from '#figures/stage/scenery.ts';
 import { Prose } from '#figures/prose.tsx';
-import { goalParts, isClaimRight } from '#puzzles/judge.ts';
-import { nearMissOf } from '#puzzles/start.ts';
-import { lastState, replayAll } from '#simulator/replay.ts';
+import { lastState } from '#simulator/replay.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
 import { givenMoves, helpIn } from '#puzzles/attempt.ts';
 import { StopButton } from '#features/day/way-on.tsx';
-import { endingMarks } from './ending-marks.ts';
-import { GoalParts } from './goal.tsx';
 import { GuessVerdict } from './guess.tsx';
+import { LastPicture } from './last-picture.tsx';
 import styles from './puzzle-screen.module.css';
 import { RoundDetails, type RoundDetailsProps } from './round-details.tsx';
 import { roundsAfter } from './round-to-open.ts';
 import type { StageProps } from './stage-props.ts';
-import { useScenery } from './use-scenery.ts';
 import { Verdict } from './verdict.tsx';
 import type { PuzzleWay } from './way-on.ts';
 
@@ -28,27 +20,14 @@ interface PuzzleEndProps extends RoundDetailsProps {
   readonly way: PuzzleWay;
 }
 
-/** The round is solved. The board stays, with what went wrong marked on it and the lesson below it. */
+/** The round is solved. Its run is shown, with what went wrong marked on it and the lesson below it. */
 export function PuzzleEnd({ way, ...props }: PuzzleEndProps) {
   const {
     model,
-    roundInPlay: { round, game },
+    roundInPlay: { round },
     attempt,
-    puzzle,
   } = props;
   const lessonId = useId();
-  const replay = useMemo(
-    () =>
-      round.nearMiss && isClaimRight(round)
-        ? replayAll(game.system, nearMissOf(game, round)).replay
-        : attempt.play.replay,
-    [game, attempt],
-  );
-  const board = useMemo(() => finalBoard(game, replay, round.evidence), [replay]);
-  const { state, leftOut, refused } = board;
-  const played = useScenery(props);
-  const scenery = useMemo(() => withoutSpareRoom(played), [played]);
-  const marks = endingMarks(round, board, puzzle.hides);
   const { title, detail } = verdictOf(props);
   return (
     <>
@@ -58,12 +37,7 @@ export function PuzzleEnd({ way, ...props }: PuzzleEndProps) {
           attempt.wrongClaims > 0 &&
           '\nIt counts as solved with help, because you had called it impossible.'}
       </Verdict>
-      <div class={styles.final} data-wired={state.messages.length > 0 || state.trails !== undefined}>
-        <Board state={state} scenery={scenery} marks={marks} />
-        <Forbidden moves={refused} />
-        {marks.pieces.length === 0 && <GoalParts parts={goalParts(game, round, replay)} />}
-        {leftOut > 0 && <p>{formattedCount(leftOut, 'other message')} still on the way</p>}
-      </div>
+      <LastPicture {...props} />
       <div class={styles.lesson} id={lessonId}>
         <Prose as="p" class="read" text={round.lesson ?? round.explanation[0] ?? ''} />
         <GuessVerdict model={model} />

@@ -8,17 +8,18 @@ import { Proof } from './proof.tsx';
 import styles from './repair.module.css';
 import { StoredRun } from './stored-run.tsx';
 import { Verdict } from './verdict.tsx';
+import type { PuzzleTelling } from './telling.ts';
 
 interface RepairResultProps {
   readonly repair: Repair;
   readonly choice: RepairChoice;
   /** The switches that are on, if the repair was built from a kit. */
   readonly on: readonly RepairSwitch[];
-  readonly hides: readonly string[] | undefined;
+  readonly telling: PuzzleTelling;
 }
 
 /** What the search made of a repair: the run that breaks it, or the limits within which it holds and its price. */
-export function RepairResult({ repair, choice, on, hides }: RepairResultProps) {
+export function RepairResult({ repair, choice, on, telling }: RepairResultProps) {
   const { truth, goodTruth, explanation, price } = choice;
   const { harm, good, kit, marks } = repair;
   const system = repairedSystem(repair, choice);
@@ -50,7 +51,7 @@ export function RepairResult({ repair, choice, on, hides }: RepairResultProps) {
       <p class={verdict === 'breaks' ? styles.why : 'read'} id={whyId}>
         <Prose text={explanation} />
       </p>
-      {truth?.kind === 'possible' && <StoredRun system={system} path={truth.path} marks={marks} hides={hides} />}
+      {truth?.kind === 'possible' && <StoredRun system={system} path={truth.path} marks={marks} telling={telling} />}
       {verdict === 'holds' && (
         <section class={styles.prices}>
           <h2>What it costs</h2>

@@ -11,6 +11,7 @@ import type { PuzzleModel } from './puzzle-model.ts';
 import styles from './puzzle-screen.module.css';
 import { RepairResult } from './repair-result.tsx';
 import { RepairSwitches } from './repair-switches.tsx';
+import { tellingOf } from './telling.ts';
 
 interface RepairRoundProps {
   readonly model: PuzzleModel;
@@ -54,7 +55,7 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
     const change = hasCheaper ? 'Find a cheaper one' : 'Change the repair';
     return (
       <>
-        <RepairResult repair={repair} choice={attacked} on={on} hides={repair.hides ?? model.puzzle.hides} />
+        <RepairResult repair={repair} choice={attacked} on={on} telling={tellingOf(model.puzzle, repair)} />
         <Foot>
           {(isSolved || way.isCourse) && (
             <Button variant={isSolved ? 'go' : 'quiet'} href={way.href}>

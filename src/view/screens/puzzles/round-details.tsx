@@ -6,6 +6,7 @@ import { formattedCount } from '#figures/proof/proof-words.ts';
 import { Prose } from '#figures/prose.tsx';
 import { RunView } from '#figures/player/run-view.tsx';
 import { useRunPlayer } from '#figures/player/use-run-player.ts';
+import { hasTimeline } from '#figures/timeline/story.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
@@ -15,7 +16,7 @@ import { hiddenBlank } from '#ui/text/markup.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';
 import { ReferenceLinks } from '#features/reading/reference-links.tsx';
 import page from '#features/page/board-page.module.css';
-import { solutionPathOf, type CurrentAttempt, type RoundInPlay } from '#puzzles/attempt.ts';
+import { solutionPathOf, type RoundInPlay } from '#puzzles/attempt.ts';
 import { explainedPaths, type ExplainedStep } from './explained-paths.ts';
 import { Fold } from './fold.tsx';
 import { Proof } from './proof.tsx';
@@ -23,6 +24,8 @@ import details from './round-details.module.css';
 import styles from './puzzle-screen.module.css';
 import { ShareLink } from './share-link.tsx';
 import type { StageProps } from './stage-props.ts';
+import { PlayedRun } from './stored-run.tsx';
+import { tellingOf } from './telling.ts';
 
 export interface RoundDetailsProps extends StageProps {
   readonly puzzle: ProvenPuzzle;
@@ -47,7 +50,7 @@ export function RoundDetails({ puzzle, module, sources, ...stage }: RoundDetails
               opens with.
             </p>
           )}
-          {wasOpened && <Replays roundInPlay={roundInPlay} attempt={attempt} />}
+          {wasOpened && <Replays {...stage} />}
           <Whys roundInPlay={roundInPlay} attempt={attempt} />
           <Traps roundInPlay={roundInPlay} />
           <Proof round={round} isStarted={wasOpened && attempt.isClaimed} />
@@ -68,19 +71,14 @@ export function RoundDetails({ puzzle, module, sources, ...stage }: RoundDetails
 }
 
 /** The player’s own path, and a shortest one if that is shorter. */
-function Replays({
-  roundInPlay: { round, game },
-  attempt,
-}: {
-  readonly roundInPlay: RoundInPlay;
-  readonly attempt: CurrentAttempt;
-}) {
+function Replays({ model, roundInPlay: { round, game }, attempt }: StageProps) {
   const own = attempt.play.replay;
   const shortest = useMemo(() => replayAll(game.system, solutionPathOf(round)).replay, [game, round]);
   const [isOwn, setOwn] = useState(!attempt.isClaimed);
   if (own.moves.length === 0 && shortest.moves.length === 0) return null;
   const isOther = !attempt.isClaimed && shortest.moves.length < own.moves.length;
   const replay = isOwn || shortest.moves.length === 0 ? own : shortest;
+  const title = isOwn ? 'Your run' : 'A shortest run';
   return (
     <>
       {isOther && (
@@ -93,7 +91,19 @@ function Replays({
           </Button>
         </div>
       )}
-      <Replayed key={isOwn} game={game} replay={replay} title={isOwn ? 'Your run' : 'A shortest run'} />
+      {hasTimeline(game) ? (
+        <PlayedRun
+          key={isOwn}
+          {...{ game, title }}
+          path={replay.indexes}
+          given={replay.moves.length}
+          marks={undefined}
+          evidence={round.evidence}
+          telling={tellingOf(model.puzzle)}
+        />
+      ) : (
+        <Replayed key={isOwn} game={game} replay={replay} title={title} />
+      )}
     </>
   );
 }
@@ -104,7 +114,7 @@ interface ReplayedProps extends Pick<RoundInPlay, 'game'> {
 }
 
 function Replayed({ game, replay, title }: ReplayedProps) {
-  const run = useMemo(() => runOfGame(game, replay, true), [game, replay]);
+  const run = useMemo(() => runOfGame(game, replay), [game, replay]);
   const player = useRunPlayer(run.events.length, run.events.length);
   return run.events.length === 0 ? null : <RunView run={run} title={title} player={player} isPlayable />;
 }

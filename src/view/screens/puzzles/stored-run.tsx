@@ -5,19 +5,26 @@ import { useRunPlayer } from '#figures/player/use-run-player.ts';
 import { PlayerButtons } from '#figures/player/player-buttons.tsx';
 import type { MovePath } from '#puzzles/play.ts';
 import { boardOfReplay } from '#figures/play/board-of-replay.ts';
-import type { Marks } from '#figures/play/marks.ts';
+import type { BoardMarking, Marks } from '#figures/play/marks.ts';
 import { Board } from '#figures/stage/board.tsx';
 import { sceneryOfGame } from '#figures/stage/scenery.ts';
 import type { Game, GameResult } from '#puzzles/game.ts';
 import { loadGame } from '#puzzles/load-game.ts';
-import { replayAll } from '#simulator/replay.ts';
+import { replayAll, type Replay } from '#simulator/replay.ts';
 import { lastMoveWords } from '#figures/play/last-move-words.ts';
 import styles from './round-details.module.css';
+import { finalBoard } from '#figures/play/final-board.ts';
+import { hasTimeline } from '#figures/timeline/story.ts';
+import { TimelineOfRun } from '#figures/timeline/timeline-of-run.tsx';
+import type { PuzzleTelling } from './telling.ts';
+import type { BoardState } from '#simulator/board.ts';
 
 interface RunProps {
   readonly path: MovePath;
   readonly marks: Marks | undefined;
-  readonly hides: readonly string[] | undefined;
+  /** Names the waiting messages that its end still draws. */
+  readonly evidence?: readonly string[] | undefined;
+  readonly telling: PuzzleTelling;
   /** What a screen reader calls the run. */
   readonly title?: string;
   /** How many moves are already made when it begins to play. */
@@ -26,7 +33,7 @@ interface RunProps {
   readonly onPlayedOut?: () => void;
 }
 
-/** Plays a stored run on the board, move by move. */
+/** Plays a stored run, move by move. */
 export function StoredRun({ system, ...run }: RunProps & { readonly system: PuzzleSystem }) {
   const [loaded, setLoaded] = useState<GameResult | null>(null);
   useEffect(() => {
@@ -45,18 +52,21 @@ export function PlayedRun({
   game,
   path,
   marks = [],
-  hides,
+  evidence,
+  telling,
   title = 'The attack',
   given = 0,
   onPlayedOut,
 }: RunProps & { readonly game: Game }) {
   const player = useRunPlayer(path.length, given);
   const { until, isPlaying, isAtEnd } = player;
-  const scenery = useMemo(() => sceneryOfGame(game, path, hides), [game]);
   const replay = useMemo(() => replayAll(game.system, path.slice(0, until)).replay, [until]);
-  const board = useMemo(() => boardOfReplay(game, replay), [replay]);
+  const marking: BoardMarking | undefined = isAtEnd ? { pieces: marks, meaning: 'broken' } : undefined;
   useLayoutEffect(() => {
+    if (isAtEnd) return;
     if (!matchMedia('(prefers-reduced-motion: reduce)').matches) player.play();
+    // A timeline needs no motion, because its end shows every move.
+    else if (hasTimeline(game)) player.seek(path.length);
   }, []);
   useLayoutEffect(() => {
     if (isPlaying && isAtEnd) onPlayedOut?.();
@@ -71,13 +81,34 @@ export function PlayedRun({
         <PlayerButtons player={player} />
       </div>
       <div class={styles.attack}>
-        <Board
-          {...board}
-          forbidden={[]}
-          scenery={scenery}
-          marks={isAtEnd ? { pieces: marks, meaning: 'broken' } : undefined}
-        />
+        {hasTimeline(game) ? (
+          <TimelineOfRun
+            {...{ game, replay, telling }}
+            ending={marking && { state: lastBoard(game, replay, evidence), marks: marking }}
+            title="The moves so far"
+            scrolls
+          />
+        ) : (
+          <RunOnStage {...{ game, path, replay, telling, marking }} />
+        )}
       </div>
     </>
   );
+}
+
+function lastBoard(game: Game, replay: Replay<unknown, unknown>, evidence: RunProps['evidence']): BoardState {
+  const { state } = finalBoard(game, replay, evidence);
+  return evidence ? state : { ...state, messages: [] };
+}
+
+interface RunOnStageProps extends Pick<RunProps, 'path' | 'telling'> {
+  readonly game: Game;
+  readonly replay: Replay<unknown, unknown>;
+  readonly marking: BoardMarking | undefined;
+}
+
+function RunOnStage({ game, path, replay, telling, marking }: RunOnStageProps) {
+  const scenery = useMemo(() => sceneryOfGame(game, path, telling.hides), [game]);
+  const board = useMemo(() => boardOfReplay(game, replay), [replay]);
+  return <Board {...board} forbidden={[]} scenery={scenery} marks={marking} />;
 }

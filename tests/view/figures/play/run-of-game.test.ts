@@ -6,7 +6,7 @@ import { loadGame } from '#puzzles/load-game.ts';
 import { play, startReplay, lastState } from '#simulator/replay.ts';
 
 /** The picture after the moves that these sentences describe. */
-async function pictureOf(system: PuzzleSystem, moves: readonly string[], isOver = false): Promise<Run> {
+async function pictureOf(system: PuzzleSystem, moves: readonly string[]): Promise<Run> {
   const loaded = await loadGame(system);
   if (!loaded.ok) throw new Error(loaded.error.reason);
   const game = loaded.value;
@@ -17,27 +17,8 @@ async function pictureOf(system: PuzzleSystem, moves: readonly string[], isOver 
     expect(said).toContain(wanted);
     replay = play(game.system, replay, said.indexOf(wanted)) ?? replay;
   }
-  return runOfGame(game, replay, isOver);
+  return runOfGame(game, replay);
 }
-
-test('a charge appears in the picture only once', async () => {
-  const shop = { protocol: 'request-response', options: { retries: 0, answersLater: false } };
-  const { events } = await pictureOf(shop, ['Customer pays 20', 'Customer’s request to pay 20 (try 1) reaches Shop']);
-  expect(events.filter((event) => 'label' in event && event.label === 'charged 20')).toHaveLength(1);
-});
-
-test('the closing picture ends with what the last move has changed, and not with what it has sent', async () => {
-  const shop = { protocol: 'request-response', options: { retries: 0, answersLater: false } };
-  const moves = ['Customer pays 20', 'Customer’s request to pay 20 (try 1) reaches Shop'];
-  const { events } = await pictureOf(shop, moves, true);
-  expect(events.at(-1)).toMatchObject({ label: 'charged 20' });
-});
-
-test('while one plays, the picture shows the messages that are under way, also the one just sent', async () => {
-  const shop = { protocol: 'request-response', options: { retries: 0, answersLater: false } };
-  const { events } = await pictureOf(shop, ['Customer pays 20']);
-  expect(events.filter(({ kind }) => kind === 'message')).toMatchObject([{ from: 'n1', to: 'n0', isUnderWay: true }]);
-});
 
 const elected = 'S1 wins an election with the votes of S1 and S2';
 
@@ -56,34 +37,4 @@ test('a leader without any entries sends only its term', async () => {
     { kind: 'message', to: 'n2', label: 'term 1' },
     { kind: 'local', node: 'n2', label: 'in term 1' },
   ]);
-});
-
-test('a replica holds a value once the client’s write has arrived, and not before', async () => {
-  const register = { protocol: 'quorum-register', requests: [[], [], [], [{ kind: 'write', value: 'x' }]] };
-  const asked = ['Client 1 writes x'];
-  const holders = async (moves: readonly string[]) =>
-    (await pictureOf(register, moves)).events.flatMap((event) =>
-      event.kind === 'local' && event.label === 'holds x' ? [event.node] : [],
-    );
-  expect(await holders(asked)).toEqual([]);
-  expect(await holders([...asked, 'Client 1’s write of x reaches A'])).toEqual(['n0']);
-});
-
-const labelsOf = ({ events }: Run): readonly string[] =>
-  events.flatMap((event) => (event.kind === 'span' || event.kind === 'local' ? [event.label] : []));
-
-test('a coordinator that has not decided has no “commit” on its line', async () => {
-  const run = await pictureOf({ protocol: 'two-phase-commit' }, ['Coordinator starts the commit']);
-  expect(labelsOf(run)).toEqual(['collects votes']);
-});
-
-test('a request that is answered at once is one mark, with the request before the answer', async () => {
-  const requests = [[{ kind: 'add', element: 'milk' }]];
-  const run = await pictureOf({ protocol: 'two-phase-set', requests }, ['Add milk on A']);
-  expect(labelsOf(run).filter((label) => /add milk|done/.test(label))).toEqual(['add milk → done']);
-});
-
-test('a client of a register has one bar for its write', async () => {
-  const { events } = await pictureOf({ protocol: 'quorum-register' }, ['Client 1 writes x']);
-  expect(events.filter(({ kind }) => kind === 'span')).toHaveLength(1);
 });

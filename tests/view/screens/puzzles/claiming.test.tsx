@@ -84,7 +84,7 @@ test('in a possible round, a claim gives no move away, and the round ends with t
   expect(screen.queryByText(/^A good next move/)).toBeNull();
   for (const move of [/^Customer pays 20/, /reaches Shop/, /times out/]) await press(move);
   await screen.findByText(/It counts as solved with help/);
-  expect(screen.getByText(/^Customer is up/).textContent).toContain('cannot know');
+  expect(screen.getByRole('group', { name: 'The whole run' }).textContent).toContain('cannot know');
 });
 
 test('only the opening tells what has changed, also if moves are made for the player', async () => {

@@ -544,7 +544,7 @@ describe('whoever says that a round is impossible', () => {
 });
 
 describe('at the end', () => {
-  test('the board stays with its broken fact marked, above the lesson, the verdict on the guess and the folded proof', async () => {
+  test('the run is shown with its broken fact marked, above the lesson, the verdict on the guess and the folded proof', async () => {
     const [silence, ...others] = fixturePuzzle.rounds as [ProvenRound];
     const ending = { outcome: 'Charged in silence', marks: ['cannot know'], lesson: 'Silence proves nothing.' };
     openWith({ ...fixturePuzzle, rounds: [{ ...silence, ...ending }, ...others] });
@@ -552,9 +552,7 @@ describe('at the end', () => {
     await solve();
     const heading = await screen.findByRole('heading', { name: 'Charged in silence' });
     await waitFor(() => expect(document.activeElement).toBe(heading));
-    expect(
-      screen.getAllByText(/This is where it went wrong/).map(({ textContent }) => textContent?.split(' ')[0]),
-    ).toEqual(['Customer']);
+    expect(screen.getByText(/this is what went wrong/).textContent).toMatch(/Customer: .*cannot know \(this/);
     expect(screen.getByText('Silence proves nothing.').closest('details')).toBeNull();
     expect(screen.getByText('The proof').closest('details')?.open).toBe(false);
     expect(screen.getByText('It stops listening.')).toBeTruthy();
@@ -724,7 +722,7 @@ test('an impossible round ends on its near miss, with what stops it marked', asy
   await press('Skip this');
   await claim(withKey.reasons!.find(({ why }) => why === undefined)!.text);
   expect(await screen.findByText(/Here is how a good try ends\.$/)).toBeTruthy();
-  expect(screen.getByText(/^Shop is up.*saved keys k1.*This is what prevents it\. It has received: /)).toBeTruthy();
+  expect(screen.getByText(/reaches Shop;.*saved keys k1 \(this decides the outcome\)/)).toBeTruthy();
 });
 
 describe('the repair round', () => {

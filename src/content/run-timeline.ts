@@ -1,0 +1,41 @@
+/** How the timeline of a game draws a run. It changes no move, and every key has a default. */
+import * as z from 'zod';
+
+const phrase = z.string().min(1);
+
+const composedFact = z.strictObject({
+  at: phrase.optional().describe('The name of the machine, if the fact is not drawn for all of them.'),
+  after: phrase
+    .optional()
+    .describe('The action or the arriving message after which alone the fact is drawn, even if it has not changed.'),
+  when: z.array(phrase).describe('Phrases that the machine shows together, such as “leader” and “term {n}”.'),
+  says: phrase.describe('What is drawn then, such as “leads term {n}”.'),
+});
+
+export const runTimeline = z.strictObject({
+  lanes: z
+    .array(phrase)
+    .optional()
+    .describe(
+      'The machines from left to right. By default, the servers stand between the first client and the others.',
+    ),
+  facts: z
+    .array(z.union([phrase, composedFact]))
+    .optional()
+    .describe(
+      'The deciding facts, each drawn when it becomes true. A name in braces stands for any text, as in “voted for {who}”. By default, these are all facts that are not hidden.',
+    ),
+  words: z
+    .record(phrase, z.string())
+    .optional()
+    .describe(
+      'Other words for whole labels of actions, messages and notes, with braces as in facts. An empty text leaves one out.',
+    ),
+  missed: z
+    .array(phrase)
+    .optional()
+    .describe('The labels of the messages that matter by not arriving, so that an ending still draws them.'),
+});
+
+export type RunTimeline = z.infer<typeof runTimeline>;
+export type ComposedFact = z.infer<typeof composedFact>;

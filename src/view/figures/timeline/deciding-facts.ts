@@ -1,0 +1,61 @@
+/** Chooses what a timeline says about the state of one machine. */
+import type { ComposedFact, RunTimeline } from '#content/run-timeline.ts';
+import type { Marks } from '#figures/play/marks.ts';
+import { tagPhrase, tagsOf, type Hidden, type Tag } from '#figures/stage/tags.ts';
+import type { BoardNode } from '#simulator/board.ts';
+import { filledIn, valuesIn, type Values } from './phrases.ts';
+
+/** What a puzzle or a step says about its timeline. `hides` only counts if it names no facts. */
+export interface Telling extends RunTimeline {
+  readonly hides?: Hidden | undefined;
+}
+
+export interface DecidingFact {
+  readonly label: string;
+  /** The tags of the machine from which it is made. */
+  readonly tags: readonly Tag[];
+  /** Whether the last move calls for it, even if it has not changed. */
+  readonly isCalledFor?: boolean;
+}
+
+interface Occasion {
+  /** The action that the machine has just taken, or the message that has just reached it. */
+  readonly happened?: string;
+  readonly marks?: Marks;
+}
+
+export function decidingFacts(
+  node: BoardNode,
+  { facts, hides = [] }: Telling,
+  { happened = '', marks = [] }: Occasion = {},
+): readonly DecidingFact[] {
+  if (!facts)
+    return tagsOf(node, undefined, hides, marks)
+      .filter(({ kind }) => kind === 'role' || kind === 'fact' || kind === 'row')
+      .map((tag) => ({ label: tagPhrase(tag), tags: [tag] }));
+  const tags = tagsOf(node, undefined, [], marks);
+  return facts.flatMap((fact) => {
+    const composed: ComposedFact = typeof fact === 'string' ? { when: [fact], says: fact } : fact;
+    const { at, after } = composed;
+    if (at !== undefined && !valuesIn(node.name, at)) return [];
+    const values = after === undefined ? {} : valuesIn(happened, after);
+    return (values && factAmong(tags, composed, values)) ?? [];
+  });
+}
+
+function factAmong(all: readonly Tag[], { when, says, after }: ComposedFact, known: Values): DecidingFact | undefined {
+  const tags: Tag[] = [];
+  const values = { ...known };
+  for (const phrase of when) {
+    const tag = all.findLast((each) => valuesIn(tagPhrase(each), phrase, values));
+    if (!tag) return undefined;
+    tags.push(tag);
+    Object.assign(values, valuesIn(tagPhrase(tag), phrase, values));
+  }
+  return { label: filledIn(says, values), tags, isCalledFor: after !== undefined };
+}
+
+export const isRole = ({ tags }: DecidingFact): boolean => tags.some(({ kind }) => kind === 'role');
+
+/** Whether a fact only says that nothing has happened yet. */
+export const isBlank = ({ label }: DecidingFact): boolean => /\b(nothing|nobody|none|empty|0)$/.test(label);

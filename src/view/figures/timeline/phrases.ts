@@ -1,0 +1,45 @@
+/** Matches the phrases with which a course edits a timeline. A name in braces, as in "term {n}", stands for any text. */
+import type { RunTimeline } from '#content/run-timeline.ts';
+
+export type Values = Readonly<Record<string, string>>;
+
+const PLACEHOLDER = /\{(\w+)\}/g;
+
+/** The `known` values together with those that `text` supplies, or `undefined` if it does not fit the phrase. */
+export function valuesIn(text: string, phrase: string, known: Values = {}): Values | undefined {
+  const { pattern, names } = compiled(filledIn(phrase, known));
+  const found = pattern.exec(text);
+  if (!found) return undefined;
+  return { ...known, ...Object.fromEntries(names.map((name, index) => [name, found[index + 1] ?? ''])) };
+}
+
+export const filledIn = (phrase: string, values: Values): string =>
+  phrase.replaceAll(PLACEHOLDER, (placeholder, name: string) => values[name] ?? placeholder);
+
+/** The label in the words of the course. It is empty if the course leaves it out. */
+export function labelOf(text: string, { words = {} }: RunTimeline): string {
+  for (const [phrase, label] of Object.entries(words)) {
+    const values = valuesIn(text, phrase);
+    if (values) return filledIn(label, values);
+  }
+  return text;
+}
+
+interface Compiled {
+  readonly pattern: RegExp;
+  readonly names: readonly string[];
+}
+
+/** Every move matches all phrases against the whole run again. */
+const cache = new Map<string, Compiled>();
+
+function compiled(phrase: string): Compiled {
+  const known = cache.get(phrase);
+  if (known) return known;
+  const pieces = phrase.split(PLACEHOLDER);
+  const texts = pieces.filter((_, index) => index % 2 === 0);
+  const source = texts.map((text) => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('(.+?)');
+  const made: Compiled = { pattern: new RegExp(`^${source}$`), names: pieces.filter((_, index) => index % 2 === 1) };
+  cache.set(phrase, made);
+  return made;
+}

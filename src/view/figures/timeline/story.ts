@@ -1,0 +1,171 @@
+/**
+ * Turns the run of a protocol into the events of its timeline, in the order in which they happened. It reads only what
+ * the boards of the run show, and knows nothing of where an event is drawn.
+ */
+import { groupedBy } from '#base/grouped-by.ts';
+import { listed } from '#base/listed.ts';
+import { withoutSubject } from '#figures/stage/choices.ts';
+import type { Game } from '#puzzles/game.ts';
+import type { BoardMessage, BoardNode, BoardState, Handle } from '#simulator/board.ts';
+import type { Replay } from '#simulator/replay.ts';
+import { decidingFacts, isBlank, isRole, type DecidingFact, type Telling } from './deciding-facts.ts';
+import { labelOf } from './phrases.ts';
+
+export interface Story {
+  /** The name of each node. */
+  readonly names: readonly string[];
+  /** The nodes from left to right. */
+  readonly lanes: readonly number[];
+  readonly events: readonly StoryEvent[];
+  /** Each move as a sentence. */
+  readonly moves: readonly string[];
+}
+
+/** `move` counts from 1, and is 0 for what is true from the start. */
+export type StoryEvent = { readonly move: number; readonly label: string } & (
+  | { readonly kind: 'action' | 'tick' | 'crash' | 'pause' | 'recovery' | 'erasure'; readonly node: number }
+  | { readonly kind: 'fact'; readonly node: number; readonly hasCrown: boolean; readonly tone?: 'good' | 'bad' }
+  /** Equal messages leave together, and `waiting` are those of them that are still on their way. */
+  | { readonly kind: 'sending'; readonly node: number; readonly id: string; readonly waiting: readonly BoardMessage[] }
+  | { readonly kind: 'arrival' | 'loss'; readonly node: number; readonly from: number; readonly sending: string }
+  | { readonly kind: 'cut' | 'heal'; readonly node: number; readonly other: number }
+  /** Something that is true of the whole system, although no node knows it. */
+  | { readonly kind: 'note' }
+);
+
+export type EventOf<Kind extends StoryEvent['kind']> = StoryEvent & { readonly kind: Kind };
+
+/** The games that are written by hand have no messages that wait, so they are only shown on the stage. */
+export const hasTimeline = ({ picture }: Game): boolean => picture.kind === 'worlds';
+
+export function storyOf(game: Game, { states, moves }: Replay<unknown, unknown>, telling: Telling): Story {
+  const boards = states.map((state) => game.board(state));
+  const { nodes } = boards[0] as BoardState;
+  const opening = nodes.flatMap((node, self) =>
+    decidingFacts(node, telling).flatMap((fact) => (isBlank(fact) ? [] : factEvent(fact, node, self, 0))),
+  );
+  const later = moves.flatMap((move, index) =>
+    eventsOfMove(boards, index + 1, game.handles(states[index], move), telling),
+  );
+  const events = [...opening, ...sendingsOf(boards, 0), ...later]
+    .map((event) => (event.kind === 'fact' ? event : { ...event, label: labelOf(event.label, telling) }))
+    .filter(({ label }) => label !== '');
+  return {
+    names: nodes.map(({ name }) => name),
+    lanes: lanesOf(nodes, telling),
+    events: events.filter((event, index) => !isSameClock(event, events[index + 1])),
+    moves: moves.map((move, index) => game.say(states[index], move)),
+  };
+}
+
+/** Says for whom a message still waits if an equal one has arrived, because its stub would seem to be that one. */
+export function withReceivers(story: Story): Story {
+  const arrived = new Set(story.events.flatMap((event) => (event.kind === 'arrival' ? event.sending : [])));
+  const events = story.events.map((event) => {
+    if (event.kind !== 'sending' || !arrived.has(event.id)) return event;
+    return { ...event, label: `${event.label} to ${listed(event.waiting.map(({ to }) => story.names[to] ?? ''))}` };
+  });
+  return { ...story, events };
+}
+
+export const factEvent = (fact: DecidingFact, { summary }: BoardNode, node: number, move: number): EventOf<'fact'> => ({
+  kind: 'fact',
+  move,
+  node,
+  label: fact.label,
+  hasCrown: summary.isInCharge === true && isRole(fact),
+});
+
+/** The order never depends on the run, because it would give the solution away. */
+function lanesOf(nodes: readonly BoardNode[], { lanes = [] }: Telling): readonly number[] {
+  const all = nodes.map((_, self) => self);
+  const named = lanes.flatMap((name) => all.filter((self) => nodes[self]?.name === name));
+  const clients = all.filter((self) => nodes[self]?.isClient);
+  const servers = all.filter((self) => !clients.includes(self));
+  return [...new Set([...named, ...clients.slice(0, 1), ...servers, ...clients])];
+}
+
+const isSameClock = (one: StoryEvent, next: StoryEvent | undefined): boolean =>
+  one.kind === 'tick' && next?.kind === 'tick' && one.node === next.node;
+
+/** First comes the move, then what it has changed, and then what its node sends because of that. */
+function eventsOfMove(
+  boards: readonly BoardState[],
+  move: number,
+  handles: readonly Handle[],
+  telling: Telling,
+): readonly StoryEvent[] {
+  const [before, after] = [boards[move - 1] as BoardState, boards[move] as BoardState];
+  const cause = causeOf(boards, move, handles);
+  if (!cause) return [];
+  const { node, kind, label: happened } = cause;
+  const machine = after.nodes[node] as BoardNode;
+  const was = decidingFacts(before.nodes[node] as BoardNode, telling);
+  const is = kind === 'loss' ? was : decidingFacts(machine, telling, { happened });
+  const erased = kind === 'crash' ? without(was, is).filter((fact) => !isRole(fact) && !isBlank(fact)) : [];
+  // A note that has only gained a detail is no new moment.
+  const notes = (after.notes ?? []).filter((note) => !before.notes?.some((old) => note.startsWith(old)));
+  return [
+    cause,
+    ...erased.map(({ label }): StoryEvent => ({ kind: 'erasure', move, node, label: `forgets “${label}”` })),
+    ...newsAmong(is, was).map((fact) => factEvent(fact, machine, node, move)),
+    ...sendingsOf(boards, move),
+    ...notes.map((label): StoryEvent => ({ kind: 'note', move, label })),
+  ];
+}
+
+function newsAmong(is: readonly DecidingFact[], was: readonly DecidingFact[]): readonly DecidingFact[] {
+  const changed = without(is, was);
+  const repeated = without(is, changed).filter(({ isCalledFor }) => isCalledFor);
+  return [
+    ...new Map(changed.map((fact) => [fact.label, fact])).values(),
+    ...repeated.map((fact) => ({ ...fact, label: `${fact.label}, as before` })),
+  ];
+}
+
+const without = (facts: readonly DecidingFact[], others: readonly DecidingFact[]): readonly DecidingFact[] =>
+  facts.filter(({ label }) => others.every((other) => other.label !== label));
+
+function causeOf(
+  boards: readonly BoardState[],
+  move: number,
+  [handle, otherEnd]: readonly Handle[],
+): Exclude<StoryEvent, { kind: 'note' }> | undefined {
+  if (handle?.on === 'message') {
+    const { messages } = boards[move - 1] as BoardState;
+    const { from, to, brief, key } = messages.find((each) => each.key === handle.key) as BoardMessage;
+    const sent = boards.slice(0, move).findLastIndex((board) => !isWaiting(key, board)) + 1;
+    const label = handle.kind === 'duplicate' ? `copy of ${brief}` : brief;
+    const kind = handle.kind === 'drop' ? 'loss' : 'arrival';
+    return { kind, move, node: to, from, label, sending: sendingId(sent, { from, brief }) };
+  }
+  if (handle?.on !== 'node') return undefined;
+  const { node, kind, verb } = handle;
+  const { nodes } = boards[move] as BoardState;
+  const { name, clock } = nodes[node] as BoardNode;
+  if (otherEnd?.on === 'node') {
+    const link = { move, node, other: otherEnd.node };
+    return kind === 'cut' ? { ...link, kind, label: 'link cut' } : { ...link, kind: 'heal', label: 'link restored' };
+  }
+  if (kind === 'tick') return { kind, move, node, label: `clock at ${clock}` };
+  if (kind === 'crash') return { kind, move, node, label: 'crashes' };
+  if (kind === 'pause') return { kind, move, node, label: 'pauses' };
+  if (kind === 'restart') return { kind: 'recovery', move, node, label: 'restarts' };
+  if (kind === 'resume') return { kind: 'recovery', move, node, label: 'continues' };
+  return { kind: 'action', move, node, label: withoutSubject(verb, name) };
+}
+
+function sendingsOf(boards: readonly BoardState[], move: number): readonly StoryEvent[] {
+  const sent = (boards[move] as BoardState).messages.filter(({ key }) => !isWaiting(key, boards[move - 1]));
+  return [...groupedBy(sent, (message) => sendingId(move, message))].map(([id, messages]) => {
+    const { from, brief } = messages[0] as BoardMessage;
+    const waiting = messages.filter(({ key }) => boards.slice(move).every((board) => isWaiting(key, board)));
+    return { kind: 'sending', move, id, node: from, label: brief, waiting };
+  });
+}
+
+const sendingId = (move: number, { from, brief }: Pick<BoardMessage, 'from' | 'brief'>): string =>
+  `${move} ${from} ${brief}`;
+
+const isWaiting = (key: string, board: BoardState | undefined): boolean =>
+  board?.messages.some((message) => message.key === key) ?? false;

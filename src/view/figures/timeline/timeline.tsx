@@ -1,0 +1,69 @@
+/** Shows a story with a lane for each machine, and with time running down. */
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import scene from '#figures/pictures/scene.module.css';
+import { SceneCanvas } from '#figures/pictures/scene.tsx';
+import { useRoom, type Room } from '#figures/pictures/use-room.ts';
+import { classNames } from '#ui/styles/class-names.ts';
+import { layOutStory } from './lay-out-story.ts';
+import { storySentences } from './story-words.ts';
+import type { Story } from './story.ts';
+import css from './timeline.module.css';
+
+export interface TimelineProps {
+  readonly story: Story;
+  /** What a screen reader calls the run. */
+  readonly title: string;
+  /** Whether it fills the height that its column has left, and lets the past scroll. Otherwise it is as high as its story. */
+  readonly scrolls?: boolean;
+  /** Stands below the lanes. */
+  readonly children?: ComponentChildren;
+}
+
+export function Timeline({ story, title, scrolls = false, children }: TimelineProps) {
+  const { lanes, names } = story;
+  const past = useRef<HTMLDivElement>(null);
+  const room = useRoom(past);
+  const width = canvasWidth(room, lanes.length);
+  const canvas = useMemo(() => layOutStory(story, width, OVERHANG), [story, width]);
+  const opening = useMemo(() => canvas.scene, [width]);
+  const sentences = useMemo(() => storySentences(story), [story]);
+  // The past is a reversed column, so 0 is its end.
+  useLayoutEffect(() => {
+    if (past.current) past.current.scrollTop = 0;
+  }, [story]);
+  return (
+    <div
+      class={classNames(scene.picture, css.timeline)}
+      style={{ '--lanes': `${lanes.length}`, '--unit': `${room.widthPx / width}px` }}
+      data-timeline={scrolls ? 'scrolls' : 'whole'}
+      data-crowded={width / lanes.length < ROOMY_LANE}
+    >
+      <div class={css.names} aria-hidden="true">
+        {lanes.map((node) => (
+          <b key={node}>{names[node]}</b>
+        ))}
+      </div>
+      <div class={css.past} ref={past} role="group" aria-label={title} tabIndex={scrolls ? 0 : undefined}>
+        <SceneCanvas canvas={canvas} before={opening} />
+        <ol class="hidden-text">
+          {sentences.map((sentence, index) => (
+            <li key={index}>{sentence}</li>
+          ))}
+        </ol>
+      </div>
+      {children}
+    </div>
+  );
+}
+
+/** The lanes may be longer than the story, and a machine that is still down must look so to their end. */
+const OVERHANG = 1000;
+/** Letters are 11 units high, so this makes them 12 px on a phone. */
+const UNIT_PX = 1.1;
+const [NARROWEST, WIDEST] = [240, 400];
+const [NARROWEST_LANE, ROOMY_LANE] = [46, 72];
+
+/** In units. A narrower canvas is scaled up more, so the words grow with the reader's text as far as the lanes allow. */
+const canvasWidth = ({ widthPx, scale }: Room, lanes: number): number =>
+  Math.floor(Math.max(NARROWEST, lanes * NARROWEST_LANE, Math.min(WIDEST, widthPx / scale / UNIT_PX)));

@@ -1,0 +1,22 @@
+import { useMemo } from 'preact/hooks';
+import { GrowingDiagram } from '#figures/play/growing-diagram.tsx';
+import { runOfGame } from '#figures/play/run-of-game.ts';
+import { hasTimeline } from '#figures/timeline/story.ts';
+import { TimelineOfRun, type TimelineOfRunProps } from '#figures/timeline/timeline-of-run.tsx';
+import styles from './round-details.module.css';
+
+/** Everything that has happened so far, with the latest move in view. */
+export function RunHistory(props: TimelineOfRunProps) {
+  if (!hasTimeline(props.game)) return <HandWrittenHistory {...props} />;
+  return (
+    <div class={styles.history}>
+      <TimelineOfRun {...props} scrolls />
+      {props.replay.moves.length === 0 && <p class="quiet">Each move will be drawn here, from top to bottom.</p>}
+    </div>
+  );
+}
+
+function HandWrittenHistory({ game, replay, title }: TimelineOfRunProps) {
+  const run = useMemo(() => runOfGame(game, replay), [game, replay]);
+  return <GrowingDiagram run={run} title={title} />;
+}

@@ -1,0 +1,12 @@
+import type { Puzzle } from '#content/puzzle.ts';
+import type { RunTimeline } from '#content/run-timeline.ts';
+
+type Told = Pick<Puzzle, 'timeline' | 'hides'>;
+
+export type PuzzleTelling = RunTimeline & Pick<Puzzle, 'hides'>;
+
+/** How the runs of a puzzle are shown, or those of its repair, whose own keys come first. */
+export const tellingOf = (puzzle: Told, repair?: Told): PuzzleTelling => ({
+  ...(repair?.timeline ?? puzzle.timeline),
+  hides: repair?.hides ?? puzzle.hides,
+});
