@@ -7,6 +7,7 @@ import { pictureChange, stepPicture } from './picture.ts';
 import { condition, moveNames, puzzleSystem } from './puzzle-system.ts';
 import { shared } from './shared-keys.ts';
 import { decidedBy, decidedKeys } from './simulation.ts';
+import { runTimeline } from './run-timeline.ts';
 
 const answer = {
   id: shared.id,
@@ -113,9 +114,10 @@ const ask = z.discriminatedUnion('kind', [
       .array(z.string())
       .optional()
       .describe(
-        'The names of the facts on the stage, where “role” stands for the roles of servers. By default, these are the main facts that the solution changes.',
+        'The names of the facts in the strip below the lanes, where “role” stands for the roles of servers. By default, these are the main facts that the solution changes.',
       ),
-    hides: z.array(z.string()).optional().describe('Instead of shows: the stage has all facts except for these.'),
+    hides: z.array(z.string()).optional().describe('Instead of shows: the strip has all facts except for these.'),
+    timeline: runTimeline.optional().describe('The lanes, facts and words with which the past is drawn.'),
     missed: markup.describe('What to think about, for whoever has not reached the goal and tries again.'),
     mistakes: z
       .array(

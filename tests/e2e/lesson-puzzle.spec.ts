@@ -1,5 +1,5 @@
 import { expect, open, test } from './support/app-test.ts';
-import { inboxes, tapMessage } from './support/board.ts';
+import { flawsOfBoard } from './support/board.ts';
 import { recallAll } from './support/learner.ts';
 import { openStep } from './support/open-step.ts';
 import { button } from './support/own-cards.ts';
@@ -11,12 +11,14 @@ test('a learner gets the first board wrong, undoes that, and goes from the endin
   page,
 }) => {
   await openStep(page, 'move');
-  await inboxes(page).dblclick();
+  const message = page.locator('[data-board] [data-kind=message]');
+  await message.dblclick();
   await expect(page.getByText('2 moves left.')).toBeVisible();
-  await tapMessage(page, 'Deliver');
+  await message.click();
   await expect(verdictOf(page)).toBeFocused();
   await button(page, 'Undo').click();
-  await tapMessage(page, 'Lose');
+  await page.getByText('Lose a message').click();
+  await message.click();
   await expect(verdictOf(page)).toContainText('Right.');
 
   await button(page, 'Go to the ending').click();
@@ -27,6 +29,30 @@ test('a learner gets the first board wrong, undoes that, and goes from the endin
   await expect(page.getByText(/After four tries/).first()).toBeVisible();
   await page.getByRole('link', { name: /The section/ }).click();
   await expect(puzzle).toBeInViewport({ ratio: 1 });
+});
+
+test('a waiting message keeps its place while the past grows, and the won board stays below its words', async ({
+  page,
+}) => {
+  await openStep(page, ({ id }) => id === 'number-each-lock');
+  const message = (words: string) => page.locator('[data-makes]', { hasText: words });
+  const place = await message('token 1').boundingBox();
+  expect(await flawsOfBoard(page)).toEqual([]);
+  await message('token 2').tap();
+  await expect(message('token 2')).toHaveCount(0);
+  expect(await message('token 1').boundingBox()).toEqual(place);
+  await message('token 1').click();
+  await message('rejected').click();
+  await expect(verdictOf(page)).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('[data-board]')).toBeInViewport({ ratio: 0.99 });
+  const gap = await page
+    .locator('[data-board]')
+    .evaluate(
+      (board) =>
+        board.getBoundingClientRect().top -
+        document.querySelector('[data-lesson-text]')!.getBoundingClientRect().bottom,
+    );
+  expect(gap).toBeGreaterThan(0);
 });
 
 test('Undo stays in view when the words about a move make the step taller than the phone', async ({ page }) => {

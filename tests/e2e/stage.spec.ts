@@ -71,7 +71,7 @@ async function expectMovesBesideBoard(page: Page): Promise<void> {
   await expect(moves(page)).toBeInViewport({ ratio: 1 });
   expect((await reachOf(moves(page).locator(':focus'))).isInView).toBe(true);
   const list = (await moves(page).boundingBox())!;
-  for (const part of await page.locator('[data-board] > :is([data-stage], table)').all()) {
+  for (const part of await page.locator('[data-board] > :is([data-stage], [data-timeline], table)').all()) {
     const { x, y, width, height } = (await part.boundingBox())!;
     expect(list.x >= x + width || list.y >= y + height, 'the list is beside or below').toBe(true);
   }

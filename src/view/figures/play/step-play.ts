@@ -45,7 +45,7 @@ export const replayOf = ({ game, start }: StepPlay, made: MovePath): Replay<unkn
 
 export type StepBoard = ReturnType<typeof boardOfReplay> & { readonly moves: readonly BoardMove[] };
 
-/** It leaves out the messages that can change nothing or are stuck. The newest comes last, so it is selected at first. */
+/** It leaves out the messages that can change nothing or are stuck. The newest comes last. */
 export function stepBoard(play: StepPlay, made: MovePath): StepBoard {
   const { game, isGoal, needed } = play;
   const replay = replayOf(play, made);
@@ -55,12 +55,6 @@ export function stepBoard(play: StepPlay, made: MovePath): StepBoard {
   const matters = ({ key, isIdle, age }: BoardMessage): boolean =>
     needed.includes(key) || (!isIdle && (age === 0 || movable.includes(key)));
   const messages = state.messages.filter(matters).toSorted((one, other) => (other.age ?? 0) - (one.age ?? 0));
-  // What the reader has just lost stays in view, crossed out.
-  const { before, lastMove } = board;
-  if (made.length > 0 && lastMove?.on === 'message' && lastMove.kind === 'drop') {
-    const lost = before?.messages.find(({ key }) => key === lastMove.key);
-    if (lost) messages.push({ ...lost, isLost: true });
-  }
   return {
     ...board,
     ...(made.length === 0 && { before: undefined, lastMove: undefined }),

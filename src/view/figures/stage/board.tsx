@@ -48,7 +48,7 @@ export function Board(props: BoardProps) {
   const isPointing = useIsPointing();
   const board = useRef<HTMLDivElement>(null);
   const middle = useRef<HTMLDivElement>(null);
-  const controls = useControls(props, board, scenery.neededMessages);
+  const controls = useControls(props, board);
   const { isPlayed, moves, forbidden, open } = controls;
   const room = useStageRoom(middle);
   const lettering = useMemo(letteringOfPage, [room]);
@@ -166,16 +166,10 @@ function Story({ words, isCovered }: { readonly words: ComponentChildren; readon
 const isEmpty = ({ messages, trails = [] }: BoardState): boolean => messages.length + trails.length === 0;
 
 /** What the stage needs room for: a single row of nodes, two rows, or chips between them. */
-function roomFor({
-  state,
-  before,
-  moves,
-  scenery: { wires, fullest, neededMessages },
-}: BoardProps): 'row' | 'rows' | 'chip' | 'chips' {
+function roomFor({ state, before, moves, scenery: { wires, fullest } }: BoardProps): 'row' | 'rows' | 'chip' | 'chips' {
   if (state.comparesLogs) return 'row';
-  // When a round opens, its whole goal is in view, so a single chip has to get by with less. A lesson has no goal
-  // that folds away, so its board would jump with the first move.
-  if (moves && !before && !neededMessages && chipsOf(state).length === 1) return 'chip';
+  // When a round opens, its whole goal is in view, so a single chip has to get by with less.
+  if (moves && !before && chipsOf(state).length === 1) return 'chip';
   const expectsChips = wires.length > 0 && fullest.length > 0;
   return expectsChips || state.messages.length > 0 ? 'chips' : 'rows';
 }

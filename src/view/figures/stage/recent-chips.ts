@@ -6,25 +6,12 @@ import { choicesOn } from './choices.ts';
 /** So many chips are taken in at a glance. */
 const MOST_CHIPS = 3;
 
-/**
- * In a puzzle, only the age of a chip and its moves decide, because anything else would give the solution away. A lesson
- * also keeps the messages that are `needed`.
- */
-export function recentChips(
-  chips: readonly Chip[],
-  moves: readonly BoardMove[],
-  needed?: readonly string[],
-): readonly Chip[] {
-  const isNeeded = ({ messages }: Chip): boolean => messages.some(({ key }) => needed?.includes(key));
+/** Only the age of a chip and its moves decide, because anything else would give the solution away. */
+export function recentChips(chips: readonly Chip[], moves: readonly BoardMove[]): readonly Chip[] {
   const isStuck = (chip: Chip): boolean =>
     ageOf(chip) > 0 && chip.messages.every(({ key }) => choicesOn(moves, key).length === 0);
   const kept = chips
-    .toSorted(
-      (one, other) =>
-        Number(isNeeded(other)) - Number(isNeeded(one)) ||
-        Number(isStuck(one)) - Number(isStuck(other)) ||
-        ageOf(one) - ageOf(other),
-    )
+    .toSorted((one, other) => Number(isStuck(one)) - Number(isStuck(other)) || ageOf(one) - ageOf(other))
     .filter((chip, rank) => rank < MOST_CHIPS || ageOf(chip) === 0);
   return chips.filter((chip) => kept.includes(chip));
 }

@@ -17,8 +17,6 @@ export interface Scenery {
   /** The servers that share a table of facts instead of having tags, and the rows for which it keeps room. */
   readonly table: { readonly servers: readonly number[]; readonly rows: readonly FactRow[] };
   readonly hides: Hidden;
-  /** In a lesson: the keys of the messages that its solution uses, which are never folded. */
-  readonly neededMessages?: readonly string[];
   /** Whether a node can crash, so that it matters what is on disk. */
   readonly showsDisk: boolean;
   /** Whether a line below the stage is kept for the board's notes. */
@@ -85,13 +83,7 @@ export const sceneryOfGame = (game: Game, path: readonly number[], hides: Hidden
   sceneryOfStates(game, replayAll(game.system, path).replay.states, hides, MOVES_A_WALK, given);
 
 /** Random games of `length` moves from the first of the `likely` states keep the wires and rows from giving these away. */
-export function sceneryOfStates(
-  game: Game,
-  likely: readonly unknown[],
-  hides: Hidden,
-  length: number,
-  given = 0,
-): Scenery {
+function sceneryOfStates(game: Game, likely: readonly unknown[], hides: Hidden, length: number, given = 0): Scenery {
   const { system } = game;
   const positionOf = (state: unknown): Position => ({
     board: game.board(state),

@@ -46,14 +46,10 @@ const none = [] as const;
 export function useControls(
   { state, moves = none, forbidden = none, onMove, shown }: Playable,
   board: { readonly current: HTMLElement | null },
-  neededMessages: readonly string[] | undefined,
 ): BoardControls {
   const [menu, setMenu] = useState<{ readonly of: Opened; readonly in: BoardState } | null>(null);
   const isPlayed = onMove !== undefined;
-  const chips = useMemo(
-    () => (isPlayed ? recentChips(chipsOf(state), moves, neededMessages) : chipsOf(state)),
-    [state, moves.length],
-  );
+  const chips = useMemo(() => (isPlayed ? recentChips(chipsOf(state), moves) : chipsOf(state)), [state, moves.length]);
   const { selected, select } = useSelection(chips, moves);
   const handlesOf = (index: number | undefined) => moves.find((move) => move.index === index)?.handles ?? [];
   // Where no message ever waits, a menu covers nothing, so it can stay open for the node's next move.

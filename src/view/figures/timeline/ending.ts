@@ -37,7 +37,7 @@ function whereItMatters(events: readonly StoryEvent[], node: number): number {
   return sending < 0 ? events.findLastIndex(({ kind }) => kind !== 'note') + 1 : sending;
 }
 
-const isMissed = ({ label }: StoryEvent, { missed = [] }: Telling): boolean =>
+export const isMissed = ({ label }: StoryEvent, { missed = [] }: Telling): boolean =>
   missed.some((phrase) => valuesIn(label, phrase));
 
 function withoutLeftovers(sending: EventOf<'sending'>, story: Story, state: BoardState, telling: Telling): StoryEvent {

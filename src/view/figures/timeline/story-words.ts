@@ -8,7 +8,11 @@ export function storySentences({ names, events, moves }: Story): readonly string
   });
 }
 
-const MARK_WORDS = { bad: ' (this is what went wrong)', good: ' (this decides the outcome)' };
+const MARK_WORDS = {
+  bad: ' (this is what went wrong)',
+  good: ' (this decides the outcome)',
+  strong: ' (this was the goal)',
+};
 
 function effectWords(event: StoryEvent, names: readonly string[]): string | undefined {
   if (event.kind === 'note') return event.label;

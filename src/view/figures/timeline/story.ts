@@ -24,7 +24,12 @@ export interface Story {
 /** `move` counts from 1, and is 0 for what is true from the start. */
 export type StoryEvent = { readonly move: number; readonly label: string } & (
   | { readonly kind: 'action' | 'tick' | 'crash' | 'pause' | 'recovery' | 'erasure'; readonly node: number }
-  | { readonly kind: 'fact'; readonly node: number; readonly hasCrown: boolean; readonly tone?: 'good' | 'bad' }
+  | {
+      readonly kind: 'fact';
+      readonly node: number;
+      readonly hasCrown: boolean;
+      readonly tone?: 'good' | 'bad' | 'strong';
+    }
   /** Equal messages leave together, and `waiting` are those of them that are still on their way. */
   | { readonly kind: 'sending'; readonly node: number; readonly id: string; readonly waiting: readonly BoardMessage[] }
   | { readonly kind: 'arrival' | 'loss'; readonly node: number; readonly from: number; readonly sending: string }

@@ -7,12 +7,11 @@ import type { ModuleContent } from '#content/compiled.ts';
 import type { AskOf } from '#content/step.ts';
 import { lastMoveWords } from '#figures/play/last-move-words.ts';
 import { replayOf, standingAfter, stepBoard, stepPlay, type StepPlay } from '#figures/play/step-play.ts';
-import { chipsOf, selectedAfter, type Chip } from '#figures/stage/chips.ts';
-import { deliveryOf } from '#figures/stage/choices.ts';
 import { nodeSentences, nodeView } from '#figures/stage/node-view.ts';
-import { recentChips } from '#figures/stage/recent-chips.ts';
 import { targetsOn } from '#figures/stage/target-words.ts';
 import type { MovePath } from '#puzzles/play.ts';
+import { settingOfStep, stepStory } from '#figures/timeline/step-story.ts';
+import { slotted, trayButtons } from '#figures/timeline/tray-buttons.ts';
 
 const boards = compiledContent(join(import.meta.dirname, '../../../..'))
   .files.flatMap(({ name, json }) => (name.startsWith('module-') ? (JSON.parse(json) as ModuleContent).sections : []))
@@ -30,45 +29,45 @@ function everyPosition(play: StepPlay, made: MovePath = []): readonly MovePath[]
   return [made, ...stepBoard(play, made).moves.flatMap(({ index }) => everyPosition(play, [...made, index]))];
 }
 
-function canWinByLitArrows(
-  play: StepPlay,
-  made: MovePath = [],
-  earlier: readonly Chip[] = [],
-  wasLit?: string,
-): boolean {
-  const standing = standingAfter(play, made);
-  if (standing !== 'open') return standing === 'won';
-  const { state, moves } = stepBoard(play, made);
-  const arrowsOf = ({ messages }: Chip) => messages.flatMap(({ key }) => deliveryOf(moves, key) ?? []);
-  const chips = chipsOf(state).filter((chip) => arrowsOf(chip).length > 0);
-  const lit = selectedAfter(chips, earlier, wasLit);
-  const arrows = chips.filter(({ key }) => key === lit).flatMap(arrowsOf);
-  return arrows.some(({ index }) => canWinByLitArrows(play, [...made, index], chips, lit));
-}
-
 function allWordsOf(play: StepPlay): string {
+  const setting = settingOfStep(play);
   return everyPosition(play)
     .flatMap((made) => {
       const { state, moves } = stepBoard(play, made);
       const caption = made.length > 0 ? lastMoveWords(play.game, replayOf(play, made)) : '';
-      return [...targetsOn(state, []), ...moves.map(({ sentence }) => sentence), caption];
+      const drawn = stepStory({ ...play, setting }, made, state).events.map(({ label }) => label);
+      return [...drawn, ...targetsOn(state, []), ...moves.map(({ sentence }) => sentence), caption];
     })
     .join('\n');
 }
 
 describe.each(boards)('the board of $id', ({ ask }) => {
   const play = playOf(ask);
+  const { faults } = settingOfStep(play);
 
-  test('has a move to spare, and is not solved by tapping whatever is lit', () => {
+  test('has a move to spare', () => {
     expect(ask.moves).toBeGreaterThan(ask.solution!.length);
-    expect(canWinByLitArrows(play)).toBe(false);
   });
 
-  test('offers a way on for as long as it gives no verdict, and folds no message meanwhile', () => {
+  test('offers a way on for as long as it gives no verdict, and has one button for each move', () => {
     for (const made of everyPosition(play).filter((each) => standingAfter(play, each) === 'open')) {
       const { state, moves } = stepBoard(play, made);
       expect(moves.map(({ index }) => standingAfter(play, [...made, index])).join()).toMatch(/open|won/);
-      expect(recentChips(chipsOf(state), moves, play.needed)).toEqual(chipsOf(state));
+      const buttons = [undefined, ...faults].flatMap((fault) => trayButtons(state, moves, fault));
+      expect(buttons.flatMap(({ index }) => index ?? []).toSorted((one, other) => one - other)).toEqual(
+        moves.map(({ index }) => index),
+      );
+    }
+  });
+
+  test('leaves a button in its slot when another move is made, and gives no slot to two', () => {
+    const opening = stepBoard(play, []);
+    const first = slotted(trayButtons(opening.state, opening.moves), []);
+    for (const { index } of opening.moves) {
+      const { state, moves } = stepBoard(play, [index]);
+      const next = slotted(trayButtons(state, moves), first);
+      for (const { key, slot } of next) expect(first.find((old) => old.key === key)?.slot ?? slot).toBe(slot);
+      expect(new Set(next.map(({ node, slot }) => `${node} ${slot}`)).size).toBe(next.length);
     }
   });
 

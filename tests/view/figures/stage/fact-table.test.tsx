@@ -9,7 +9,7 @@ import { boardMoves } from '#figures/play/run-of-game.ts';
 import { stepPlay } from '#figures/play/step-play.ts';
 import { Board } from '#figures/stage/board.tsx';
 import { sceneryOfGame, type Scenery } from '#figures/stage/scenery.ts';
-import { sceneryOfStep } from '#figures/stage/step-scenery.ts';
+import { settingOfStep } from '#figures/timeline/step-story.ts';
 import { startOf } from '#puzzles/start.ts';
 import { lastState, replayAll } from '#simulator/replay.ts';
 
@@ -46,7 +46,8 @@ function show(scenery: Scenery, path = start) {
 function stepWith(keys: Partial<AskOf<'move'>>): Scenery {
   const solution = solutionOf(overtaking);
   if (!solution.ok) throw new Error(solution.error);
-  return sceneryOfStep(stepPlay(game, { ...overtaking, solution: solution.value, ...keys }));
+  const { hides } = settingOfStep(stepPlay(game, { ...overtaking, solution: solution.value, ...keys }));
+  return sceneryOfGame(game, start, hides);
 }
 
 const texts = (elements: Iterable<Element>) => [...elements].map(({ textContent }) => textContent?.trim());

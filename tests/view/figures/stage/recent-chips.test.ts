@@ -25,7 +25,3 @@ test('a busy board keeps its three newest chips, and prefers those that can move
   expect(ages(recentChips(chips, delivering(0, 1, 2, 4, 7)))).toEqual([0, 1, 2]);
   expect(ages(recentChips(chips, delivering(1, 7)))).toEqual([0, 7, 1]);
 });
-
-test('a lesson never folds a message that its solution needs', () => {
-  expect(ages(recentChips(chipsAged(0, 1, 2, 3), [], ['3']))).toEqual([0, 1, 3]);
-});

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { screen, waitFor } from '@testing-library/preact';
+import { fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { isDismissed } from '#services/device/dismissals.ts';
 import { askIn, inSteps, stepIn } from '#tests/authoring/steps-fixture.ts';
@@ -45,6 +45,18 @@ test('Undo takes a move back without a miss, and a listener hears that', async (
   await press(/reaches Shop/, /is lost/);
   await expect.poll(() => logOf(services)).toContain(`step:${BOARD} true`);
   expect(isDismissed('tutorialDismissed')).toBe(true);
+});
+
+test('a fault is chosen before its target, and a second tap on it cancels that', async () => {
+  await resumeAt(BOARD);
+  fireEvent.click(screen.getByText('Lose a message'));
+  await screen.findByText(/^Which message gets lost/);
+  fireEvent.click(screen.getByText('Lose a message'));
+  fireEvent.click(screen.getByText('from Customer'));
+  const receipt = await screen.findByText('from Shop');
+  fireEvent.click(screen.getByText('Lose a message'));
+  fireEvent.click(receipt);
+  await hasFocus(/^Right\./);
 });
 
 test('a losing move gets its own reply, and Undo takes back only that move, also after a reload', async () => {

@@ -17,7 +17,9 @@ export function usePinnedPicture(picture: RefObject<HTMLElement | null>): void {
       const element = picture.current;
       if (!element?.parentElement) return;
       const isBeside = element.clientWidth < 0.7 * element.parentElement.clientWidth;
-      const isPinned = element.clientHeight <= innerHeight - (isBeside ? 0 : LEAST_ROOM_PX);
+      // A board stands below its words, and would slide over its verdict.
+      const isBoard = element.parentElement.matches('[data-step=move]');
+      const isPinned = !isBoard && element.clientHeight <= innerHeight - (isBeside ? 0 : LEAST_ROOM_PX);
       element.toggleAttribute('data-scrolls', !isPinned);
       style.scrollPaddingTop = `${(isPinned && !isBeside ? element.clientHeight : 0) + MARGIN_PX}px`;
     };

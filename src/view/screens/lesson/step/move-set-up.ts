@@ -1,12 +1,15 @@
 /** What a step with moves needs before it can show its board. It is worked out once, if possible ahead of the step. */
+import { movesOfSolution } from '#content/actions/move.ts';
 import type { AskOf } from '#content/step.ts';
-import { stepPlay, type StepPlay } from '#figures/play/step-play.ts';
-import type { Scenery } from '#figures/stage/scenery.ts';
-import { sceneryOfStep } from '#figures/stage/step-scenery.ts';
+import { stepPlay } from '#figures/play/step-play.ts';
+import { sceneryOfGame, type Scenery } from '#figures/stage/scenery.ts';
+import { settingOfStep, type StepOnTimeline } from '#figures/timeline/step-story.ts';
+import { hasTimeline } from '#figures/timeline/story.ts';
 import { loadGame } from '#puzzles/load-game.ts';
 
-export interface MoveSetUp extends StepPlay {
-  readonly scenery: Scenery;
+export interface MoveSetUp extends StepOnTimeline {
+  /** Only a game that is written by hand has this, because it is played on the stage. */
+  readonly scenery: Scenery | undefined;
 }
 
 const setUps = new WeakMap<AskOf<'move'>, MoveSetUp>();
@@ -17,7 +20,12 @@ export async function loadSetUp(ask: AskOf<'move'>): Promise<MoveSetUp | undefin
   const loaded = await loadGame(ask.system);
   if (loaded.ok && !setUps.has(ask)) {
     const play = stepPlay(loaded.value, ask);
-    setUps.set(ask, { ...play, scenery: sceneryOfStep(play) });
+    const { game, start } = play;
+    const setting = settingOfStep(play);
+    const scenery = hasTimeline(game)
+      ? undefined
+      : sceneryOfGame(game, [...start, ...movesOfSolution(ask)], setting.hides, start.length);
+    setUps.set(ask, { ...play, setting, scenery });
   }
   return setUps.get(ask);
 }

@@ -4,12 +4,14 @@ import { type MadeMoves, movesOfSolution } from '#content/actions/move.ts';
 import type { AskOf } from '#content/step.ts';
 import { lastMoveWords } from '#figures/play/last-move-words.ts';
 import { replayOf, replyTo, standingAfter, stepBoard, type StepBoard } from '#figures/play/step-play.ts';
-import { Board } from '#figures/stage/board.tsx';
-import { chipsOf } from '#figures/stage/chips.ts';
 import { useMoveAnnouncer } from '#figures/stage/move-list.tsx';
+import { stepStory } from '#figures/timeline/step-story.ts';
+import { TimelineBoard } from '#figures/timeline/timeline-board.tsx';
+import { trayButtons } from '#figures/timeline/tray-buttons.ts';
 import type { MovePath } from '#puzzles/play.ts';
 import { dismiss } from '#services/device/dismissals.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Deferred } from '#ui/layout/deferred.tsx';
 import { loadSetUp, type MoveSetUp } from './move-set-up.ts';
 import { StepFrame, type StepFrameProps } from './step-frame.tsx';
 import css from './step.module.css';
@@ -17,9 +19,11 @@ import type { WidgetProps } from './widget.ts';
 
 const NO_MOVES = [] as const;
 
+const loadStageBoard = async () => (await import('#figures/stage/board.tsx')).Board;
+
 type MoveStageProps = WidgetProps<AskOf<'move'>, MadeMoves> & Pick<StepFrameProps, 'layout'>;
 
-/** The reader makes a few moves on the stage, and the simulator says whether they have reached the goal. */
+/** The reader makes a few moves on the board, and the simulator says whether they have reached the goal. */
 export function MoveStage(props: MoveStageProps) {
   // Even a prepared board takes several times as long to draw as the words, so these get a frame of their own.
   const [setUp, keepSetUp] = useState<MoveSetUp>();
@@ -45,16 +49,15 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
   const isLost = !answer && !draft && misses.length > 0;
   const isMoving = !answer && !isLost;
   const board = useMemo(() => setUp && stepBoard(setUp, made), [setUp, made.join()]);
+  const story = useMemo(
+    () => (setUp && board && !setUp.scenery ? stepStory(setUp, made, board.state) : undefined),
+    [board],
+  );
   const loss = useMemo(() => (setUp && isLost ? whereItWentWrong(setUp, made) : undefined), [board, isLost]);
   const announceMove = useMoveAnnouncer();
   const movesLeft = (count: number): string =>
     count === 0 ? `Up to ${counted(ask.moves, 'move')}.` : `${counted(ask.moves - count, 'move')} left.`;
-  // Whoever listens has the list of moves, and is not told to tap.
-  const hint = isMoving ? (
-    <>
-      {movesLeft(made.length)} <span aria-hidden="true">{board && whatToTap(board, made.length > 0)}</span>
-    </>
-  ) : undefined;
+  const hint = isMoving ? movesLeft(made.length) : undefined;
   const undo = (): void => {
     onDraft({ moves: made.slice(0, -1), hasReachedGoal: false });
     announceMove(`Your last move is undone. ${movesLeft(made.length - 1)}`);
@@ -77,30 +80,33 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
     if (standing === 'won') dismiss('tutorialDismissed');
     announceMove(told(moves));
   };
+  // A verdict on the last attempt would be taken for one on the moves that are being made.
+  const parts = { hint, confirm, mistake: isMoving ? undefined : props.mistake, ...loss };
+  const { scenery, setting } = setUp;
+  if (scenery)
+    return {
+      ...parts,
+      picture: (
+        <Deferred
+          load={loadStageBoard}
+          props={{ ...board, scenery, moves: isMoving ? board.moves : NO_MOVES, onMove: move }}
+        />
+      ),
+      controls: made.length > 0 && <p class={css.narration}>{told(made)}</p>,
+    };
+  // Whoever listens has the list of moves, and is not told to tap.
+  const caption = made.length > 0 ? told(made) : <span aria-hidden="true">{whatToTap(board)}</span>;
   return {
-    hint,
-    confirm,
-    // A verdict on the last attempt would be taken for one on the moves that are being made.
-    mistake: isMoving ? undefined : props.mistake,
-    ...loss,
-    // A board that can only be looked at leaves no room for buttons, so its nodes would move with the verdict.
-    picture: <Board {...board} moves={isMoving ? board.moves : NO_MOVES} onMove={move} scenery={setUp.scenery} />,
-    controls: made.length > 0 && <p class={css.narration}>{told(made)}</p>,
+    ...parts,
+    picture: story && <TimelineBoard {...board} {...{ story, setting, caption }} isOver={!isMoving} onMove={move} />,
   };
 }
 
-/** After the first move, the narration needs the room, unless a message can be lost, which nothing on the board shows. */
-function whatToTap({ state, moves }: StepBoard, hasMoved: boolean): string {
-  const handles = moves.flatMap((move) => move.handles);
-  const canDo = (kind: string): boolean => handles.some((handle) => handle.on === 'message' && handle.kind === kind);
-  if (hasMoved && !canDo('drop')) return '';
-  if (!canDo('deliver')) return 'Tap one of the buttons.';
-  const deliver =
-    chipsOf(state).length > 1
-      ? 'a message, then its round arrow to deliver it'
-      : 'the round arrow to deliver the message';
-  if (canDo('drop')) return `Tap ${deliver}, or the message itself to lose it.`;
-  return handles.some(({ on }) => on === 'node') ? `Tap a button, or ${deliver}.` : `Tap ${deliver}.`;
+function whatToTap({ state, moves }: StepBoard): string {
+  const kinds = new Set(trayButtons(state, moves).map(({ kind }) => kind));
+  if (!kinds.has('message')) return 'Tap what a machine does next.';
+  if (kinds.has('action')) return 'Tap a message to let it arrive, or tap what a machine does next.';
+  return 'A message waits below its receiver, and arrives when you tap it.';
 }
 
 /** An attempt ends as soon as the goal is out of reach, so the move that the board narrates is the one that lost it. */
