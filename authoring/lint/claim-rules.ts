@@ -12,10 +12,10 @@ const isRight = ({ why }: { readonly why?: string | undefined }): boolean => why
 
 export function claimIssues(round: Located<Round>, claim: Claim): readonly ContentIssue[] {
   const { nearMiss, rule, change, truth } = round.value;
-  const { caption, rules, facts, otherFacts } = claim;
+  const { caption, rules, facts = [], otherFacts } = claim;
   const answers = [...rules, ...facts];
   const texts = rules.map(({ text }) => text);
-  const whys = [...answers.flatMap(({ why }) => why ?? []), otherFacts].map((why) => plainText(why));
+  const whys = [...answers.flatMap(({ why }) => why ?? []), otherFacts ?? ''].map((why) => plainText(why));
   const mostChanged = change === undefined ? 0 : 1;
   const faults: readonly (readonly [isWrong: boolean, path: string, reason: string])[] = [
     [nearMiss === undefined, 'nearMiss', 'a claim needs a good try, also in a round that can be solved'],
@@ -29,6 +29,11 @@ export function claimIssues(round: Located<Round>, claim: Claim): readonly Conte
       truth?.kind === 'impossible' && !answers.some(isRight),
       'claim',
       'this round cannot be solved, so a rule or a fact is right and has no `why`',
+    ],
+    [
+      (claim.facts === undefined) !== (otherFacts === undefined),
+      'claim',
+      'it has both facts and otherFacts, or neither',
     ],
     [rules.filter(isRight).length > 1, 'claim.rules', 'at most one of them may be right, or else a guess would do'],
     [new Set(texts).size < texts.length, 'claim.rules', 'two of them have the same text'],

@@ -21,7 +21,7 @@ export function claimBoardIssues(
   const { state: last } = finalBoard(game, replay, claim.evidence);
   const state = { ...last, messages: last.messages.filter(({ isIdle }) => !isIdle) };
   const scenery = sceneryOf([{ board: game.board(replay.states[0]) }], claim.hides ?? hides);
-  const targets = targetsOn(state, scenery.hides);
+  const targets = claim.facts ? targetsOn(state, scenery.hides) : [];
   const right = targets.filter((words) => reasonFor(claim, words).why === undefined);
   return [
     ...issueIf(replay.states.some(testOf(round.value.goal, game)), round, 'nearMiss', 'this try reaches the goal'),
@@ -39,7 +39,7 @@ export function claimBoardIssues(
         `no message of the try says “${piece}”`,
       ),
     ),
-    ...claim.facts.flatMap((entry, index) =>
+    ...(claim.facts ?? []).flatMap((entry, index) =>
       issueIf(
         !targets.some((words) => entryFor(claim, words) === entry),
         round,

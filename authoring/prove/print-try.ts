@@ -15,7 +15,7 @@ export function tryLines(game: Game, round: Round, hides: readonly string[] | un
   const end = lastState(replay);
   const written = [...start, ...nearMiss];
   const made = replay.moves.length;
-  const answerTo = (words: string): string => (claim ? ` → ${reasonFor(claim, words).why ?? 'RIGHT'}` : '');
+  const answerTo = (words: string): string => (claim?.facts ? ` → ${reasonFor(claim, words).why ?? 'RIGHT'}` : '');
   const sections: Readonly<Record<string, readonly string[]>> = {
     'stored solution': truth?.kind === 'possible' ? moveSentences(game, truth.path) : [],
     start: start.slice(0, made),

@@ -14,6 +14,7 @@ import { gameFor } from '../loaded-protocols.ts';
 import { remembered } from '../remembered.ts';
 import { claimBoardIssues } from './claim-board-issues.ts';
 import { repairIssues } from './prove-repair.ts';
+import { hasMark } from '#figures/stage/tags.ts';
 
 /**
  * Finds the mistakes in puzzles that show only when their games are loaded: unknown names of protocols and
@@ -90,7 +91,8 @@ function startIssues(located: Located<Round>, game: Game): readonly ContentIssue
   return [issueAt(located, key, `no move says this here; the moves: ${possible.join('; ')}`)];
 }
 
-const says = (node: BoardNode, piece: string): boolean => phrasesOn(node).some((phrase) => isMarked(phrase, [piece]));
+const says = (node: BoardNode, piece: string): boolean =>
+  hasMark(node, [piece]) || phrasesOn(node).some((phrase) => isMarked(phrase, [piece]));
 
 function endIssues(located: Located<Round>, game: Game): readonly ContentIssue[] {
   const { nearMiss, claim, marks = [], evidence = [], causes = [], truth } = located.value;

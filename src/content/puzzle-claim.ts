@@ -42,7 +42,7 @@ export const claim = z.strictObject({
     )
     .length(RULES_OF_A_CLAIM)
     .describe(
-      'The rules that can be tapped below the board. They are about equally long, at most one is right, and the build shuffles them.',
+      'The rules among which the player chooses. They are about equally long, at most one is right, and the build shuffles them.',
     ),
   facts: z
     .array(
@@ -51,10 +51,11 @@ export const claim = z.strictObject({
         why: whyNot,
       }),
     )
+    .optional()
     .describe(
-      'The answers for the targets on the board. The first entry that fits a target counts, and at most two thirds of the targets may be right. The ending marks the right ones on the machines.',
+      'With this key, the question is asked on the stage, whose facts and messages are targets too. These are their answers. The first entry that fits a target counts, and at most two thirds of the targets may be right. The ending marks the right ones on the machines.',
     ),
-  otherFacts: markup.describe('Why a target that fits no entry of facts is not what stands in the way.'),
+  otherFacts: markup.optional().describe('Why a target that fits no entry of facts is not what stands in the way.'),
 });
 
 export type Reason = z.infer<typeof reason>;

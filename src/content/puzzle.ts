@@ -146,7 +146,9 @@ export const round = z.strictObject({
   claim: claim.optional().describe('What is asked of whoever says that the round is impossible, whether it is or not.'),
   marks: pieces
     .optional()
-    .describe('Pieces of text. The final board marks each phrase with one, unless a claim names the facts.'),
+    .describe(
+      'Pieces of text. The ending marks each phrase with one, and “B: voted for A” only that fact of B, unless a claim names the facts.',
+    ),
   evidence: z
     .array(z.string().min(1))
     .min(1)
@@ -304,7 +306,7 @@ export const puzzle = z.strictObject({
     .min(1)
     .optional()
     .describe(
-      'The names of facts that decide no round, which then take a tap on their node. “role” stands for the roles of servers, and “clock” for the clocks.',
+      'The names of facts that decide no round, which the board leaves out. “role” stands for the roles of servers, and “clock” for the clocks.',
     ),
   timeline: runTimeline.optional().describe('The lanes, facts and words with which a run on a protocol is drawn.'),
   cards: z.array(slug).describe('The ids of the cards that join the reviews when the puzzle is solved.'),

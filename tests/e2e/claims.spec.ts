@@ -2,22 +2,22 @@
 import type { Page } from '@playwright/test';
 import { expect, open } from './support/app-test.ts';
 import { violationsOn } from './support/axe.ts';
-import { flawsOfBoard, machine, reachOf, tapMachine, tapMessage } from './support/board.ts';
+import { flawsOfBoard, machine, reachOf, tapFault, tapMachine, tapMessage } from './support/board.ts';
 import { press, tabTo } from './support/keyboard.ts';
-import { openRound, skipPractice } from './support/puzzle-player.ts';
+import { openRound } from './support/puzzle-player.ts';
 import { test } from './support/looking-test.ts';
 import { button } from './support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
 const PUZZLE = 'puzzles/one-vote-each/';
-const question = (page: Page) => page.locator('p', { hasText: 'Tap the fact or the rule that stands in the way.' });
+const question = (page: Page) => page.locator('p', { hasText: 'Which rule stands in the way?' });
 const verdict = (page: Page) => page.locator('[data-verdict]');
 
 test('a wrong tap leads back to the own position, and after a reload the right one counts as solved with help', async ({
   page,
 }) => {
-  await skipPractice(page, PUZZLE);
+  await open(page, PUZZLE);
   await tapMachine(page, 'B', /timer runs out/);
   await button(page, 'Impossible').click();
   await expect(question(page)).toBeFocused();
@@ -25,21 +25,21 @@ test('a wrong tap leads back to the own position, and after a reload the right o
   for (const target of await page.locator('[data-target]').all()) expect((await reachOf(target)).isInView).toBe(true);
   expect(await violationsOn(page, { resultTypes: ['violations'] })).toEqual([]);
 
-  await button(page, 'B: term 1').dblclick();
+  await button(page, 'Timers run out only twice').dblclick();
   await expect(verdict(page)).toBeFocused();
-  await expect(verdict(page)).toHaveText(/^That is not the obstacle\. All three servers are in term 1/);
+  await expect(verdict(page)).toHaveText(/^That is not the obstacle\. Two timers are enough/);
   await button(page, 'Back to the board').click();
-  await expect(page.locator('[data-cell="voted for of B"] [data-tag]')).toContainText('B');
+  await expect(machine(page, 'B')).toContainText('voted for B');
 
   await open(page, PUZZLE);
   await expect(page.getByText('1 move', { exact: true })).toBeVisible();
   await button(page, 'Impossible').click();
-  await button(page, 'B: voted for A').tap();
+  await button(page, 'Each server has one vote in a term').tap();
   await expect(page.getByRole('heading', { name: 'Right, with help: it cannot be done' })).toBeFocused();
 });
 
 test('with the keyboard, a learner watches the try, backs out, and then names the rule', async ({ page }) => {
-  await skipPractice(page, PUZZLE);
+  await open(page, PUZZLE);
   await press(page, button(page, 'Impossible'));
   await expect(question(page)).toBeFocused();
   await press(page, button(page, 'Watch the try'));
@@ -55,32 +55,33 @@ test('with the keyboard, a learner watches the try, backs out, and then names th
   await expect(page.getByRole('heading', { name: 'Right: it cannot be done' })).toBeFocused();
 });
 
-test('in a possible round the same tap is wrong, the player tries on, and no button suggests the crash', async ({
+test('in a possible round every rule is wrong, the player tries on, and no button suggests the crash', async ({
   page,
 }) => {
-  await skipPractice(page, PUZZLE);
+  await open(page, PUZZLE);
   await openRound(page, PUZZLE, 1);
   await expect(page.getByText(/^Servers no longer save their votes/)).toBeInViewport({ ratio: 1 });
   await button(page, 'Impossible').dblclick();
   await expect(question(page)).toBeFocused();
-  await button(page, 'B: voted for A').tap();
+  await button(page, 'Each server has one vote in a term').tap();
   await expect(verdict(page)).toBeFocused();
-  await expect(verdict(page)).toHaveText(/^No, it can be done\. That vote is only in the server’s memory/);
+  await expect(verdict(page)).toHaveText(/^No, it can be done\. A server can only follow/);
   await button(page, 'Keep trying').click();
-  await expect(page.locator('[data-inbox=B]')).toHaveAttribute('data-shown', 'false');
+  await expect(page.locator('[data-shown=true]')).toHaveCount(0);
   await tapMessage(page, 'Deliver');
   await tapMessage(page, 'Deliver');
   await tapMachine(page, 'C', /timer runs out/);
   await expect(page.getByText('3 moves', { exact: true })).toBeVisible();
-  await expect(machine(page, 'B').locator('[data-makes]')).toHaveCount(0);
+  await expect(page.locator('[data-lane]', { hasText: 'Crash' })).toHaveCount(0);
   await expect(page.getByRole('main')).not.toContainText(/no longer save|kept in memory/);
+  await tapFault(page, 'Crash');
   await tapMachine(page, 'B', 'Crash');
   await expect(machine(page, 'B')).toHaveAttribute('data-status', 'down');
 });
 
 test('the first claim plays the good try and then asks, while a later one asks at once', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await skipPractice(page, PUZZLE);
+  await open(page, PUZZLE);
   await button(page, 'Impossible').click();
   await expect(page.getByRole('group', { name: /^A good try/ })).toBeFocused();
   await expect(page.getByText(/^Move \d of 8:$/)).toBeVisible();

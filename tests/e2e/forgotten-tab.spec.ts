@@ -5,7 +5,6 @@ import { tapMachine, tapMessage } from './support/board.ts';
 import { answerItem, canBeMissed, openItem } from './support/check-taker.ts';
 import { counter, gradeCard, openCard, openReview, showAnswer } from './support/learner.ts';
 import { button } from './support/own-cards.ts';
-import { skipPractice } from './support/puzzle-player.ts';
 import { stored, storedRows } from './support/stored.ts';
 import { storeStudiedWeeks } from './support/studied-weeks.ts';
 
@@ -75,7 +74,7 @@ test('a cram goes on at the place that the other tab has reached', async ({ page
 });
 
 test('a round of a puzzle that was solved elsewhere stays solved', async ({ page, context }) => {
-  await skipPractice(page, 'puzzles/charged-or-not/');
+  await open(page, 'puzzles/charged-or-not/');
   const other = await context.newPage();
   await open(other, 'puzzles/charged-or-not/');
   await tapMachine(other, 'Customer', 'Pays 20');

@@ -60,7 +60,6 @@ test('without HTTPS, a learner reads, reviews and takes a check, and is told wha
   expect(await (await download).failure()).toBeNull();
 
   await open(page, 'puzzles/charged-or-not/');
-  await page.getByRole('button', { name: 'Skip this' }).click();
   await page.getByRole('group', { name: 'Possible moves' }).getByRole('button').first().press('Enter');
   await page.getByText(/^1 move$/).click();
   await page.getByRole('button', { name: 'Copy a link to this position' }).click();

@@ -1,25 +1,17 @@
 /** A puzzle on a phone by touch, and with the keyboard alone. The long tests play all of them. */
 import type { Page } from '@playwright/test';
 import { expect, open, test } from './support/app-test.ts';
-import { brokenFacts, inboxes, machine, node, reachOf, tapMachine, tapMessage } from './support/board.ts';
+import { brokenFacts, waitingMessages, machine, node, reachOf, tapMachine, tapMessage } from './support/board.ts';
 import { roundOf } from './support/course.ts';
-import { expectAnnounced } from './support/heard.ts';
-import { press } from './support/keyboard.ts';
 import { button } from './support/own-cards.ts';
-import { claimRightly, expectMoves, openRound, skipPractice } from './support/puzzle-player.ts';
+import { claimRightly, expectMoves, openRound } from './support/puzzle-player.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
 const dialog = (page: Page) => page.getByRole('dialog');
 
-test('a learner practises on the board, solves a round by touch, and proves that another one is impossible', async ({
-  page,
-}) => {
+test('a learner solves a round by touch, and proves that another one is impossible', async ({ page }) => {
   await open(page, 'puzzles/charged-or-not/');
-  await tapMachine(page, 'Customer', 'Pays 20');
-  await tapMessage(page, 'Deliver');
-  await button(page, 'To the puzzle').tap();
-
   await button(page, /^Guess first/).tap();
   await page.getByRole('radio').first().check();
   await button(page, 'Keep my guess').tap();
@@ -57,11 +49,10 @@ test('on a narrow screen with large text, the goal folds to what is still missin
   // In a shorter window, the whole page scrolls instead.
   await page.setViewportSize({ width: 320, height: 960 });
   await open(page, 'puzzles/reading-the-past/');
-  await button(page, 'Skip this').tap();
   const goal = page.getByRole('region', { name: 'The goal' });
   await page.evaluate(() => document.documentElement.style.setProperty('font-size', '150%'));
   const whole = goal.getByText('Let the write be confirmed, then start a read that returns the old value.');
-  await tapMachine(page, 'Client 1', /^Writes /);
+  await tapMachine(page, 'Client 1', /^Writes/);
   await tapMachine(page, 'Client 2', /^Reads /);
   const opener = goal.getByRole('button', { name: /^Still to reach ○ write confirmed .*○ old value read later/ });
   // The folded sentence is clipped instead of removed, so that it can keep the focus.
@@ -76,17 +67,18 @@ test('on a narrow screen with large text, the goal folds to what is still missin
   await expect(whole).toHaveCSS('clip-path', 'none');
 });
 
-test('a message that is delivered is seen to travel to its receiver, unless the learner prefers reduced motion', async ({
+test('a message that is delivered is seen to travel to its receiver on the stage, unless the learner prefers reduced motion', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   // Animations stand still, so that the test can look at any moment of them.
   const devTools = await page.context().newCDPSession(page);
-  await open(page, 'puzzles/charged-or-not/');
-  await tapMachine(page, 'Customer', 'Pays 20');
-  await inboxes(page).click({ trial: true });
+  await open(page, 'puzzles/three-terms-for-nothing/');
+  await tapMachine(page, 'A', /timer runs out/);
+  const inbox = page.locator('[data-inbox=C]');
+  await inbox.click({ trial: true });
   await devTools.send('Animation.setPlaybackRate', { playbackRate: 0 });
-  await inboxes(page).dispatchEvent('click');
+  await inbox.dispatchEvent('click');
   const flight = page.locator('[data-flight=arrives]');
   const middleAt = (ms: number) =>
     flight.evaluate((element, time) => {
@@ -94,51 +86,45 @@ test('a message that is delivered is seen to travel to its receiver, unless the 
       const { top, bottom } = element.getBoundingClientRect();
       return (top + bottom) / 2;
     }, ms);
-  const shop = (await reachOf(node(page, 'Shop'))).y;
-  expect(shop - (await middleAt(0))).toBeGreaterThan(100);
+  const receiver = (await reachOf(node(page, 'C'))).y;
+  expect(receiver - (await middleAt(0))).toBeGreaterThan(44);
   await expect(flight).toHaveCSS('opacity', '1');
-  expect(Math.abs(shop - (await middleAt(199)))).toBeLessThan(10);
+  expect(Math.abs(receiver - (await middleAt(199)))).toBeLessThan(10);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await expect(flight).toHaveCSS('opacity', '0');
 });
 
-test('the machines stay where they are when the first move ends the offer of a guess', async ({ page }) => {
-  await open(page, 'puzzles/reading-the-past/');
-  await button(page, 'Skip this').tap();
-  await expect(button(page, /^Guess first/)).toBeVisible();
-  const places = async () => [await node(page, 'Client 1').boundingBox(), await node(page, 'A').boundingBox()];
-  const before = await places();
-  await tapMachine(page, 'Client 1', /^Writes /);
-  await expect(inboxes(page)).toHaveCount(3);
-  expect(await places()).toEqual(before);
+test('a double tap makes one move, even on a button that stays', async ({ page }) => {
+  await open(page, 'puzzles/effect-before-cause/');
+  await page.locator('[data-lane]', { hasText: 'Clock +1' }).first().dblclick();
+  await expect(page.getByText('Left: 2 clock ticks')).toBeVisible();
 });
 
-for (const [puzzle, first, last] of [
-  ['new-then-old', 'Client 1', 'C'],
-  ['stuck-in-doubt', 'Coordinator', 'Ledger'],
-  ['a-write-too-late', 'Client 1', 'Store'],
-] as const)
-  test(`${puzzle} opens with messages and its whole intro, and no machine jumps at the first tap`, async ({ page }) => {
+test('the past says that there is more above, until its beginning is in view', async ({ page }) => {
+  await open(page, 'puzzles/new-then-old/');
+  const more = page.getByText('scroll for earlier moves');
+  await expect(more).toBeVisible();
+  await page.getByRole('group', { name: 'The run so far' }).evaluate((past) => past.scrollBy(0, -past.scrollHeight));
+  await expect(more).toHaveCount(0);
+});
+
+for (const puzzle of ['new-then-old', 'stuck-in-doubt', 'a-write-too-late', 'accuse-the-living'])
+  test(`${puzzle} opens with messages and its whole intro, and its buttons do not jump at the first tap`, async ({
+    page,
+  }) => {
     await open(page, `puzzles/${puzzle}/`);
-    await button(page, 'Skip this').tap();
-    await expect(page.locator('[data-story=true] p')).toBeInViewport({ ratio: 1 });
-    expect((await reachOf(button(page, 'Guess first'))).isInView).toBe(true);
-    const places = async () => [await node(page, first).boundingBox(), await node(page, last).boundingBox()];
+    await expect(page.getByRole('note', { name: 'The story' })).toBeInViewport({ ratio: 1 });
+    expect((await reachOf(button(page, /^Guess first/))).isInView).toBe(true);
+    const places = () =>
+      page.locator(':has(> [data-lane])').evaluate((tray) => Math.round(tray.getBoundingClientRect().bottom));
     const before = await places();
     await tapMessage(page, 'Deliver');
     await expect(page.getByText('1 move', { exact: true })).toBeVisible();
     expect(await places()).toEqual(before);
   });
 
-test('the clock that has to tick first is in reach when the lease puzzle opens', async ({ page }) => {
-  await open(page, 'puzzles/a-write-too-late/');
-  await button(page, 'Skip this').tap();
-  expect((await reachOf(machine(page, 'Lock service').locator('[data-makes]'))).isInView).toBe(true);
-});
-
 test('once the replicas are placed, the targets and the choices of W and R are in view', async ({ page }) => {
   await open(page, 'puzzles/where-to-lead/');
-  await button(page, 'Skip this').tap();
   await tapMachine(page, 'Virginia', 'Put the leader here');
   for (const site of ['California', 'Ireland']) await tapMachine(page, site, 'Put a replica here');
   const goal = page.getByRole('region', { name: 'The goal' });
@@ -153,22 +139,20 @@ test('once the replicas are placed, the targets and the choices of W and R are i
 
 test('one tap lets the rest arrive, and one Undo takes all of it back', async ({ page }) => {
   await open(page, 'puzzles/counted-differently/');
-  await button(page, 'Skip this').tap();
   const rest = button(page, 'Let the rest arrive');
-  const chips = page.locator('[data-chip]');
-  await page.getByText('got no. 1', { exact: true }).tap();
+  const messages = waitingMessages(page);
   await expect(rest).toHaveCount(0);
-  await tapMessage(page, 'Deliver a copy');
-  await tapMessage(page, 'Deliver');
+  await tapMessage(page, 'Deliver a copy', 'got no. 1');
+  await tapMessage(page, 'Deliver', 'got no. 1');
   await expect(page.getByText('2 moves', { exact: true })).toBeVisible();
-  const waiting = await chips.allTextContents();
+  const waiting = await messages.allTextContents();
   await rest.tap();
   await expect(page.getByText('4 moves', { exact: true })).toBeVisible();
-  await expect(chips).toHaveCount(0);
+  await expect(messages).toHaveCount(0);
   await expect(rest).toHaveCount(0);
   await button(page, 'Undo').tap();
   await expect(page.getByText('2 moves', { exact: true })).toBeVisible();
-  await expect(chips).toHaveText(waiting);
+  await expect(messages).toHaveText(waiting);
   await expect(rest).toBeVisible();
   await button(page, 'Undo').tap();
   await expect(page.getByText('1 move', { exact: true })).toBeVisible();
@@ -176,7 +160,6 @@ test('one tap lets the rest arrive, and one Undo takes all of it back', async ({
 
 test('all logs stay in view while a move is chosen', async ({ page }) => {
   await open(page, 'puzzles/committed-and-gone/');
-  await button(page, 'Skip this').tap();
   await button(page, 'Story').tap();
   await dialog(page).getByRole('button', { name: 'Round 2' }).tap();
   await expectMoves(page, 2, 2);
@@ -198,7 +181,7 @@ test('all logs stay in view while a move is chosen', async ({ page }) => {
 });
 
 test('the winning board of figure 8 shows each log once, so that none looks empty', async ({ page }) => {
-  await skipPractice(page, 'puzzles/committed-and-gone/');
+  await open(page, 'puzzles/committed-and-gone/');
   await openRound(page, 'puzzles/committed-and-gone/', 2);
   await expectMoves(page, 2, 2);
   for (const name of [/^S1 copies .*S2/, /^S1 declares/, /^S3 wins .*S2/, /^S3 appends/, /^S3 copies .*S2/])
@@ -209,22 +192,11 @@ test('the winning board of figure 8 shows each log once, so that none looks empt
 });
 
 test('an element that has just been removed is struck out', async ({ page }) => {
-  await skipPractice(page, 'puzzles/milk-added-back/');
+  await open(page, 'puzzles/milk-added-back/');
   await openRound(page, 'puzzles/milk-added-back/', 1);
   await tapMachine(page, 'A', /^Remove milk/);
-  const removed = page.locator('[data-mark=removed][data-new=true]:not([data-spare] *)');
+  const removed = page.locator('[data-new=true] s');
   await expect(removed).toHaveCSS('text-decoration-line', 'line-through');
-});
-
-test('in the practice, the focus stays in the list of moves, and nobody is told to tap', async ({ page }) => {
-  await open(page, 'puzzles/charged-or-not/');
-  const move = page.getByRole('group', { name: 'Possible moves' }).getByRole('button');
-  await press(page, move);
-  await expectAnnounced(page, /waits for you to let it arrive\. Now selected: .* reaches Shop\.$/);
-  await expect(move).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(button(page, 'To the puzzle')).toBeFocused();
-  await expectAnnounced(page, /That is all\./);
 });
 
 test('the words for screen readers stay hidden while a finger rests on a machine', async ({ page }) => {

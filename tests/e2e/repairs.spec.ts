@@ -11,7 +11,6 @@ test.use({ viewport: { width: 360, height: 740 } });
 
 async function openAt(page: Page, puzzle: string, round: string): Promise<void> {
   await open(page, `puzzles/${puzzle}/`);
-  await button(page, 'Skip this').tap();
   await expect(button(page, /^Guess first/)).toBeInViewport();
   await button(page, 'Story').tap();
   await page.getByRole('dialog').getByRole('button', { name: round }).tap();
@@ -46,7 +45,6 @@ for (const { puzzle, dear, cheap } of [
 ])
   test(`the obvious repair of ${puzzle} holds, and leads on to a cheaper one`, async ({ page }) => {
     await open(page, `puzzles/${puzzle}/`);
-    await button(page, 'Skip this').tap();
     await button(page, 'Story').tap();
     await page.getByRole('dialog').getByRole('button', { name: 'Repair' }).tap();
     await button(page, 'Watch it fail as it is').tap();

@@ -3,7 +3,6 @@ import type { Page } from '@playwright/test';
 import { expect, open, test } from './support/app-test.ts';
 import { findStep } from './support/open-step.ts';
 import { overflow } from './support/overflow.ts';
-import { skipPractice } from './support/puzzle-player.ts';
 
 const INSET_PX = 59;
 
@@ -38,7 +37,7 @@ for (const [width, height] of [
       expect.soft(await coveredWords(page), name).toEqual([]);
       expect.soft(await overflow(page), name).toEqual([]);
     };
-    await skipPractice(page, 'puzzles/one-vote-each/');
+    await open(page, 'puzzles/one-vote-each/');
     await expect(page.getByRole('button', { name: 'Impossible' })).toBeVisible();
     await expectClear('a puzzle');
     for (const path of ['', 'learn/', findStep(() => true).path, 'lab/', 'outages/', 'you/']) {

@@ -61,7 +61,6 @@ test('on a laptop, the main button is in view on a long step, and a step without
 
 test('a puzzle shows its goal, all its machines and its buttons at once', async ({ page }) => {
   await open(page, 'puzzles/one-vote-each/');
-  await page.getByRole('button', { name: 'Skip this' }).tap();
   const timers = page.locator('[data-table]').getByText('Election timer runs out', { exact: true });
   await expect(timers).toHaveCount(3);
   for (const part of [...(await timers.all()), page.locator('[data-goal]'), page.getByRole('button', { name: 'Hint' })])

@@ -2,27 +2,28 @@
 import type { Page } from '@playwright/test';
 import type { Step } from '#content/step.ts';
 import { expect, open } from './support/app-test.ts';
-import { flawsOfBoard, machine, node, reachOf, shapeOfFacts, tapMachine, tapMessage } from './support/board.ts';
+import { flawsOfBoard, reachOf, shapeOfFacts, tapMachine } from './support/board.ts';
 import { expectAnnounced } from './support/heard.ts';
 import { press, tabTo } from './support/keyboard.ts';
 import { openStep } from './support/open-step.ts';
-import { skipPractice } from './support/puzzle-player.ts';
 import { verdictOf } from './support/steps.ts';
 import { test } from './support/looking-test.ts';
 import { button } from './support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
+const ON_STAGE = 'puzzles/three-terms-for-nothing/';
+
 const moves = (page: Page) => page.getByRole('group', { name: 'Possible moves' });
 const useLargestText = (page: Page) => page.evaluate(() => (document.documentElement.dataset['text'] = 'larger'));
 
 test('the table of facts stays in its place from move to move, and its words grow with the text', async ({ page }) => {
-  await skipPractice(page, 'puzzles/one-vote-each/');
+  await open(page, ON_STAGE);
   const table = page.getByRole('table', { name: 'What the servers hold' });
   const place = async () => [await table.boundingBox(), await shapeOfFacts(page)];
   const before = await place();
   await tapMachine(page, 'A', /timer runs out/);
-  await tapMessage(page, 'Deliver');
+  await page.locator('[data-inbox=B]').click();
   const vote = table.locator('[data-cell="voted for of B"] [data-tag]');
   await expect(vote).toContainText('A');
   expect(await place()).toEqual(before);
@@ -37,17 +38,17 @@ for (const viewport of [
   { width: 320, height: 568 },
   { width: 568, height: 320 },
 ])
-  test(`at ${viewport.width} px with the largest text, a puzzle opens on a machine and scrolls only as a whole`, async ({
+  test(`at ${viewport.width} px with the largest text, a puzzle opens on its goal and scrolls only as a whole`, async ({
     page,
   }) => {
     await page.setViewportSize(viewport);
-    await skipPractice(page, 'puzzles/reading-the-past/');
+    await open(page, 'puzzles/reading-the-past/');
     await useLargestText(page);
-    for (const target of [node(page, 'Client 1'), machine(page, 'Client 1').locator('[data-makes]')])
-      await expect.poll(async () => (await reachOf(target)).isInView).toBe(true);
     expect((await reachOf(page.locator('[data-goal] > p'))).isInView).toBe(true);
     for (const part of [page.locator('[data-table]'), page.getByRole('note', { name: 'The story' })])
       expect(await part.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBeLessThan(2);
+    await tapMachine(page, 'Client 1', /^Writes/);
+    await expect.poll(() => flawsOfBoard(page)).toEqual([]);
   });
 
 for (const [width, height] of [
@@ -59,10 +60,13 @@ for (const [width, height] of [
     page,
   }) => {
     await page.setViewportSize({ width, height });
-    await skipPractice(page, 'puzzles/one-vote-each/');
+    await open(page, 'puzzles/one-vote-each/');
     await useLargestText(page);
     const buttons = height > width ? [button(page, 'Impossible')] : [];
-    for (const part of [...['A', 'B', 'C'].map((name) => node(page, name)), ...buttons])
+    for (const part of [
+      ...['A', 'B', 'C'].map((name) => page.locator('[data-timeline] > :first-child').getByText(name)),
+      ...buttons,
+    ])
       await expect.poll(async () => (await reachOf(part)).isInView).toBe(true);
   });
 
@@ -73,11 +77,13 @@ async function expectMovesBesideBoard(page: Page): Promise<void> {
   const list = (await moves(page).boundingBox())!;
   for (const part of await page.locator('[data-board] > :is([data-stage], [data-timeline], table)').all()) {
     const { x, y, width, height } = (await part.boundingBox())!;
-    expect(list.x >= x + width || list.y >= y + height, 'the list is beside or below').toBe(true);
+    expect(list.x >= x + width || list.x + list.width <= x || list.y >= y + height, 'the list is beside or below').toBe(
+      true,
+    );
   }
 }
 
-test('on a laptop, the list of moves leaves the board in view in a lesson, the practice and a puzzle', async ({
+test('on a laptop, the list of moves leaves the board in view in a lesson and in both kinds of puzzle', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
@@ -85,30 +91,30 @@ test('on a laptop, the list of moves leaves the board in view in a lesson, the p
   await expectMovesBesideBoard(page);
   await open(page, 'puzzles/one-vote-each/');
   await expectMovesBesideBoard(page);
-  await button(page, 'Skip this').click();
+  await open(page, ON_STAGE);
   await expectMovesBesideBoard(page);
 });
 
 test('no wire runs through the story, and the wires come with the first move', async ({ page }) => {
-  await skipPractice(page, 'puzzles/reading-the-past/');
+  await open(page, 'puzzles/all-eight/');
   const story = page.getByRole('note', { name: 'The story' });
-  const wires = page.locator('[data-wires] path');
+  const wires = page.locator('[data-stage] svg path');
   await expect(story).toBeVisible();
   await expect(wires).toHaveCount(0);
-  await tapMachine(page, 'Client 1', /^Writes /);
+  await tapMachine(page, 'B', 'A tells B');
   await expect(story).toHaveCount(0);
   await expect(wires).not.toHaveCount(0);
 });
 
 test('the list of moves has no bullets, on which Orca would lose the focus', async ({ page }) => {
-  await skipPractice(page, 'puzzles/one-vote-each/');
+  await open(page, 'puzzles/one-vote-each/');
   await expect(moves(page).getByRole('listitem').first()).toHaveCSS('list-style-type', 'none');
 });
 
 test('a move that a hint shows has the focus, and the list covers the board only for the keyboard', async ({
   page,
 }) => {
-  await skipPractice(page, 'puzzles/reading-the-past/');
+  await open(page, 'puzzles/reading-the-past/');
   const focused = moves(page).locator('button:focus');
   await button(page, 'Hint').tap();
   await button(page, 'Show me one move').tap();

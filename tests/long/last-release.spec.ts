@@ -79,5 +79,5 @@ async function updateAndGoOn(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Start', exact: true }).tap();
   await expect(page.getByRole('button', { name: 'Think so' })).toBeVisible();
   await open(page, 'puzzles/charged-or-not/');
-  await expect(page.getByRole('button', { name: 'Skip this' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Impossible' })).toBeVisible();
 }

@@ -1,31 +1,23 @@
 /**
  * Plays the puzzles on a phone by tapping on the board. In each position no text may be clipped and no two targets or labels
- * may overlap, and with up to five machines the learner never has to scroll to the move. At 360 px, the message that has
+ * may overlap, and with up to six machines the learner never has to scroll to the move. At 360 px, the message that has
  * to move next is never folded for lack of room. The table of facts keeps its shape.
  */
-import { gameFor } from '#authoring/loaded-protocols.ts';
-import type { ProvenRound } from '#content/compiled.ts';
-import type { Game } from '#puzzles/game.ts';
 import { expect } from '../e2e/support/app-test.ts';
 import { puzzlesOf } from '../e2e/support/course.ts';
 import { emptyTally, playByTouch } from './round-by-touch.ts';
 import { walk } from '../e2e/support/walk.ts';
 import { test } from '../e2e/support/looking-test.ts';
+import { gameOf } from './shortest-way.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
 /** With more machines than this, a phone may have no room for all of them at once. */
-const MOST_MACHINES_IN_VIEW = 5;
+const MOST_MACHINES_IN_VIEW = 6;
 
 const plays = ['5.1', '5.2', '5.3']
   .flatMap(puzzlesOf)
   .flatMap((puzzle) => [360, 320].map((width) => ({ puzzle, width })));
-
-function gameOf({ system }: ProvenRound): Game {
-  const game = gameFor(system);
-  if (!game.ok) throw new Error(game.error.reason);
-  return game.value;
-}
 
 /** What makes boards and their endings differ, at each width. */
 const kindsOf = ({ puzzle, width }: (typeof plays)[number]): readonly string[] =>

@@ -13,7 +13,7 @@ import { expectAnnounced } from '../e2e/support/heard.ts';
 import { press as pressByKey } from '../e2e/support/keyboard.ts';
 import { readSection } from '../e2e/support/learner.ts';
 import { playOutage } from '../e2e/support/outage.ts';
-import { expectMoves, skipPractice } from '../e2e/support/puzzle-player.ts';
+import { expectMoves } from '../e2e/support/puzzle-player.ts';
 import { otherCourses } from '../e2e/support/release-tags.ts';
 
 /** Its advice has steps, and records that followed them. */
@@ -68,7 +68,7 @@ test.describe(`the course of ${FIRST_RELEASE}`, otherCourses, () => {
       '(try 2) reaches Shop',
     ];
 
-    await skipPractice(page, 'puzzles/charged-twice/');
+    await open(page, 'puzzles/charged-twice/');
     await expect(page.getByRole('region', { name: 'The goal' })).toContainText('The shop has charged 0 times');
     await claim();
     await expectAnnounced(page, 'It can be done.');

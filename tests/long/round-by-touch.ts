@@ -8,14 +8,14 @@ import { recentChips } from '#figures/stage/recent-chips.ts';
 import { testOf } from '#puzzles/condition.ts';
 import type { Game } from '#puzzles/game.ts';
 import { restOf } from '#puzzles/rest.ts';
-import { sharedText, shareRun } from '#puzzles/share-link.ts';
 import { nearMissOf } from '#puzzles/start.ts';
 import type { Handle } from '#simulator/board.ts';
 import { lastState, replayAll } from '#simulator/replay.ts';
-import { openApp } from '#tests/support/browser.ts';
 import { flawsOfBoard, reachOf, shapeOfFacts } from '../e2e/support/board.ts';
-import { expectMoves } from '../e2e/support/puzzle-player.ts';
+import { expectMoves, openByLink, rightTarget } from '../e2e/support/puzzle-player.ts';
 import { shortestWay } from './shortest-way.ts';
+import { faultsAmong } from '#figures/timeline/faults.ts';
+import { hasTimeline } from '#figures/timeline/story.ts';
 
 export interface Tally {
   readonly flaws: string[];
@@ -30,6 +30,8 @@ const chipOf = (page: Page, key: string): Locator => page.locator(`[data-chip*=$
 
 /** What has to be tapped next to get closer to a move that has no button on the screen. */
 async function openerOf(page: Page, handle: Handle): Promise<Locator> {
+  const fault = page.locator(`[data-fault="${faultsAmong([handle])[0]}"]`);
+  if ((await fault.count()) > 0) return fault;
   if (handle.on === 'node') return page.locator(`[data-opens="${handle.node}"]`);
   const chip = chipOf(page, handle.on === 'message' ? handle.key : '');
   return (await chip.count()) > 0 ? chip.first() : page.locator('[data-fold]');
@@ -54,7 +56,7 @@ async function makeMove(page: Page, index: number, handle: Handle, tap: (target:
   await tap(button.last());
 }
 
-/** Plays a shortest way from the position in which the round opens, or the good try of an impossible round up to its claim. */
+/** Plays a shortest way from the position in which the round opens, or the good try of an impossible round and its claim. */
 export async function playByTouch(
   page: Page,
   { puzzle, round, game }: { readonly puzzle: string; readonly round: ProvenRound; readonly game: Game },
@@ -64,11 +66,7 @@ export async function playByTouch(
   const path = isPossible ? shortestWay(game, round) : nearMissOf(game, round);
   const given = round.start?.length ?? 0;
   const { states, moves } = replayAll(game.system, path).replay;
-  const start = shareRun(game.system, { puzzle, round: round.id }, replayAll(game.system, []).replay);
-  await page.goto('about:blank');
-  await openApp(page, `puzzles/${puzzle}/#${sharedText(start)}`);
-  // Whoever follows a link has not read the story yet, so it opens first.
-  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).tap();
+  await openByLink(page, puzzle, round, game);
   let position = given;
   let firstShape: string | undefined;
   const where = () => `${puzzle}, ${round.id}, after move ${position}`;
@@ -88,7 +86,7 @@ export async function playByTouch(
     if (!handle) throw new Error(`${where()}: the next move cannot be made on the board`);
     const { state } = boardOfReplay(game, replayAll(game.system, path.slice(0, position)).replay);
     const recent = recentChips(chipsOf(state), boardMoves(game, states[position], testOf(round.goal, game)));
-    if (await isCrowdedOut(page, handle, recent)) tally.folded.push(where());
+    if (!hasTimeline(game) && (await isCrowdedOut(page, handle, recent))) tally.folded.push(where());
     if (rest.length > 0 && leadsAlong(game, round, path, position, rest)) {
       await tap(page.getByRole('button', { name: 'Let the rest arrive' }));
       position += rest.length;
@@ -96,13 +94,14 @@ export async function playByTouch(
   }
   if (isPossible) await expect(page.getByRole('heading', { name: round.outcome ?? 'Solved' })).toBeVisible();
   else await expectMoves(page, position, given);
-  if (isPossible && game.picture.kind === 'worlds')
-    await expect(page.getByRole('group', { name: 'The whole run' })).toBeVisible();
+  if (isPossible && hasTimeline(game)) await expect(page.getByRole('group', { name: 'The whole run' })).toBeVisible();
   else await inspect();
   if (isPossible || !round.claim) return;
   await page.getByRole('button', { name: 'Impossible', exact: true }).dispatchEvent('click');
   await page.getByRole('button', { name: 'Keep trying' }).waitFor();
   tally.flaws.push(...(await flawsOfBoard(page)).map((flaw) => `${puzzle}, ${round.id}, in the claim: ${flaw}`));
+  await tap(await rightTarget(page, round.claim));
+  await expect(page.getByRole('heading', { name: 'Right: it cannot be done' })).toBeVisible();
 }
 
 /** Whether the rest ends the round, or else is the next part of the way. */

@@ -53,19 +53,18 @@ test(
     const { page } = orca;
     const press = (name: string) => keys.press(page.getByRole('button', { name, exact: true }));
     await open(page, `${site.url}puzzles/one-vote-each/`);
-    await page.getByText('Skip this').click();
     await press('Impossible');
     await hear('A good try, which a question follows');
     await hear('A leads term 1. C needs one more vote');
-    await hear('Tap the fact or the rule');
+    await hear('Which rule stands in the way');
     await press('Timers run out only twice');
     await hear('That is not the obstacle.');
     await hear('Two timers are enough');
     await press('Back to the board');
     await hear('Back at your own position.');
     await press('Impossible');
-    await hear('Tap the fact or the rule');
-    await press('B: voted for A');
+    await hear('Which rule stands in the way');
+    await press('Each server has one vote in a term');
     await hear('Right, with help');
     await hear('Any two majorities share a server');
   },
@@ -319,10 +318,6 @@ async function hearHint(url: string): Promise<void> {
   const [puzzle] = puzzlesOf('5.1');
   if (!puzzle) throw new Error('the module has no puzzle');
   await open(page, `${url}puzzles/${puzzle.id}/`);
-  // Whether the warm-up comes first depends on what the restored learner has played.
-  const [skip, guess] = [page.getByText('Skip this'), page.getByRole('button', { name: /^Guess first/ })];
-  await skip.or(guess).waitFor();
-  if (await skip.isVisible()) await skip.click();
   const move = page.getByRole('group', { name: 'Possible moves' }).getByRole('button').first();
   await reach(move);
   await orca.press('Return');

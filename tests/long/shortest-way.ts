@@ -4,6 +4,7 @@ import type { Game } from '#puzzles/game.ts';
 import { MOST_STATES } from '#puzzles/prove.ts';
 import { startOf } from '#puzzles/start.ts';
 import { lastState, replayAll } from '#simulator/replay.ts';
+import { gameFor } from '#authoring/loaded-protocols.ts';
 
 /** A shortest way to the goal of a round that begins with the moves that are made in advance. */
 export function shortestWay(game: Game, round: ProvenRound): readonly number[] {
@@ -15,4 +16,10 @@ export function shortestWay(game: Game, round: ProvenRound): readonly number[] {
   const { proof } = proveRound(later, { goal, traps: [] }, { limit: MOST_STATES });
   if (proof.kind !== 'possible') throw new Error(`${round.id} cannot be solved from its start`);
   return [...made, ...proof.path];
+}
+
+export function gameOf({ system }: ProvenRound): Game {
+  const game = gameFor(system);
+  if (!game.ok) throw new Error(game.error.reason);
+  return game.value;
 }

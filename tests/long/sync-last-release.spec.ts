@@ -102,7 +102,7 @@ test(
   async ({ page: laptop, newDevice, code }) => {
     const phone = await newDevice(STEPS_RELEASE);
     await open(laptop, 'puzzles/the-stand-in/');
-    for (const name of ['Skip this', 'Story', 'Repair']) await button(laptop, name).tap();
+    for (const name of ['Story', 'Repair']) await button(laptop, name).tap();
     await laptop.getByRole('switch', { name: /^Reads wait/ }).check();
     await button(laptop, 'Let the search attack it').tap();
     const kinds = async (page: Page) => (await stored(page)).events.map(({ kind }) => kind);

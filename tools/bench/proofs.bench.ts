@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import { contentFromDisk } from '#build/content-from-disk.ts';
-import { openRound, refute, skipPractice } from '#tests/e2e/support/puzzle-player.ts';
+import { openRound, refute } from '#tests/e2e/support/puzzle-player.ts';
 import { dist } from '#tests/support/built-site.ts';
 import { type Bench, inChromium } from './bench-run.ts';
 import { counted, type Measured, milliseconds } from './measure.ts';
@@ -51,7 +51,6 @@ async function claimsOf(root: string): Promise<readonly Claim[]> {
 /** Wins the round, and then measures the time from a tap on "Prove it again" until the proof is complete. */
 async function prove(page: Page, url: string, { puzzle, round, index }: Claim): Promise<Proven> {
   const address = `${url}puzzles/${puzzle.id}/`;
-  await skipPractice(page, address);
   await openRound(page, address, index);
   await refute(page, round);
   return page.getByRole('button', { name: 'Prove it again' }).evaluate(

@@ -31,36 +31,66 @@ const rows = [
   { tapped: 'event', what: 'the next event in the lab', goals: {} },
 ] as const;
 
-/** Measures how long the board of the paused lab takes to answer a tap, with a slowed-down processor. */
+/** Measures how long the paused lab and the timeline of a puzzle take to answer a tap, with a slowed-down processor. */
 export async function benchBoard(bench: Bench): Promise<readonly Measured[]> {
   const browser = await chromium.launch(await benchBrowser());
   try {
     const turns = Math.min(bench.patience.loads, MOST_TURNS);
     const series = await inTurns(sitesOf(bench, STEPS_RELEASE), turns, ({ root }) => timeTaps(browser, root));
-    return rows.flatMap(({ tapped, what, goals }) => [
+    const moves = await inTurns(sitesOf(bench, STEPS_RELEASE).slice(0, 1), turns, ({ root }) =>
+      timeMoves(browser, root),
+    );
+    const inLab = rows.flatMap(({ tapped, what, goals }) => [
       tapRow(what, series[0]?.results.flatMap((times) => times[tapped]) ?? []),
       ...comparedRows(what, series, (times) => median(times[tapped]), goals).slice(1),
     ]);
+    return [...inLab, tapRow('a move in a puzzle', moves[0]?.results.flat() ?? [])];
   } finally {
     await browser.close();
   }
 }
 
-/** Every turn has a new page, so all versions tap through the same moments of the run. */
-function timeTaps(browser: Browser, root: string): Promise<TapTimes> {
+const timeTaps = (browser: Browser, root: string): Promise<TapTimes> =>
+  onPage(browser, root, { path: fullBoard, button: 'Step' }, tapInPage);
+
+/** This puzzle has five lanes, and opens with the longest past. */
+const timeMoves = (browser: Browser, root: string): Promise<readonly number[]> =>
+  onPage(browser, root, { path: 'puzzles/new-then-old/', button: 'Undo' }, moveInPage);
+
+/** Every turn has a new page, so all versions tap through the same moments of the run. It is ready once it has the `button`. */
+function onPage<Times>(
+  browser: Browser,
+  root: string,
+  { path, button }: Readonly<Record<'path' | 'button', string>>,
+  measure: (count: number) => Promise<Times>,
+): Promise<Times> {
   return hosted(root, async (base) => {
     // Otherwise the taps would compete with the download of the whole course.
     const page = await browser.newPage({ ...phoneWindow, hasTouch: true, serviceWorkers: 'block' });
     try {
       await addStopwatch(page);
-      await openApp(page, `${base}${fullBoard}`);
-      await page.getByRole('button', { name: 'Step', exact: true }).waitFor();
+      await openApp(page, `${base}${path}`);
+      await page.getByRole('button', { name: button, exact: true }).waitFor();
       await slowDown(page);
-      return await page.evaluate(tapInPage, TAPS);
+      return await page.evaluate(measure, TAPS);
     } finally {
       await page.close();
     }
   });
+}
+
+async function moveInPage(count: number): Promise<readonly number[]> {
+  const drawn = () => document.querySelectorAll('[data-timeline] li').length;
+  const times: number[] = [];
+  while (times.length < count) {
+    await new Promise((resolve) => setTimeout(resolve, 100));
+    const [before, start] = [drawn(), performance.now()];
+    document.querySelector<HTMLElement>('[data-lane][data-makes]')?.click();
+    await stopwatch.painted();
+    times.push(performance.now() - start);
+    if (drawn() === before) throw new Error('a move was not drawn');
+  }
+  return times;
 }
 
 /** Runs in the page, so that the connection to the browser does not add to the times. */

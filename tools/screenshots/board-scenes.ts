@@ -1,42 +1,30 @@
 import type { Page } from '@playwright/test';
-import { selectedChip, tapMachine } from '#tests/e2e/support/board.ts';
+import { tapMachine } from '#tests/e2e/support/board.ts';
 import { press, type Scene } from './scene.ts';
 
 const puzzle = 'puzzles/charged-or-not/';
 const claimed = 'puzzles/one-vote-each/';
 const repaired = 'puzzles/charged-twice/';
 
-/** Skips the practice on the first visit. */
-async function begin(page: Page): Promise<void> {
-  await press(page, 'Skip this');
-}
-
 /** Lets the customer ask, so that a message waits for the shop. */
 async function ask(page: Page): Promise<void> {
-  await begin(page);
   await tapMachine(page, 'Customer', 'Pays 20');
-  await selectedChip(page).click();
 }
 
 const movesOn = (page: Page) => page.getByRole('group', { name: 'Possible moves' });
 
 async function solve(page: Page): Promise<void> {
-  await begin(page);
   for (const name of [/pays 20/, /reaches Shop/, /times out/])
     await movesOn(page).getByRole('button', { name }).press('Enter');
 }
 
-const after =
-  (first: (page: Page) => Promise<void>, name: string) =>
+const pressing =
+  (...names: readonly string[]) =>
   async (page: Page): Promise<void> => {
-    await first(page);
-    await press(page, name);
+    for (const name of names) await press(page, name);
   };
 
-const openRepair = async (page: Page): Promise<void> => {
-  await press(page, 'Story');
-  await press(page, 'Repair');
-};
+const openRepair = pressing('Story', 'Repair');
 
 const attack =
   (...switches: readonly RegExp[]): NonNullable<Scene['act']> =>
@@ -48,18 +36,19 @@ const attack =
 
 /** A puzzle, with everything that can be opened on it. */
 export const boardScenes: readonly Scene[] = [
-  { name: 'puzzle-practice', path: puzzle, shows: 'Skip this' },
+  // One sentence on the board is all the practice that there is, but the name of this scene is released.
+  { name: 'puzzle-practice', path: puzzle, shows: 'Tap what a machine does next.' },
+  { name: 'puzzle-on-stage', path: 'puzzles/committed-and-gone/', shows: 'Guess first' },
   {
     name: 'puzzle-guess',
     path: puzzle,
     act: async (page) => {
-      await begin(page);
       await page.getByRole('button', { name: /^Guess first/ }).click();
     },
     shows: 'Keep my guess',
   },
-  { name: 'puzzle-start', path: puzzle, act: begin, shows: 'Guess first' },
-  { name: 'puzzle', path: puzzle, act: ask, shows: 'Deliver' },
+  { name: 'puzzle-start', path: puzzle, shows: 'Guess first' },
+  { name: 'puzzle', path: puzzle, act: ask, shows: 'from Customer' },
   { name: 'puzzle-solved', path: puzzle, act: solve, shows: /^You took 3 moves/ },
   {
     name: 'puzzle-proof',
@@ -70,19 +59,19 @@ export const boardScenes: readonly Scene[] = [
     },
     shows: 'Prove it on this device',
   },
-  { name: 'puzzle-story', path: puzzle, act: after(begin, 'Story'), shows: /^The limits of this round/ },
-  { name: 'puzzle-hints', path: puzzle, act: after(begin, 'Hint'), shows: 'Can I still get there?' },
-  { name: 'puzzle-impossible', path: claimed, act: after(begin, 'Impossible'), shows: 'A good try ends here.' },
+  { name: 'puzzle-story', path: puzzle, act: pressing('Story'), shows: /^The limits of this round/ },
+  { name: 'puzzle-hints', path: puzzle, act: pressing('Hint'), shows: 'Can I still get there?' },
+  { name: 'puzzle-impossible', path: claimed, act: pressing('Impossible'), shows: 'A good try ends here.' },
   {
     name: 'puzzle-wrong-tap',
     path: claimed,
-    act: after(after(begin, 'Impossible'), 'B: term 1'),
+    act: pressing('Impossible', 'Timers run out only twice'),
     shows: 'Back to the board',
   },
   {
     name: 'puzzle-near-miss',
     path: claimed,
-    act: after(after(begin, 'Impossible'), 'B: voted for A'),
+    act: pressing('Impossible', 'Each server has one vote in a term'),
     shows: /Here is how a good try ends/,
   },
   { name: 'puzzle-repair', path: repaired, act: openRepair, shows: '0 of 5 spent' },

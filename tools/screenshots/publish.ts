@@ -5,15 +5,14 @@ import type { Page } from '@playwright/test';
 import { tapMachine, tapMessage } from '#tests/e2e/support/board.ts';
 import { forms, showAs } from './forms.ts';
 import { palettePng } from './palette-png.ts';
-import { press, type Scene } from './scene.ts';
+import type { Scene } from './scene.ts';
 import { inScene, type Studio } from './studio.ts';
 
-/** The middle of a Raft election, which shows more of the stage than the first puzzle does. */
+/** The middle of a Raft election, which shows more of the timeline than the first puzzle does. */
 const election: Scene = {
   name: 'puzzle-election',
   path: 'puzzles/one-vote-each/',
   act: async (page) => {
-    await press(page, 'Skip this');
     await tapMachine(page, 'A', 'Election timer runs out');
     await tapMessage(page, 'Deliver');
   },

@@ -28,8 +28,8 @@ export function goalParts(
 export const isClaimRight = ({ truth }: Pick<ProvenRound, 'truth'>): boolean => truth.kind === 'impossible';
 
 /** The entry of a claim that answers a tap on the target with these words. */
-export const entryFor = ({ facts }: Claim, words: string): Claim['facts'][number] | undefined =>
-  facts.find(({ says }) => words.includes(says));
+export const entryFor = ({ facts }: Claim, words: string): Pick<Reason, 'why'> | undefined =>
+  facts?.find(({ says }) => words.includes(says));
 
 /** What is wrong with a tap on the rule or fact with these words. It has no `why` if the tap is right. */
 export const reasonFor = (claim: Claim, words: string): Pick<Reason, 'why'> =>

@@ -4,16 +4,14 @@
  */
 import type { Locator, Page } from '@playwright/test';
 
-/** What belongs to a node: its buttons, and its tags unless it has a column in the table of facts. */
+/** What a machine holds now and, on the stage, its buttons. */
 export const machine = (page: Page, name: string): Locator => page.locator(`[data-machine][data-name="${name}"]`);
 
-/** The node itself, which opens its menu. */
+/** A node of the stage, which opens its menu. */
 export const node = (page: Page, name: string): Locator => page.locator(`[data-opens][title="${name}"]`);
 
-/** The places at which the selected chip can arrive. */
-export const inboxes = (page: Page): Locator => page.locator('[data-inbox]');
-
-export const selectedChip = (page: Page): Locator => page.locator('[data-chip][data-selected=true]');
+/** The buttons of the messages that wait below the lanes. */
+export const waitingMessages = (page: Page): Locator => page.locator('[data-lane][data-kind=message]');
 
 /** The facts that a timeline marks as what went wrong. */
 export const brokenFacts = (page: Page): Locator => page.locator('[data-timeline] [data-tone=bad] > rect + text');
@@ -23,23 +21,29 @@ const inMenu = (page: Page, verb: string | RegExp): Locator =>
 
 /** Lets a machine do something, with its own button or through its menu. */
 export async function tapMachine(page: Page, name: string, verb: string | RegExp): Promise<void> {
-  await node(page, name).waitFor();
+  const self = await machine(page, name).getAttribute('data-machine');
+  if ((await node(page, name).count()) === 0) return page.locator(`[data-lane="${self}"]`, { hasText: verb }).click();
   const own = machine(page, name).locator('[data-makes]').getByText(verb, { exact: true });
   if ((await own.count()) > 0) return own.click();
   await node(page, name).click();
   await inMenu(page, verb).click();
 }
 
-/** Delivers, loses or copies the first message of the selected chip. */
-export async function tapMessage(page: Page, verb: 'Deliver' | 'Lose' | 'Deliver a copy'): Promise<void> {
-  if (verb === 'Deliver') return inboxes(page).first().click();
-  await selectedChip(page).click();
-  await inMenu(page, verb).first().click();
+export const tapFault = (page: Page, words: string): Promise<void> =>
+  page.locator('[data-fault]', { hasText: words }).click();
+
+/** Delivers, loses or copies the first message on a timeline that has these words. */
+export async function tapMessage(page: Page, verb: 'Deliver' | 'Lose' | 'Deliver a copy', words = ''): Promise<void> {
+  if (verb !== 'Deliver') await tapFault(page, verb);
+  await waitingMessages(page)
+    .and(page.locator('[data-makes]', { hasText: words }))
+    .first()
+    .click();
 }
 
 /** Text on the board that is cut off, labels or targets that overlap, and targets that are too small, a sentence for each. */
 export const flawsOfBoard = (page: Page): Promise<readonly string[]> =>
-  page.locator('[data-board]').evaluate((board) => {
+  page.locator('[data-board], [data-table] > [data-timeline]').evaluate((board) => {
     const flaws: string[] = [];
     const isSeen = (element: Element): boolean => element.checkVisibility({ visibilityProperty: true });
     const texts = document.createTreeWalker(board, NodeFilter.SHOW_TEXT);

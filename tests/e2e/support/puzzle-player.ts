@@ -1,17 +1,15 @@
 /** Plays a puzzle with the keyboard, for the browser tests and the bench. */
-import { expect, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import type { ProvenRound } from '#content/compiled.ts';
 import { reasonFor } from '#puzzles/judge.ts';
 import { openApp } from '#tests/support/browser.ts';
 import { press } from './keyboard.ts';
+import type { Claim } from '#content/puzzle.ts';
+import type { Game } from '#puzzles/game.ts';
+import { sharedText, shareRun } from '#puzzles/share-link.ts';
+import { replayAll } from '#simulator/replay.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-
-/** Skips the practice board, which comes before the first puzzle on a device. */
-export async function skipPractice(page: Page, url: string): Promise<void> {
-  await openApp(page, url);
-  await button(page, 'Skip this').click();
-}
 
 /** Opens a round, counted from 0. */
 export async function openRound(page: Page, url: string, index: number): Promise<void> {
@@ -22,14 +20,25 @@ export async function openRound(page: Page, url: string, index: number): Promise
   if (index > 0) await page.locator('[data-goal] > p:focus').waitFor();
 }
 
+/** Opens any round, also one that its puzzle no longer lists. */
+export async function openByLink(page: Page, puzzle: string, { id }: ProvenRound, { system }: Game): Promise<void> {
+  const start = shareRun(system, { puzzle, round: id }, replayAll(system, []).replay);
+  await page.goto('about:blank');
+  await openApp(page, `puzzles/${puzzle}/#${sharedText(start)}`);
+  // Whoever follows a link has not read the story yet, so it opens first.
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).tap();
+}
+
 /** Waits until the board counts so many moves, of which the round opened with `given`. */
 export async function expectMoves(page: Page, made: number, given: number): Promise<void> {
   const words = made === given && given > 0 ? `${given} moves? made for you` : `${made - given} moves?`;
-  const count = page.getByText(new RegExp(`^${words}$`));
-  await count.waitFor({ state: 'attached' });
-  // Until the first move, the story may stand in the place of the count.
-  const shown = made === given ? count.or(page.locator('[data-story=true]')) : count;
-  await expect(shown.filter({ visible: true })).toBeVisible();
+  await page.getByText(new RegExp(`^${words}$`)).waitFor();
+}
+
+export async function rightTarget(page: Page, claim: Claim): Promise<Locator> {
+  const targets = page.locator('[data-target]');
+  const names = await targets.evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel ?? ''));
+  return targets.nth(names.findIndex((words) => reasonFor(claim, words).why === undefined));
 }
 
 /** Says that the round is impossible, and gives a right answer. */
@@ -38,11 +47,7 @@ export async function claimRightly(page: Page, { claim, reasons = [] }: ProvenRo
   if (claim) {
     // This comes once the try has played.
     await button(page, 'Keep trying').waitFor();
-    const names = await page
-      .locator('[data-target]')
-      .evaluateAll((targets) => targets.map(({ ariaLabel }) => ariaLabel ?? ''));
-    const right = names.findIndex((words) => reasonFor(claim, words).why === undefined);
-    return press(page, page.locator('[data-target]').nth(right));
+    return press(page, await rightTarget(page, claim));
   }
   await page
     .getByRole('dialog')

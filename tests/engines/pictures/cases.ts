@@ -64,7 +64,9 @@ export async function claimsIn(module: string): Promise<readonly ClaimCase[]> {
         name: `${id}--${round.id}`,
         path: `puzzles/${id}/`,
         round: round.isExtra ? 'Extra round' : `Round ${mainRounds(rounds).indexOf(round) + 1}`,
-        kinds: Object.entries(has).flatMap(([kind, isThere]) => (isThere ? kind : [])),
+        kinds: round.claim?.facts
+          ? Object.entries(has).flatMap(([kind, isThere]) => (isThere ? kind : []))
+          : ['rules alone'],
       });
     }
   return cases;

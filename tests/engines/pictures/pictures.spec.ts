@@ -68,11 +68,11 @@ async function checkClaim(screen: Screen, url: string, each: ClaimCase, photogra
   // The rounds of a puzzle share their page.
   const address = `${url}${each.path}`;
   if ((await screen.evaluate('location.href')) !== address) await screen.open(address);
-  await reach(screen, '[data-goal] ~ [data-table]', ['Skip this']);
+  await reach(screen, '[data-goal] ~ [data-table]');
   await reach(screen, 'dialog[open]', ['Story']);
   await reach(screen, 'main:not(:has(dialog[open]))', [each.round]);
   await expect.poll(() => screen.evaluate<string>(OPEN_ROUND), { intervals: [50] }).toMatch(placeOf(each.round));
-  await reach(screen, '[data-board] [data-target]', ['Impossible', 'Go to the question']);
+  await reach(screen, '[data-target]', ['Impossible', 'Go to the question']);
   await photograph(each.name);
   expect.soft(await flawsFrom(screen, misplacedClaims), each.name).toEqual([]);
   await reach(screen, '[data-moves]', ['Keep trying']);

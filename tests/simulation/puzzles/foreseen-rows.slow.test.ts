@@ -5,12 +5,14 @@ import { sceneryOfGame } from '#figures/stage/scenery.ts';
 import { tagsOf } from '#figures/stage/tags.ts';
 import { nearMissOf, startOf } from '#puzzles/start.ts';
 import { lastState, replayAll } from '#simulator/replay.ts';
-import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { gameOf, puzzles, rounds } from './written-truths.ts';
+import { hasTimeline } from '#figures/timeline/story.ts';
 
 const [GAMES, MOVES_A_GAME] = [20, 16];
 
-test.each(sampleUntilRelease(rounds, 12))('%s / %s: no move adds a row to the table of facts', (id, _round, round) => {
+const onStage = rounds.filter(([, , round]) => !hasTimeline(gameOf(round)));
+
+test.each(onStage)('%s / %s: no move adds a row to the table of facts', (id, _round, round) => {
   const game = gameOf(round);
   const path = round.truth?.kind === 'possible' ? round.truth.path : nearMissOf(game, round);
   const { table, hides } = sceneryOfGame(game, path, puzzles.find((puzzle) => puzzle.id === id)?.hides);

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
-import { faultsLeft } from '#figures/play/faults-left.ts';
 import { boardMoves } from '#figures/play/run-of-game.ts';
-import { chipsOf } from '#figures/stage/chips.ts';
+import { distinctLabel } from '#figures/stage/chips.ts';
 import { tagsOf } from '#figures/stage/tags.ts';
 import type { Round } from '#content/puzzle.ts';
 import { liveText, testOf } from '#puzzles/condition.ts';
 import type { Game } from '#puzzles/game.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { gameOf, puzzles, rounds } from './written-truths.ts';
+import { budgetIn, faultsOf, timersLeft } from '#figures/timeline/budgets.ts';
+import { FAULTS } from '#figures/timeline/faults.ts';
 
 /** So many positions of each round are compared, in the order of their distance from its first one. */
 const POSITIONS = 400;
@@ -19,12 +20,9 @@ const unnumbered = (label: string) => label.replace(/request \d/, 'request');
 function positionOf(game: Game, { goal, parts }: Round, hides: readonly string[], state: unknown) {
   const isGoal = testOf(goal, game);
   const board = game.board(state);
-  const chips = chipsOf(board);
-  // A folded message is read in the menu of the fold.
   const messageLook = (key: string) => {
-    const { from, to, brief } = board.messages.find((each) => each.key === key)!;
-    const chip = chips.find(({ messages }) => messages.some((each) => each.key === key));
-    return `${from} ${to} ${chip ? unnumbered(chip.label) : `folded ${brief}`}`;
+    const message = board.messages.find((each) => each.key === key)!;
+    return `${message.from} ${message.to} ${message.isIdle ? `idle ${message.brief}` : unnumbered(distinctLabel([message], board.messages))}`;
   };
   const nodes = board.nodes.map((node) => [node.status, node.summary.isInCharge, tagsOf(node, undefined, hides, [])]);
   const steps = game.system.moves(state);
@@ -42,7 +40,8 @@ function positionOf(game: Game, { goal, parts }: Round, hides: readonly string[]
     board.cuts,
     board.messages.map(({ key }) => messageLook(key)).toSorted(),
     moves.flatMap((move) => (move.isButton ? [move.look] : [])).toSorted(),
-    faultsLeft(game, state),
+    timersLeft(game, state),
+    faultsOf(game).map((fault) => budgetIn(state)[FAULTS[fault].budget]),
     parts.map(({ text, when }) => [liveText(text, game, state), testOf(when, game)(state)]),
     isGoal(state),
   ]);

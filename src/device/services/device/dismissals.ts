@@ -1,12 +1,7 @@
 /** What the learner has closed or finished on this device, and does not need to see again. */
 import { keepText, keptText } from './kept-text.ts';
 
-type Dismissable =
-  | 'installDismissed'
-  | 'reminderDismissed'
-  | 'sevenDaysDismissed'
-  | 'offlineDismissed'
-  | 'tutorialDismissed';
+type Dismissable = 'installDismissed' | 'reminderDismissed' | 'sevenDaysDismissed' | 'offlineDismissed';
 
 export const isDismissed = (what: Dismissable): boolean => keptText('localStorage', what) !== null;
 

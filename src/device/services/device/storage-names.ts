@@ -32,7 +32,6 @@ const plainNames = {
   reminderHour: 'quorum.reminder-hour',
   sevenDaysDismissed: 'quorum.seven-days-dismissed',
   offlineDismissed: 'quorum.offline-dismissed',
-  tutorialDismissed: 'quorum.toy-dismissed',
 } as const;
 
 /**

@@ -4,7 +4,7 @@ import type { BoardMessage, BoardState, ForbiddenMove, Handle } from '#simulator
 import type { AnyProtocol } from '#simulator/protocol.ts';
 import type { World } from '#simulator/world.ts';
 
-interface BoardOfReplay {
+export interface BoardOfReplay {
   readonly state: BoardState;
   readonly before: BoardState | undefined;
   readonly lastMove: Handle | undefined;

@@ -19,7 +19,7 @@ export function claimBoard(game: Game, round: Round, hides: readonly string[] | 
   const { state } = finalBoard(game, replay, round.claim?.evidence);
   return {
     replay,
-    // A message that no longer matters would be folded into a count, at which nobody can point.
+    // A message that no longer matters is no target.
     state: { ...state, messages: state.messages.filter(({ isIdle }) => !isIdle) },
     scenery: withoutSpareRoom(sceneryOfGame(game, path, round.claim?.hides ?? hides)),
   };

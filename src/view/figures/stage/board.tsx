@@ -35,8 +35,6 @@ interface BoardProps extends Playable {
   readonly marks?: BoardMarking | undefined;
   /** Stands between the nodes for as long as nothing else does. */
   readonly note?: ComponentChildren;
-  /** Whether it always takes a tap on a node to crash or pause it. */
-  readonly hasFaultsInMenus?: boolean;
 }
 
 /**
@@ -44,7 +42,7 @@ interface BoardProps extends Playable {
  * keyboard and screen readers use a list of sentences instead.
  */
 export function Board(props: BoardProps) {
-  const { state, scenery, before, lastMove, marks, note, hasFaultsInMenus } = props;
+  const { state, scenery, before, lastMove, marks, note } = props;
   const isPointing = useIsPointing();
   const board = useRef<HTMLDivElement>(null);
   const middle = useRef<HTMLDivElement>(null);
@@ -60,11 +58,12 @@ export function Board(props: BoardProps) {
     [room, scenery, state.nodes.length, table.start],
   );
   const places = useChipPlaces(room, seats, controls, state, lettering);
-  const columnAbove = { ...columnIn(room.width / lettering.scale, above.length, false), hasFaultsInMenus };
-  const columnBelow = {
-    ...columnIn((room.width - (table.start ?? 0)) / lettering.scale, below.length, table.start !== undefined),
-    hasFaultsInMenus,
-  };
+  const columnAbove = columnIn(room.width / lettering.scale, above.length, false);
+  const columnBelow = columnIn(
+    (room.width - (table.start ?? 0)) / lettering.scale,
+    below.length,
+    table.start !== undefined,
+  );
   const parts = menuParts(state, controls, places, scenery.showsDisk);
   // The menu of a node opens next to it, and that of a chip on the far side, so that the chip stays in view.
   const isMenuAbove =

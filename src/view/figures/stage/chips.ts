@@ -12,11 +12,9 @@ export interface Chip {
   readonly route: string;
 }
 
-/** A message that no longer matters gets no chip. */
 export function chipsOf({ nodes, messages }: BoardState): readonly Chip[] {
-  const live = messages.filter(({ isIdle }) => !isIdle);
   const sends = new Map<string, BoardMessage[]>();
-  for (const message of live) {
+  for (const message of messages) {
     const { from, to, noun, brief, isLost, hasArrived } = message;
     let key = JSON.stringify([from, noun, brief, isLost, hasArrived]);
     // A second message to the same receiver belongs to another send, even if it says the same.
@@ -28,7 +26,7 @@ export function chipsOf({ nodes, messages }: BoardState): readonly Chip[] {
     const names = sent.map(({ to }) => nodes[to]?.name ?? '');
     const receivers = listOfNames(names);
     const route = first.hasArrived ? `reached ${receivers}` : `${nodes[first.from]?.name} → ${receivers}`;
-    return { key, from: first.from, messages: sent, label: labelOf(sent, live), route };
+    return { key, from: first.from, messages: sent, label: distinctLabel(sent, messages), route };
   });
 }
 
@@ -47,10 +45,10 @@ export function selectedAfter(
 }
 
 /**
- * Chips on one wire that would look the same also show what tells them apart, such as "try 2" or "term 1". That is where
+ * Messages on one wire that would look the same also show what tells them apart, such as "try 2" or "term 1". That is where
  * their full names differ, with the word before it.
  */
-function labelOf(sent: readonly BoardMessage[], all: readonly BoardMessage[]): string {
+export function distinctLabel(sent: readonly BoardMessage[], all: readonly BoardMessage[]): string {
   const message = sent[0] as BoardMessage;
   const words = message.noun.split(' ');
   const alike = all.find(

@@ -42,34 +42,13 @@ export interface ButtonRoom {
   readonly width: number;
   /** How many lines of text a button can have. */
   readonly lines: number;
-  /** Whether a fault never gets a button, because its button would look like advice. */
-  readonly hasFaultsInMenus?: boolean | undefined;
 }
 
-export const isLink = ({ kind }: Choice): boolean => kind === 'cut' || kind === 'heal';
-const isFault = (choice: Choice): boolean => isLink(choice) || choice.kind === 'crash' || choice.kind === 'pause';
-
-/**
- * The moves that get a button beside their node, in a column with this room. Only whole groups do, such as all but the faults,
- * because a single one out of several like it would look like advice. A tap on the node offers the rest.
- */
-export function nodeButtons(name: string, all: readonly Choice[], room: ButtonRoom): readonly Choice[] {
-  const { width, lines, hasFaultsInMenus } = room;
-  const choices = all
-    .filter((choice) => !hasFaultsInMenus || !isFault(choice))
-    .map((choice) => ({ ...choice, verb: capitalized(withoutSubject(choice.verb, name)) }));
-  const groups = [
-    choices.filter((choice) => !isLink(choice)),
-    choices.filter((choice) => !isFault(choice)),
-    choices.filter(({ kind }) => kind === 'request'),
-    choices.filter(({ kind }) => kind === 'fire'),
-    choices.filter(({ kind }) => kind === 'tick' || kind === 'restart' || kind === 'resume'),
-  ];
-  const fits = (group: readonly Choice[]): boolean =>
-    group.length > 0 &&
-    group.length <= MOST_BUTTONS &&
-    group.reduce((sum, choice) => sum + buttonWidth(choice, lines), 0) <= width;
-  return groups.find(fits) ?? [];
+/** A node's moves get buttons only if all of them fit, because a single one would look like advice. Its menu always has them. */
+export function nodeButtons(name: string, all: readonly Choice[], { width, lines }: ButtonRoom): readonly Choice[] {
+  const choices = all.map((choice) => ({ ...choice, verb: capitalized(withoutSubject(choice.verb, name)) }));
+  const needed = choices.reduce((sum, choice) => sum + buttonWidth(choice, lines), 0);
+  return choices.length <= MOST_BUTTONS && needed <= width ? choices : [];
 }
 
 const ROOM_FOR_THREE = 176;

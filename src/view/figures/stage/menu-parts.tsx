@@ -11,15 +11,14 @@ import { FOLD, type BoardControls } from './use-controls.ts';
 
 const MOST_CELLS = 16;
 
-/** The messages that no longer matter come last, after those that are old or whose chips have found no room. */
+/** The messages that are old or whose chips have found no room. */
 export function foldedMessages(
   { messages }: BoardState,
   { chips }: BoardControls,
   places: ReadonlyMap<string, StageBox>,
 ): readonly BoardMessage[] {
   const inView = new Set(chips.filter(({ key }) => places.has(key)).flatMap((chip) => chip.messages));
-  const folded = messages.filter((message) => !inView.has(message));
-  return [...folded.filter(({ isIdle }) => !isIdle), ...folded.filter(({ isIdle }) => isIdle)];
+  return messages.filter((message) => !inView.has(message));
 }
 
 /** Empty if no menu is open. */

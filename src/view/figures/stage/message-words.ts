@@ -6,7 +6,7 @@ export const isCutBetween = ({ cuts = [] }: BoardState, from: number, to: number
 
 /** `isHeld` says that the player has no move that delivers the message. */
 export function messageWords(
-  { noun, from, to, isLost, isIdle, hasArrived }: BoardMessage,
+  { noun, from, to, isLost, hasArrived }: BoardMessage,
   state: BoardState,
   isHeld: boolean,
 ): string {
@@ -17,15 +17,13 @@ export function messageWords(
   if (isCutBetween(state, from, to)) return `${noun} cannot reach ${name} while the link is cut.`;
   return isHeld
     ? `The rules of this round keep ${noun} from reaching ${name} now.`
-    : `${noun} is on its way to ${name}${isIdle ? ', but no longer matters' : ''}.`;
+    : `${noun} is on its way to ${name}.`;
 }
 
 /** What a screen reader hears about the messages for one machine. */
 export function waitingWords(messages: readonly BoardMessage[]): string {
   const listed = (start: string, some: readonly BoardMessage[]): string =>
-    some.length === 0
-      ? ''
-      : `${start}: ${some.map(({ noun, isIdle }) => (isIdle ? `${noun}, which no longer matters` : noun)).join('; ')}.`;
+    some.length === 0 ? '' : `${start}: ${some.map(({ noun }) => noun).join('; ')}.`;
   const lost = messages.filter(({ isLost }) => isLost);
   const arrived = messages.filter(({ hasArrived }) => hasArrived);
   const coming = messages.filter(({ isLost, hasArrived }) => !isLost && !hasArrived);

@@ -4,7 +4,7 @@ import type { BoardMove } from '#figures/play/board-move.ts';
 import type { Game } from '#puzzles/game.ts';
 import type { BoardNode, BoardState } from '#simulator/board.ts';
 import { replayAll } from '#simulator/replay.ts';
-import { choicesOn, isLink, type Choice } from './choices.ts';
+import { choicesOn, type Choice } from './choices.ts';
 import { factRows, serversOfOneKind, type FactRow } from './fact-rows.ts';
 import { distinctLinks, type Link } from './places.ts';
 import { bulkOf, tagsOf, type Hidden, type Tag } from './tags.ts';
@@ -54,7 +54,7 @@ export function sceneryOf(
       .reduce((most, tags) => (bulkOf(tags) > bulkOf(most) ? tags : most), []);
   const fullestOf = (self: number): Fullest => {
     const tags = fullestAmong(positions, self);
-    const canAct = ({ moves = [] }: Position): boolean => choicesOn(moves, self).some((choice) => !isLink(choice));
+    const canAct = ({ moves = [] }: Position): boolean => choicesOn(moves, self).length > 0;
     const whileActing = fullestAmong(all.filter(canAct), self);
     return {
       tags,
@@ -79,19 +79,17 @@ const RANDOM_MOVES = 60;
 const MOVES_A_WALK = 12;
 
 /** `path` is a way that a player is likely to take, and its first `given` moves are already made. */
-export const sceneryOfGame = (game: Game, path: readonly number[], hides: Hidden = [], given = 0): Scenery =>
-  sceneryOfStates(game, replayAll(game.system, path).replay.states, hides, MOVES_A_WALK, given);
-
-/** Random games of `length` moves from the first of the `likely` states keep the wires and rows from giving these away. */
-function sceneryOfStates(game: Game, likely: readonly unknown[], hides: Hidden, length: number, given = 0): Scenery {
+export function sceneryOfGame(game: Game, path: readonly number[], hides: Hidden = [], given = 0): Scenery {
   const { system } = game;
+  const likely = replayAll(system, path).replay.states;
   const positionOf = (state: unknown): Position => ({
     board: game.board(state),
     moves: system.moves(state).map((step, index) => ({ index, sentence: '', handles: game.handles(state, step) })),
   });
   // No room is kept for a button that only the opening of a round has used.
   const positions = likely.map((state, made) => (made < given ? { board: game.board(state) } : positionOf(state)));
-  const others = randomStates(game, likely[0], length).map(positionOf);
+  // Random games keep the wires and rows from giving the likely way away.
+  const others = randomStates(game, likely[0]).map(positionOf);
   const scenery = sceneryOf(positions, hides, others);
   const boards = [...positions, ...others].map(({ board }) => board);
   const servers = serversOfOneKind(boards);
@@ -101,12 +99,12 @@ function sceneryOfStates(game: Game, likely: readonly unknown[], hides: Hidden, 
   return { ...scenery, table: { servers, rows: factRows(held) } };
 }
 
-function randomStates({ system, isWithin }: Game, first: unknown, length: number): readonly unknown[] {
+function randomStates({ system, isWithin }: Game, first: unknown): readonly unknown[] {
   const random = randomFrom(1);
   const states: unknown[] = [];
-  for (let walk = 0; walk < RANDOM_MOVES / length; walk++) {
+  for (let walk = 0; walk < RANDOM_MOVES / MOVES_A_WALK; walk++) {
     let state = first;
-    for (let count = 0; count < length; count++) {
+    for (let count = 0; count < MOVES_A_WALK; count++) {
       const steps = system.moves(state);
       if (steps.length === 0) break;
       state = system.apply(state, steps[Math.floor(random() * steps.length)]);

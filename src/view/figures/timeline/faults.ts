@@ -2,18 +2,18 @@
 import type { Handle } from '#simulator/board.ts';
 
 export const FAULTS = {
-  drop: { label: 'Lose a message', question: 'Which message gets lost?' },
-  duplicate: { label: 'Deliver a copy', question: 'Which message is copied?' },
-  crash: { label: 'Crash a machine', question: 'Which machine crashes?' },
-  pause: { label: 'Pause a machine', question: 'Which machine pauses?' },
-  cut: { label: 'Cut a link', question: 'Which link is cut?' },
+  drop: { budget: 'drops', label: 'Lose a message', question: 'Which message gets lost?' },
+  duplicate: { budget: 'duplicates', label: 'Deliver a copy', question: 'Which message is copied?' },
+  crash: { budget: 'crashes', label: 'Crash a machine', question: 'Which machine crashes?' },
+  pause: { budget: 'pauses', label: 'Pause a machine', question: 'Which machine pauses?' },
+  cut: { budget: 'cuts', label: 'Cut a link', question: 'Which link is cut?' },
 } as const;
 
 export type Fault = keyof typeof FAULTS;
 
 export const isFault = (kind: string | undefined): kind is Fault => kind !== undefined && kind in FAULTS;
 
+export const ALL_FAULTS = Object.keys(FAULTS) as readonly Fault[];
+
 export const faultsAmong = (handles: readonly Handle[]): readonly Fault[] =>
-  Object.keys(FAULTS)
-    .filter(isFault)
-    .filter((fault) => handles.some((handle) => handle.on !== 'board' && handle.kind === fault));
+  ALL_FAULTS.filter((fault) => handles.some((handle) => handle.on !== 'board' && handle.kind === fault));

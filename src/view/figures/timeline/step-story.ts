@@ -42,7 +42,11 @@ export function stepStory(play: StepOnTimeline, made: MovePath, state: BoardStat
   );
   if (!isGoal(replay.states.at(-1))) {
     const shown = events.map((event) => (isMissed(event, telling) ? event : onBoard(event, state)));
-    return withReceivers({ ...whole, events: shown });
+    const all = game.board(replay.states.at(-1));
+    return {
+      ...whole,
+      events: withReceivers({ ...whole, events: shown }).events.map((event) => withReason(event, state, all)),
+    };
   }
   const stressed = events.map((event): StoryEvent =>
     event.kind === 'fact' && event.move === whole.moves.length ? { ...event, tone: 'strong' } : event,
@@ -57,6 +61,16 @@ export function stepStory(play: StepOnTimeline, made: MovePath, state: BoardStat
 function onBoard(event: StoryEvent, { messages }: BoardState): StoryEvent {
   if (event.kind !== 'sending') return event;
   return { ...event, waiting: event.waiting.filter(({ key }) => messages.some((shown) => shown.key === key)) };
+}
+
+/** A message that is drawn as waiting says why it has no button. */
+function withReason(event: StoryEvent, offered: BoardState, all: BoardState): StoryEvent {
+  if (event.kind !== 'sending' || event.waiting.length === 0) return event;
+  const ownOn = ({ messages }: BoardState) =>
+    messages.filter(({ key }) => event.waiting.some((own) => own.key === key));
+  if (ownOn(offered).length > 0) return event;
+  const reason = ownOn(all).every(({ isIdle }) => isIdle) ? 'no longer matters' : 'held back';
+  return { ...event, label: `${event.label} (${reason})` };
 }
 
 function hiddenIn(game: Game, { shows, hides }: AskOf<'move'>, states: readonly unknown[]): Hidden {

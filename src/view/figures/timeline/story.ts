@@ -43,8 +43,19 @@ export type EventOf<Kind extends StoryEvent['kind']> = StoryEvent & { readonly k
 /** The games that are written by hand have no messages that wait, so they are only shown on the stage. */
 export const hasTimeline = ({ picture }: Game): boolean => picture.kind === 'worlds';
 
+/** A move adds one state to its replay, and the boards of all earlier ones are known by then. */
+const knownBoards = new WeakMap<object, { readonly game: Game; readonly board: BoardState }>();
+
+function boardIn(game: Game, state: object): BoardState {
+  const known = knownBoards.get(state);
+  if (known?.game === game) return known.board;
+  const board = game.board(state);
+  knownBoards.set(state, { game, board });
+  return board;
+}
+
 export function storyOf(game: Game, { states, moves }: Replay<unknown, unknown>, telling: Telling): Story {
-  const boards = states.map((state) => game.board(state));
+  const boards = states.map((state) => boardIn(game, state as object));
   const { nodes } = boards[0] as BoardState;
   const opening = nodes.flatMap((node, self) =>
     decidingFacts(node, telling).flatMap((fact) => (isBlank(fact) ? [] : factEvent(fact, node, self, 0))),
@@ -82,7 +93,7 @@ export const factEvent = (fact: DecidingFact, { summary }: BoardNode, node: numb
 });
 
 /** The order never depends on the run, because it would give the solution away. */
-function lanesOf(nodes: readonly BoardNode[], { lanes = [] }: Telling): readonly number[] {
+export function lanesOf(nodes: readonly BoardNode[], { lanes = [] }: Telling): readonly number[] {
   const all = nodes.map((_, self) => self);
   const named = lanes.flatMap((name) => all.filter((self) => nodes[self]?.name === name));
   const clients = all.filter((self) => nodes[self]?.isClient);

@@ -4,7 +4,6 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import type { BoardMove } from '#figures/play/board-move.ts';
 import { MoveList } from '#figures/stage/move-list.tsx';
 import type { Hidden } from '#figures/stage/tags.ts';
 import type { BoardState } from '#simulator/board.ts';
@@ -13,7 +12,10 @@ import { Present } from './present.tsx';
 import type { Story } from './story.ts';
 import css from './timeline-board.module.css';
 import { Timeline } from './timeline.tsx';
-import { slotted, trayButtons, type SlottedButton, type TrayButton } from './tray-buttons.ts';
+import { slotted, trayButtons, type Offer, type SlottedButton, type TrayButton } from './tray-buttons.ts';
+import type { Budget } from '#simulator/world.ts';
+import { FaultRow } from './fault-row.tsx';
+import { Tray, type Slots } from './tray.tsx';
 
 /** What stays the same during a game. */
 export interface BoardSetting {
@@ -24,124 +26,88 @@ export interface BoardSetting {
   readonly faults: readonly Fault[];
 }
 
-interface TimelineBoardProps {
+interface TimelineBoardProps extends Offer {
   readonly story: Story;
-  readonly state: BoardState;
   readonly before: BoardState | undefined;
   readonly setting: BoardSetting;
-  readonly moves: readonly BoardMove[];
+  /** If it is given, each fault says how many are left. */
+  readonly budget?: Budget;
+  /** The index of the move that a hint points at. */
+  readonly shown?: number | undefined;
   readonly onMove: (index: number) => void;
-  /** A game that is over shows only its story. */
-  readonly isOver: boolean;
+  /** A game that is over has no buttons, and one that is won shows only its story. */
+  readonly isOver?: boolean;
+  readonly isWon?: boolean;
+  /** Stands above the buttons, so that it can come and go without moving them. */
+  readonly children?: ComponentChildren;
   /** Stands below the board, unless that has something to say about a tap. */
   readonly caption: ComponentChildren;
 }
 
-/** A tap that has made no move. It only counts in the position in which it was made. */
+/** A tap that has made no move. It only counts in the position in which it was made, and until a hint. */
 interface Tap {
   readonly state: BoardState;
+  readonly shown: number | undefined;
   readonly words: string | undefined;
   readonly fault?: Fault;
 }
 
 const NONE = [] as const;
 
-export function TimelineBoard({ story, state, before, setting, moves, onMove, isOver, caption }: TimelineBoardProps) {
+export function TimelineBoard(props: TimelineBoardProps) {
+  const { story, state, before, setting, budget, shown, onMove, isOver = false, isWon, caption, children } = props;
+  const { lanes } = story;
+  const [moves, forbidden = NONE] = isOver ? [NONE] : [props.moves, props.forbidden];
   const [lastTap, setTap] = useState<Tap>();
-  const tap = lastTap?.state === state ? lastTap : undefined;
+  const tap = lastTap?.state === state && lastTap.shown === shown ? lastTap : undefined;
   const possible = faultsAmong(moves.flatMap(({ handles }) => handles));
-  const faults = isOver ? NONE : [...new Set([...setting.faults, ...possible])];
-  const { buttons, rows } = useSlots(state, moves, tap?.fault);
+  const slots = useSlots({ state, moves, forbidden }, tap?.fault);
   const choose = (fault: Fault): void => {
     const { label, question } = FAULTS[fault];
     if (fault === tap?.fault) setTap(undefined);
     else if (possible.includes(fault))
-      setTap({ state, fault, words: `${question} Tap it, or tap “${label}” again to cancel.` });
-    else setTap({ state, words: `You cannot ${label.toLowerCase()} now.` });
+      setTap({ state, shown, fault, words: `${question} Tap it, or tap “${label}” again to cancel.` });
+    else setTap({ state, shown, words: whyNot(fault, props) });
   };
   const press = ({ index, refusal }: TrayButton): void => {
-    if (index === undefined) setTap({ state, words: refusal });
+    if (index === undefined) setTap({ ...tap, state, shown, words: refusal });
     else onMove(index);
   };
   return (
     <div class={css.board} data-board data-over={isOver}>
       <Timeline story={story} title="The run so far" scrolls>
-        {!isOver && <Present {...setting} {...{ state, before }} lanes={story.lanes} />}
-        {!isOver && <Tray {...{ buttons, rows }} lanes={story.lanes} fault={tap?.fault} onPress={press} />}
+        {!isWon && <Present {...setting} {...{ state, before, lanes }} />}
+        {children}
+        {/* Each position has new buttons, because the app ignores the second half of a double tap only on another control. */}
+        {!isOver && (
+          <Tray key={story.moves.length} {...slots} {...{ lanes, shown }} fault={tap?.fault} onPress={press} />
+        )}
       </Timeline>
-      {faults.length > 0 && (
-        <div class={css.faults} aria-hidden="true" onMouseDown={keepFocus}>
-          {faults.map((fault) => (
-            <button
-              key={fault}
-              type="button"
-              tabIndex={-1}
-              data-fault={fault}
-              data-chosen={fault === tap?.fault}
-              data-off={!possible.includes(fault)}
-              onClick={() => choose(fault)}
-            >
-              {FAULTS[fault].label}
-            </button>
-          ))}
-        </div>
-      )}
-      <MoveList moves={isOver ? NONE : moves} forbidden={NONE} onMove={onMove} />
-      <p class={css.caption}>{tap?.words ?? caption}</p>
+      <FaultRow
+        {...{ possible, budget }}
+        faults={isOver ? NONE : [...new Set([...setting.faults, ...possible])]}
+        chosen={tap?.fault}
+        shown={faultsAmong(moves.find(({ index }) => index === shown)?.handles ?? NONE)[0]}
+        onChoose={choose}
+      />
+      <MoveList {...{ moves, forbidden, onMove }} />
+      <div class={css.caption}>{tap?.words ?? caption}</div>
     </div>
   );
 }
 
-/** A button that screen readers cannot see must not take the focus. */
-const keepFocus = (event: Event): void => event.preventDefault();
-
-interface Slots {
-  readonly buttons: readonly SlottedButton[];
-  readonly rows: number;
+function whyNot(fault: Fault, { state, forbidden, budget }: TimelineBoardProps): string {
+  const refusal = `You cannot ${FAULTS[fault].label.toLowerCase()}`;
+  if (budget?.[FAULTS[fault].budget] === 0) return `${refusal} again, because this round allows no more.`;
+  if ((fault === 'drop' || fault === 'duplicate') && state.messages.length === 0)
+    return `${refusal} now, because nothing is on its way.`;
+  return forbidden?.find(({ handle }) => faultsAmong([handle]).includes(fault))?.rule ?? `${refusal} now.`;
 }
 
 /** The targets of a fault only borrow their slots, so every button is back in its place afterwards. */
-function useSlots(state: BoardState, moves: readonly BoardMove[], fault: Fault | undefined): Slots {
+function useSlots(offer: Offer, fault: Fault | undefined): Slots {
   const usual = useRef<readonly SlottedButton[]>(NONE);
-  usual.current = slotted(trayButtons(state, moves), usual.current);
-  const buttons = fault ? slotted(trayButtons(state, moves, fault), usual.current) : usual.current;
+  usual.current = slotted(trayButtons(offer), usual.current);
+  const buttons = fault ? slotted(trayButtons(offer, fault), usual.current) : usual.current;
   return { buttons, rows: 1 + Math.max(0, ...[...usual.current, ...buttons].map(({ slot }) => slot)) };
 }
-
-interface TrayProps extends Slots {
-  readonly lanes: readonly number[];
-  readonly fault: Fault | undefined;
-  readonly onPress: (button: TrayButton) => void;
-}
-
-/** Up to so many lanes are wide enough for their buttons. */
-const ROOMY_LANES = 3;
-
-/** In a narrow lane, a button also takes some of the free slots on both sides. */
-function canSpread({ node, slot }: SlottedButton, all: readonly SlottedButton[], lanes: readonly number[]): boolean {
-  const place = lanes.indexOf(node);
-  const isFree = (lane: number | undefined): boolean =>
-    lane !== undefined && !all.some((other) => other.node === lane && other.slot === slot);
-  return lanes.length > ROOMY_LANES && isFree(lanes[place - 1]) && isFree(lanes[place + 1]);
-}
-
-const Tray = ({ buttons, rows, lanes, fault, onPress }: TrayProps) => (
-  <div class={css.tray} style={{ '--rows': `${rows}` }} aria-hidden="true" data-aims={fault} onMouseDown={keepFocus}>
-    {buttons.map((button) => (
-      <button
-        key={button.key}
-        type="button"
-        tabIndex={-1}
-        style={{ gridArea: `${rows - button.slot} / ${lanes.indexOf(button.node) + 1}` }}
-        data-kind={button.kind}
-        data-wide={canSpread(button, buttons, lanes)}
-        data-makes={button.index}
-        data-off={button.index === undefined}
-        onClick={() => onPress(button)}
-      >
-        {fault === 'drop' && '✕ '}
-        {button.label} {button.detail && <small>{button.detail}</small>}
-      </button>
-    ))}
-  </div>
-);

@@ -1,6 +1,6 @@
 /** Shows a story with a lane for each machine, and with time running down. */
-import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import type { ComponentChildren, RefObject } from 'preact';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import scene from '#figures/pictures/scene.module.css';
 import { SceneCanvas } from '#figures/pictures/scene.tsx';
 import { useRoom, type Room } from '#figures/pictures/use-room.ts';
@@ -23,6 +23,7 @@ export interface TimelineProps {
 export function Timeline({ story, title, scrolls = false, children }: TimelineProps) {
   const { lanes, names } = story;
   const past = useRef<HTMLDivElement>(null);
+  const beginning = useRef<HTMLElement>(null);
   const room = useRoom(past);
   const width = canvasWidth(room, lanes.length);
   const canvas = useMemo(() => layOutStory(story, width, OVERHANG), [story, width]);
@@ -44,6 +45,7 @@ export function Timeline({ story, title, scrolls = false, children }: TimelinePr
           <b key={node}>{names[node]}</b>
         ))}
       </div>
+      {scrolls && <MoreAbove beginning={beginning} />}
       <div class={css.past} ref={past} role="group" aria-label={title} tabIndex={scrolls ? 0 : undefined}>
         <SceneCanvas canvas={canvas} before={opening} />
         <ol class="hidden-text">
@@ -51,9 +53,32 @@ export function Timeline({ story, title, scrolls = false, children }: TimelinePr
             <li key={index}>{sentence}</li>
           ))}
         </ol>
+        <span ref={beginning} />
       </div>
       {children}
     </div>
+  );
+}
+
+/** Covers the upper edge of the past for as long as its beginning is out of view. */
+function MoreAbove({ beginning }: { readonly beginning: RefObject<HTMLElement | null> }) {
+  const [isCutOff, setCutOff] = useState(false);
+  useEffect(() => {
+    const element = beginning.current;
+    if (!element) return undefined;
+    const observer = new IntersectionObserver((entries) => setCutOff(!entries.at(-1)?.isIntersecting), {
+      root: element.parentElement,
+      rootMargin: '4px',
+    });
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
+  return (
+    isCutOff && (
+      <small class={css.more} aria-hidden="true">
+        ↑ scroll for earlier moves
+      </small>
+    )
   );
 }
 
@@ -62,8 +87,12 @@ const OVERHANG = 1000;
 /** Letters are 11 units high, so this makes them 12 px on a phone. */
 const UNIT_PX = 1.1;
 const [NARROWEST, WIDEST] = [240, 400];
-const [NARROWEST_LANE, ROOMY_LANE] = [46, 72];
+const [NARROWEST_LANE, ROOMY_LANE] = [54, 79];
+/** Many lanes get by with so many units together, because their letters would otherwise be too small. */
+const MANY_LANES = 276;
 
 /** In units. A narrower canvas is scaled up more, so the words grow with the reader's text as far as the lanes allow. */
 const canvasWidth = ({ widthPx, scale }: Room, lanes: number): number =>
-  Math.floor(Math.max(NARROWEST, lanes * NARROWEST_LANE, Math.min(WIDEST, widthPx / scale / UNIT_PX)));
+  Math.floor(
+    Math.max(NARROWEST, Math.min(MANY_LANES, lanes * NARROWEST_LANE), Math.min(WIDEST, widthPx / scale / UNIT_PX)),
+  );

@@ -16,6 +16,9 @@ import styles from './puzzle-screen.module.css';
 import type { StageProps } from './stage-props.ts';
 import { RunHistory } from './run-history.tsx';
 import { tellingOf } from './telling.ts';
+import { Present } from '#figures/timeline/present.tsx';
+import { hasTimeline, lanesOf } from '#figures/timeline/story.ts';
+import { TimelineOfRun } from '#figures/timeline/timeline-of-run.tsx';
 
 interface ClaimingProps extends StageProps {
   readonly claim: Claim;
@@ -31,12 +34,14 @@ interface Miss {
 }
 
 /**
- * Shows where a good try ends, and asks which fact or rule stands in its way. Until the player has answered, nothing
+ * Shows where a good try ends, and asks what stands in its way. Until the player has answered, nothing
  * here depends on whether the round can be solved.
  */
 export function Claiming({ model, roundInPlay: { game, round }, claim, onWatch, onEnd }: ClaimingProps) {
-  const { hides } = model.puzzle;
-  const { replay, state, scenery } = useMemo(() => claimBoard(game, round, hides), [game]);
+  const telling = tellingOf(model.puzzle);
+  const { replay, state, scenery } = useMemo(() => claimBoard(game, round, telling.hides), [game]);
+  const hasFacts = claim.facts !== undefined;
+  const isOnStage = hasFacts || !hasTimeline(game);
   const [miss, setMiss] = useState<Miss | null>(null);
   const said = useFocus<HTMLParagraphElement>(miss ?? true);
   const isWide = useIsWide();
@@ -51,21 +56,40 @@ export function Claiming({ model, roundInPlay: { game, round }, claim, onWatch, 
   return (
     <>
       <Goal round={round} note="A good try ends here." />
-      <PointingContext.Provider value={pointing}>
-        <div class={page.board} data-table>
-          <Board state={state} scenery={scenery} />
-        </div>
-        {miss ? (
-          <p key="verdict" class={css.said} ref={said} data-verdict="false">
-            <strong>{isRefuted ? 'No, it can be done.' : 'That is not the obstacle.'}</strong> <Prose text={miss.why} />
-          </p>
+      <div class={page.board} data-table={isOnStage ? 'stage' : 'timeline'}>
+        {isOnStage ? (
+          <PointingContext.Provider value={hasFacts ? pointing : null}>
+            <Board state={state} scenery={scenery} />
+          </PointingContext.Provider>
         ) : (
-          <p key="question" class={css.said} ref={said}>
-            <Prose text={claim.caption} /> <b>Tap the fact or the rule that stands in the way.</b>
-            <span class="hidden-text"> The facts come before this question, and the rules after it.</span>
-          </p>
+          <TimelineOfRun
+            {...{ game, replay, telling }}
+            ending={{ state, marks: { pieces: [], meaning: 'safe' } }}
+            title="The good try"
+            scrolls
+          >
+            <Present
+              state={state}
+              lanes={lanesOf(state.nodes, telling)}
+              hides={scenery.hides}
+              showsDisk={scenery.showsDisk}
+            />
+          </TimelineOfRun>
         )}
-        <div class={css.rules} role="group" aria-label="The rules">
+      </div>
+      {miss ? (
+        <p key="verdict" class={css.said} ref={said} data-verdict="false">
+          <strong>{isRefuted ? 'No, it can be done.' : 'That is not the obstacle.'}</strong> <Prose text={miss.why} />
+        </p>
+      ) : (
+        <p key="question" class={css.said} ref={said}>
+          <Prose text={claim.caption} />{' '}
+          <b>{hasFacts ? 'Tap the fact or the rule that stands in the way.' : 'Which rule stands in the way?'}</b>
+          {hasFacts && <span class="hidden-text"> The facts come before this question, and the rules after it.</span>}
+        </p>
+      )}
+      <PointingContext.Provider value={pointing}>
+        <div class={css.rules} data-alone={!hasFacts} role="group" aria-label="The rules">
           {claim.rules.map(({ text }) => (
             <Target key={text} words={text}>
               {text}
@@ -81,9 +105,9 @@ export function Claiming({ model, roundInPlay: { game, round }, claim, onWatch, 
           </Button>
         </div>
       </div>
-      {isWide && (
+      {isWide && isOnStage && (
         <aside class={page.beside} aria-label="Messages over time">
-          <RunHistory game={game} replay={replay} telling={tellingOf(model.puzzle)} title="The good try" />
+          <RunHistory game={game} replay={replay} telling={telling} title="The good try" />
         </aside>
       )}
     </>

@@ -5,7 +5,7 @@ import { tagsOf, tagWords } from '#figures/stage/tags.ts';
 import { isClaimRight, reasonFor } from '#puzzles/judge.ts';
 
 /**
- * What the final board of a round points at. After a right claim, these are the facts that the claim accepts, so that
+ * What the final board of a round points at. After a right claim with facts, these are those that it accepts, so that
  * the ending cannot contradict the question. `hides` are those of the puzzle.
  */
 export function endingMarks(
@@ -15,7 +15,7 @@ export function endingMarks(
 ): BoardMarking {
   const { claim, marks = [], causes = [] } = round;
   const meaning = isClaimRight(round) ? 'safe' : 'broken';
-  if (meaning === 'broken' || !claim) return { pieces: marks, causes: { pieces: causes, senders }, meaning };
+  if (meaning === 'broken' || !claim?.facts) return { pieces: marks, causes: { pieces: causes, senders }, meaning };
   const facts = state.nodes.flatMap((node) =>
     tagsOf(node, undefined, claim.hides ?? hides ?? [], []).flatMap((tag) => tagWords(node.name, tag) ?? []),
   );

@@ -15,8 +15,8 @@ import type { StageProps } from './stage-props.ts';
 /** The line has room for so many letters of a question. Half a question is of no use, so a longer one waits in the dialog. */
 const LONGEST_IN_LINE = 72;
 
-/** One line below the board that offers a guess until the first move. After the story, it has no room for the question. */
-export function Guess({ model, roundInPlay: { round }, isBrief }: StageProps & { readonly isBrief: boolean }) {
+/** One line below the board that offers a guess until the first move. */
+export function Guess({ model, roundInPlay: { round } }: StageProps) {
   const [isOpen, setOpen] = useState(false);
   const [chosen, setChosen] = useState<string | null>(null);
   const { prompt, options } = round.prediction;
@@ -33,7 +33,7 @@ export function Guess({ model, roundInPlay: { round }, isBrief }: StageProps & {
     <>
       <button type="button" class={styles.guessLine} onClick={() => setOpen(true)}>
         <span>
-          <b>Guess first</b> {!isBrief && invitation}
+          <b>Guess first</b> {invitation}
         </span>
         <Icon name="chevron" />
       </button>

@@ -1,18 +1,14 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
-import { faultsLeft } from '#figures/play/faults-left.ts';
 import { OtherPaths } from '#figures/play/other-paths.tsx';
 import type { MovePath } from '#puzzles/play.ts';
 import { boardMoves } from '#figures/play/run-of-game.ts';
 import { boardOfReplay } from '#figures/play/board-of-replay.ts';
-import { Board } from '#figures/stage/board.tsx';
 import { testOf } from '#puzzles/condition.ts';
 import { goalParts, type GoalPart } from '#puzzles/judge.ts';
-import type { BoardState } from '#simulator/board.ts';
 import { lastState } from '#simulator/replay.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { HistoryStrip } from '#features/page/history-strip.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
@@ -33,11 +29,13 @@ import { StartAgain } from './start-again.tsx';
 import { useClaim } from './use-claim.ts';
 import { useRefutation } from './use-refutation.ts';
 import { useRest } from './use-rest.ts';
-import { useScenery } from './use-scenery.ts';
 import styles from './puzzle-screen.module.css';
 import page from '#features/page/board-page.module.css';
 import { RunHistory } from './run-history.tsx';
 import { tellingOf } from './telling.ts';
+import { hasTimeline } from '#figures/timeline/story.ts';
+import { RoundStage } from './round-stage.tsx';
+import { RoundTimeline } from './round-timeline.tsx';
 
 type OpenDialog = 'moves' | 'help' | 'claim' | null;
 
@@ -61,7 +59,6 @@ export function Playing(stage: StageProps) {
   const parts = goalParts(game, round, replay);
   const moves = useMemo(() => boardMoves(game, state, testOf(round.goal, game)), [game, state]);
   const board = useMemo(() => boardOfReplay(game, replay), [game, replay]);
-  const scenery = useScenery(stage);
   const { letArrive, undo } = useRest(stage);
   const last = lastMoveWords(game, replay);
   // Once another move has been made or taken back, what was shown no longer applies.
@@ -76,20 +73,15 @@ export function Playing(stage: StageProps) {
   }, [shown]);
   const { asked, isWatching, watch, button: claimButton, open: openClaim, end: endClaim } = useClaim(stage);
   const isOpening = isAtStart(roundInPlay, attempt);
-  const openingTexts = openingOf(model.puzzle, round);
-  const { hasBegun } = model.state.value;
-  const hasRoomForStory = isBare(board.state);
-  const hasNews = refutation !== null || next !== undefined;
-  const isStoryBelow = isOpening && !hasRoomForStory && needsStory(round, count, hasBegun) && !hasNews;
-  const latestNews = () => {
+  const caption = () => {
+    if (!model.state.value.hasBegun) return <Guess {...stage} />;
     if (next) return nextWords(next.sentence);
+    if (refutation !== null) return <Prose as="p" class={styles.refutation} text={refutation} />;
     if (moves.length === 0) return count === 0 ? DEAD_END : `${last}. ${DEAD_END}`;
-    return count === 0 ? FIRST_TAP : `${last}.`;
+    return count > 0 && `${last}.`;
   };
-  const news = latestNews();
-  const free = moves.flatMap(({ index, handles }) =>
-    handles.flatMap((handle) => (handle.on === 'board' ? [{ index, verb: handle.verb }] : [])),
-  );
+  const onMove = (index: number) => model.apply({ kind: 'move', index });
+  const RoundBoard = hasTimeline(game) ? RoundTimeline : RoundStage;
   const isWide = useIsWide();
   useSpokenMoves(replay.indexes, { last, countText }, parts, moves.length === 0);
   useShortcuts(asked ? {} : { u: undo, z: undo, h: () => setDialog('help') });
@@ -99,51 +91,18 @@ export function Playing(stage: StageProps) {
   return (
     <>
       <Goal round={round} parts={parts} canFold={!isOpening} />
-      <div class={page.board} data-table>
-        <Board
-          {...board}
-          {...(isOpening && { before: undefined })}
-          note={isOpening && hasRoomForStory && <Told texts={openingTexts} />}
-          scenery={scenery}
-          moves={moves}
-          shown={next?.index}
-          hasFaultsInMenus
-          onMove={(index) => model.apply({ kind: 'move', index })}
-        />
-      </div>
-      {refutation === null || next ? (
-        <div class={styles.line} data-story={isStoryBelow}>
-          {isStoryBelow && <Told texts={openingTexts} />}
-          {hasBegun ? (
-            !isStoryBelow && <p aria-hidden={news === FIRST_TAP}>{news}</p>
-          ) : (
-            <Guess {...stage} isBrief={isStoryBelow} />
-          )}
-        </div>
-      ) : (
-        <Prose as="p" class={styles.refutation} text={refutation} />
-      )}
+      <RoundBoard
+        {...stage}
+        board={{ ...board, ...(isOpening && { before: undefined }), moves, shown: next?.index, onMove }}
+        opening={isOpening && <Told texts={openingOf(model.puzzle, round)} />}
+        caption={caption()}
+        letArrive={letArrive}
+      />
       <div class={page.bottom}>
-        <div class={styles.strip} hidden={isStoryBelow}>
-          <HistoryStrip onOpen={() => setDialog('moves')}>
-            <span class={styles.count}>{countText}</span> <span>{faultsLeft(game, state)}</span>
-          </HistoryStrip>
-          {letArrive && (
-            <Button variant="go" onClick={letArrive}>
-              Let the rest arrive
-            </Button>
-          )}
-        </div>
         <div class={`${page.actions} ${styles.wide}`}>
-          {free.map(({ index, verb }) => (
-            <Button
-              key={index}
-              variant={index === next?.index ? 'go' : 'plain'}
-              onClick={() => model.apply({ kind: 'move', index })}
-            >
-              {verb}
-            </Button>
-          ))}
+          <button type="button" class={styles.count} onClick={() => setDialog('moves')}>
+            <b>History</b> <span>{countText}</span>
+          </button>
           <Button isOff={count === 0} onClick={undo} shortcut="Z">
             Undo
           </Button>
@@ -155,7 +114,7 @@ export function Playing(stage: StageProps) {
           </Button>
         </div>
       </div>
-      {isWide && (
+      {isWide && !hasTimeline(game) && (
         <aside class={page.beside} aria-label="Messages over time">
           <RunSoFar {...stage} />
         </aside>
@@ -174,18 +133,7 @@ function openingOf({ intro, story }: ProvenPuzzle, { change, rules }: ProvenRoun
   return summary === undefined ? [...story, ...(rules === undefined ? [] : [rules])] : [summary];
 }
 
-/** Only the opening tells what has changed since the last round, unless the goal has a rule that says it. */
-const needsStory = ({ change, rule }: ProvenRound, moves: number, hasBegun: boolean): boolean =>
-  moves === 0 || (change === undefined ? !hasBegun : rule === undefined);
-
-/** Whether nothing stands between the nodes. */
-const isBare = ({ messages, distances, trails, cuts = [] }: BoardState): boolean =>
-  messages.length + cuts.length === 0 && distances === undefined && trails === undefined;
-
 const DEAD_END = 'No move is left. You can undo one, ask for a hint, or say that it is impossible.';
-
-/** A screen reader does not say this, because its user has the list of moves. */
-const FIRST_TAP = 'Tap a machine to see what it holds and can do, or one of its buttons to let it act.';
 
 const Told = ({ texts }: { readonly texts: readonly string[] }) => (
   <div class={styles.told}>

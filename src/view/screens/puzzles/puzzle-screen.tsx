@@ -2,7 +2,6 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/ho
 import type { ModuleSummary, ProvenPuzzle, PuzzlePages, PuzzleSummary } from '#content/compiled.ts';
 import { SUMMARY_ID } from '#content/summary.ts';
 import type { Source } from '#content/track.ts';
-import { dismiss, isDismissed } from '#services/device/dismissals.ts';
 import { useServices } from '#services/services.ts';
 import { classNames } from '#ui/styles/class-names.ts';
 import { Notice } from '#ui/layout/notice.tsx';
@@ -21,7 +20,6 @@ import { createPuzzleModel, type LinkError, type PuzzleModel } from './puzzle-mo
 import styles from './puzzle-screen.module.css';
 import { RepairRound } from './repair-round.tsx';
 import { Story } from './story.tsx';
-import { Tutorial } from './tutorial.tsx';
 import { wayAfterPuzzle } from './way-on.ts';
 import page from '#features/page/board-page.module.css';
 import { moveFocus } from '#ui/layout/focus.ts';
@@ -106,13 +104,8 @@ interface StageProps {
 }
 
 function Stage({ data, model, sources }: StageProps) {
-  const { rows, round, hasBegun, roundInPlay, attempt, gameError, isRepairing } = model.state.value;
-  const [isPractised, setPractised] = useState(() => isDismissed('tutorialDismissed'));
-  const endPractice = () => {
-    dismiss('tutorialDismissed');
-    setPractised(true);
-  };
-  useNewStage(`${round.id} ${isPractised} ${attempt?.isSolved} ${isRepairing}`, Boolean(rows && attempt));
+  const { rows, round, roundInPlay, attempt, gameError, isRepairing } = model.state.value;
+  useNewStage(`${round.id} ${attempt?.isSolved} ${isRepairing}`, Boolean(rows && attempt));
   const { repair } = data.puzzle;
   const { navigation } = useServices();
   const day = useDay() ?? null;
@@ -121,7 +114,6 @@ function Stage({ data, model, sources }: StageProps) {
   if (gameError !== null) return <p>This puzzle cannot be set up here: {gameError}.</p>;
   // Until the log has been read, the goal is all that can be shown.
   if (rows === null || !roundInPlay || !attempt) return <Goal round={round} />;
-  if (rows.length === 0 && !hasBegun && !isPractised) return <Tutorial onDone={endPractice} />;
   const stage = { model, roundInPlay, attempt };
   if (attempt.isSolved) return <PuzzleEnd {...stage} {...data} sources={sources} way={way()} />;
   return <Playing key={round.id} {...stage} />;

@@ -53,7 +53,7 @@ describe.each(boards)('the board of $id', ({ ask }) => {
     for (const made of everyPosition(play).filter((each) => standingAfter(play, each) === 'open')) {
       const { state, moves } = stepBoard(play, made);
       expect(moves.map(({ index }) => standingAfter(play, [...made, index])).join()).toMatch(/open|won/);
-      const buttons = [undefined, ...faults].flatMap((fault) => trayButtons(state, moves, fault));
+      const buttons = [undefined, ...faults].flatMap((fault) => trayButtons({ state, moves }, fault));
       expect(buttons.flatMap(({ index }) => index ?? []).toSorted((one, other) => one - other)).toEqual(
         moves.map(({ index }) => index),
       );
@@ -62,10 +62,10 @@ describe.each(boards)('the board of $id', ({ ask }) => {
 
   test('leaves a button in its slot when another move is made, and gives no slot to two', () => {
     const opening = stepBoard(play, []);
-    const first = slotted(trayButtons(opening.state, opening.moves), []);
+    const first = slotted(trayButtons(opening), []);
     for (const { index } of opening.moves) {
       const { state, moves } = stepBoard(play, [index]);
-      const next = slotted(trayButtons(state, moves), first);
+      const next = slotted(trayButtons({ state, moves }), first);
       for (const { key, slot } of next) expect(first.find((old) => old.key === key)?.slot ?? slot).toBe(slot);
       expect(new Set(next.map(({ node, slot }) => `${node} ${slot}`)).size).toBe(next.length);
     }
@@ -107,4 +107,9 @@ test('a row that is called disk is not read out as being on disk as well', () =>
   const { ask } = boards.find(({ id }) => id === 'saved-without-a-reply')!;
   const { nodes } = stepBoard(playOf(ask), []).state;
   expect(nodeSentences(nodeView(nodes[0]!))).toBe('DB is up. On disk: empty.');
+});
+
+test('a promise that has lost its button says so where it is drawn', () => {
+  const play = playOf(boards.find(({ id }) => id === 'overtake-the-first-proposer')!.ask);
+  expect(allWordsOf(play)).toContain('promise 3, accepted db2 (no longer matters)');
 });

@@ -92,23 +92,6 @@ test('only the selected chip has inboxes, the newest one is selected by itself, 
   expect([selected(), inboxes().map(({ dataset }) => dataset['inbox'])]).toEqual(['charged, try 1', ['Customer']]);
 });
 
-test('messages that no longer matter fold into a count, whose menu still delivers them', () => {
-  const onMove = vi.fn();
-  const messages = [1, 2].map((to) => ({ key: `${to}`, from: 0, to, brief: 'late', noun: 'A’s vote', isIdle: true }));
-  const handles = [{ on: 'message', key: '2', verb: 'Deliver', kind: 'deliver' }] as const;
-  render(
-    <Board
-      {...still({ ...zoned, messages, cuts: [] })}
-      moves={[{ index: 7, sentence: '', handles }]}
-      onMove={onMove}
-    />,
-  );
-  expect(document.querySelector('[data-chip]')).toBeNull();
-  tap('2 more messages');
-  tap('Deliver');
-  expect(onMove).toHaveBeenCalledWith(7);
-});
-
 test('what no node knows stands below the stage', () => {
   render(<Board {...still({ ...zoned, notes: ['x chosen by A and B'] })} />);
   expect(screen.getByText('x chosen by A and B')).toBeTruthy();

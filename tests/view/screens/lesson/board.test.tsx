@@ -1,7 +1,6 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { isDismissed } from '#services/device/dismissals.ts';
 import { askIn, inSteps, stepIn } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
@@ -44,7 +43,6 @@ test('Undo takes a move back without a miss, and a listener hears that', async (
   await screen.findByText('Your last move is undone. Up to 2 moves.');
   await press(/reaches Shop/, /is lost/);
   await expect.poll(() => logOf(services)).toContain(`step:${BOARD} true`);
-  expect(isDismissed('tutorialDismissed')).toBe(true);
 });
 
 test('a fault is chosen before its target, and a second tap on it cancels that', async () => {
@@ -63,6 +61,7 @@ test('a losing move gets its own reply, and Undo takes back only that move, also
   await resumeAt(BOARD);
   await press(/reaches Shop/, /reaches Customer/);
   await hasFocus(/out of reach\. Now the customer knows\./);
+  expect(screen.getByRole('group', { name: 'Now' }).querySelector('[data-new=true]')).not.toBeNull();
   await reload(services);
   await screen.findByText(/Now the customer knows/);
   await press('Undo', /is lost/);

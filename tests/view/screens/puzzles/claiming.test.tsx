@@ -40,7 +40,6 @@ async function play(...rounds: ProvenPuzzle['rounds']): Promise<void> {
   localStorage.clear();
   services = fakeServices(contentWithPuzzle({ ...puzzleWithClaims, rounds }));
   await renderScreen(puzzleScreen, { puzzle: 'silent-shop' }, services);
-  await press('Skip this');
 }
 
 test('a claim looks the same in a possible round, also after the player has backed out of it', async () => {
@@ -85,6 +84,16 @@ test('in a possible round, a claim gives no move away, and the round ends with t
   for (const move of [/^Customer pays 20/, /reaches Shop/, /times out/]) await press(move);
   await screen.findByText(/It counts as solved with help/);
   expect(screen.getByRole('group', { name: 'The whole run' }).textContent).toContain('cannot know');
+});
+
+test('a claim without facts shows the timeline of its try, and offers only its three rules', async () => {
+  const { caption, rules } = withKey.claim!;
+  await play({ ...withKey, claim: { caption, rules: [...rules.slice(1), { text: 'The shop knows the key' }] } });
+  await press('Impossible');
+  await screen.findByRole('group', { name: 'The good try' });
+  expect(document.querySelectorAll('[data-target]')).toHaveLength(3);
+  await press('The shop knows the key');
+  await screen.findByRole('heading', { name: 'Right: it cannot be done' });
 });
 
 test('only the opening tells what has changed, also if moves are made for the player', async () => {

@@ -42,7 +42,7 @@ function acceptedIn(round: ProvenRound, hides: ProvenPuzzle['hides']): readonly 
 }
 
 describe('an impossible round', () => {
-  test.each(rounds.filter(({ round }) => isClaimRight(round)))(
+  test.each(rounds.filter(({ round }) => isClaimRight(round) && round.claim?.facts))(
     '$name marks exactly the facts that its claim accepts',
     ({ round, hides }) => {
       expect(markedAtEnd(round, hides).toSorted()).toEqual(acceptedIn(round, hides).toSorted());
@@ -61,9 +61,9 @@ describe('an impossible round', () => {
     ['three-terms-for-nothing/spread-wide', 'A: voted for A'],
     ['two-values-chosen/by-the-rules', 'A: accepted x at ballot 1'],
     ['told-compacted/compare-the-revision', 'etcd: revision 5'],
-  ])('%s accepts “%s”', (name, words) => {
+  ])('%s marks “%s”', (name, words) => {
     const { round, hides } = named(name);
-    expect(acceptedIn(round, hides)).toContain(words);
+    expect(markedAtEnd(round, hides)).toContain(words);
   });
 });
 

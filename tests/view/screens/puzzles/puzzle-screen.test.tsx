@@ -44,10 +44,9 @@ const dialog = (name: string) => screen.findByRole('dialog', { name });
 const pay = 'Customer pays 20';
 const arrive = /^Customer’s request to pay 20 \(try 1\) reaches Shop/;
 
-/** Leaves out the practice, makes a prediction, and begins to play. */
+/** Makes a prediction, and begins to play. */
 async function play(option = 'It can') {
   await show();
-  await press('Skip this');
   await press(/^Guess first/);
   await choose(option);
   await press('Keep my guess');
@@ -103,35 +102,8 @@ test('a puzzle that does not exist has no page', async () => {
 });
 
 describe('before the first move', () => {
-  test('whoever opens a puzzle for the first time gets one of two moves, which shows how the board works', async () => {
-    await show();
-    await press(/^Customer pays 20/);
-    expect(await screen.findByText(/in front of the shop to let it arrive/)).toBeTruthy();
-    expect(screen.getByRole('button', { name: 'Skip this' })).toBeTruthy();
-    await press(arrive);
-    (await screen.findByRole('button', { name: 'To the puzzle' })).focus();
-    await press('To the puzzle');
-    expect(await screen.findByText('Can it be done?')).toBeTruthy();
-    await waitFor(() =>
-      expect(document.activeElement).toBe(screen.getByRole('region', { name: 'The goal' }).querySelector('p')),
-    );
-    expect(await events()).toEqual([]);
-    cleanup();
-    await show();
-    expect(await screen.findByText('Can it be done?')).toBeTruthy();
-  });
-
-  test('whoever has played another puzzle does not get it again', async () => {
-    const tried = { puzzle: 'another', round: 'one', rung: 'alone', hints: 0, wrongClaims: 0 } as const;
-    await services.progress.append([{ kind: 'puzzleAttempted', ...tried, path: [0] }], services.clock.now());
-    await show();
-    expect(await screen.findByText('Can it be done?')).toBeTruthy();
-    expect(screen.queryByRole('button', { name: 'Skip this' })).toBeNull();
-  });
-
   test('the learner reads the story and can play at once, which ends the offer of a guess', async () => {
     await show();
-    await press('Skip this');
     expect(await screen.findByText('Can it be done?')).toBeTruthy();
     expect(screen.getByText(/^You are the/).textContent).toBe('You are the network.');
     expect(screen.getByText(/^Shop is up/)).toBeTruthy();
@@ -145,14 +117,12 @@ describe('before the first move', () => {
     const prompt = 'The shop takes the money, and its answer is slow to arrive. What does the customer know by then?';
     openWith({ ...fixturePuzzle, rounds: [{ ...silence, prediction: { ...silence.prediction, prompt } }] });
     await show();
-    await press('Skip this');
     await press('Guess first What do you expect in this round?');
     expect(within(await dialog('Your guess')).getByText(prompt)).toBeTruthy();
   });
 
   test('a prediction is not required, and then none is kept', async () => {
     await show();
-    await press('Skip this');
     await solve();
     await screen.findByRole('heading', { name: 'Solved' });
     await waitFor(async () => expect((await events()).map(({ kind }) => kind)).toContain('puzzleSolved'));
@@ -162,7 +132,6 @@ describe('before the first move', () => {
 
   test('if a button disappears when it is pressed, the focus moves to the goal', async () => {
     await show();
-    await press('Skip this');
     await press(/^Guess first/);
     await choose('It can');
     button('Keep my guess').focus();
@@ -285,6 +254,40 @@ describe('while playing', () => {
   });
 });
 
+describe('on the timeline', () => {
+  const [silence] = fixturePuzzle.rounds as [ProvenRound];
+  const tap = async (words: string) =>
+    fireEvent.click(await screen.findByText(words, { selector: '[aria-hidden] :is(button, small)' }));
+
+  test('a fault counts down its budget, and says why it is not possible', async () => {
+    const system = { ...silence.system, budget: { drops: 1 }, moves: ['request', 'deliver', 'drop'] };
+    openWith({ ...fixturePuzzle, rounds: [{ ...silence, system }] });
+    await show();
+    await tap('Lose a message');
+    await screen.findByText(/because nothing is on its way/);
+    for (const words of ['Pays 20', '1 left', 'from Customer', 'none left']) await tap(words);
+    expect(await screen.findByText(/because this round allows no more/)).toBeTruthy();
+  });
+
+  test('a tap on a forbidden message or action says its rule, and makes no move', async () => {
+    const refusals = [
+      { moves: ['deliver'], rule: 'The shop is closed.' },
+      { moves: ['fire'], rule: 'The customer is patient.' },
+    ];
+    openWith({
+      ...fixturePuzzle,
+      rounds: [{ ...silence, system: { ...silence.system, moves: ['request', 'fire at Shop'] }, refusals }],
+    });
+    await show();
+    await tap('Pays 20');
+    await tap('from Customer');
+    await screen.findByText('The shop is closed.');
+    await tap('Request times out');
+    await screen.findByText('The customer is patient.');
+    expect(screen.getByText('1 move')).toBeTruthy();
+  });
+});
+
 describe('under Hint', () => {
   const path = () => services.searches.paths.at(-1);
   /** What the dialog says. Screen readers hear it too, so the same words stand in the live region. */
@@ -335,7 +338,7 @@ describe('under Hint', () => {
     expect(screen.getByText(/^A good next move: Customer’s request/, { ignore: '[role=status]' })).toBeTruthy();
     expect(screen.queryByRole('dialog', { name: 'Hints' })).toBeNull();
     expect(screen.getByText('2 moves')).toBeTruthy();
-    const deliver = screen.getByTitle('Deliver to Shop');
+    const deliver = document.querySelector<HTMLElement>('[data-makes="0"]')!;
     expect(deliver.dataset['shown']).toBe('true');
     fireEvent.click(deliver);
     expect(await screen.findByRole('heading', { name: 'Solved' })).toBeTruthy();
@@ -574,7 +577,6 @@ describe('at the end', () => {
     const start = [pay, 'Customer’s request to pay 20 (try 1) reaches Shop'];
     openWith({ ...fixturePuzzle, rounds: [{ ...twice, start }] });
     await show();
-    await press('Skip this');
     await screen.findByText('2 moves made for you');
     if (isChanged) await press('Undo');
     await press(/^Customer’s request times out/);
@@ -675,7 +677,6 @@ describe('a link to a position', () => {
     history.replaceState(null, '', `/puzzles/silent-shop/#${hash}`);
     await show();
     expect(await screen.findByText(words)).toBeTruthy();
-    await press('Skip this');
     expect(await screen.findByText('Can it be done?')).toBeTruthy();
   });
 
@@ -707,7 +708,6 @@ test('the story of a later round states only the rules of that round', async () 
 test('the first round opens with the puzzle’s intro, and the last move takes the place of the guess', async () => {
   openWith({ ...fixturePuzzle, intro: 'Be slow.' });
   await show();
-  await press('Skip this');
   expect((await screen.findByRole('note')).textContent).toBe('Be slow.');
   const line = button(/^Guess first/).parentElement;
   await press(/^Customer pays 20/);
@@ -719,7 +719,6 @@ test('an impossible round ends on its near miss, with what stops it marked', asy
   const nearMiss = [pay, 'Customer’s request to pay 20 (try 1) reaches Shop'];
   openWith({ ...fixturePuzzle, rounds: [{ ...withKey, nearMiss, marks: ['saved keys'], evidence: ['pay 20'] }] });
   await show();
-  await press('Skip this');
   await claim(withKey.reasons!.find(({ why }) => why === undefined)!.text);
   expect(await screen.findByText(/Here is how a good try ends\.$/)).toBeTruthy();
   expect(screen.getByText(/reaches Shop;.*saved keys k1 \(this decides the outcome\)/)).toBeTruthy();

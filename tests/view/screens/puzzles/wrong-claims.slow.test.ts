@@ -21,6 +21,7 @@ import { sampleUntilRelease } from '#tests/support/sweep.ts';
 function answersIn({ game, round }: RoundInPlay, { hides }: ProvenPuzzle): readonly Pick<Reason, 'why'>[] {
   const { claim, reasons = [] } = round;
   if (!claim) return reasons;
+  if (!claim.facts) return claim.rules;
   const { state, scenery } = claimBoard(game, round, hides);
   return [...claim.rules, ...targetsOn(state, scenery.hides).map((words) => reasonFor(claim, words))];
 }
@@ -30,7 +31,7 @@ const rounds = (puzzles as readonly ProvenPuzzle[]).flatMap((puzzle) =>
 );
 
 /** The player either plays to the goal or claims that nobody can, and makes the claim on the board or from a list. */
-const kindOf = ([, , round]: (typeof rounds)[number]) => `${isClaimRight(round)} ${round.claim !== undefined}`;
+const kindOf = ([, , round]: (typeof rounds)[number]) => `${isClaimRight(round)} ${round.claim?.facts !== undefined}`;
 const chosen = [...new Set(rounds.map(kindOf))].flatMap((kind) =>
   sampleUntilRelease(
     rounds.filter((each) => kindOf(each) === kind),

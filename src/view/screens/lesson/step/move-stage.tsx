@@ -3,13 +3,12 @@ import { counted } from '#base/counted.ts';
 import { type MadeMoves, movesOfSolution } from '#content/actions/move.ts';
 import type { AskOf } from '#content/step.ts';
 import { lastMoveWords } from '#figures/play/last-move-words.ts';
-import { replayOf, replyTo, standingAfter, stepBoard, type StepBoard } from '#figures/play/step-play.ts';
+import { replayOf, replyTo, standingAfter, stepBoard } from '#figures/play/step-play.ts';
 import { useMoveAnnouncer } from '#figures/stage/move-list.tsx';
 import { stepStory } from '#figures/timeline/step-story.ts';
 import { TimelineBoard } from '#figures/timeline/timeline-board.tsx';
-import { trayButtons } from '#figures/timeline/tray-buttons.ts';
+import { whatToTap } from '#figures/timeline/tray-buttons.ts';
 import type { MovePath } from '#puzzles/play.ts';
-import { dismiss } from '#services/device/dismissals.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Deferred } from '#ui/layout/deferred.tsx';
 import { loadSetUp, type MoveSetUp } from './move-set-up.ts';
@@ -76,8 +75,6 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
     const given = { moves, hasReachedGoal: standing === 'won' };
     onDraft(standing === 'open' ? given : undefined);
     if (standing !== 'open') onAnswer(given);
-    // Whoever has won here knows the board, and needs no practice before the first puzzle.
-    if (standing === 'won') dismiss('tutorialDismissed');
     announceMove(told(moves));
   };
   // A verdict on the last attempt would be taken for one on the moves that are being made.
@@ -98,15 +95,16 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
   const caption = made.length > 0 ? told(made) : <span aria-hidden="true">{whatToTap(board)}</span>;
   return {
     ...parts,
-    picture: story && <TimelineBoard {...board} {...{ story, setting, caption }} isOver={!isMoving} onMove={move} />,
+    picture: story && (
+      <TimelineBoard
+        {...board}
+        {...{ story, setting, caption }}
+        isOver={!isMoving}
+        isWon={Boolean(answer)}
+        onMove={move}
+      />
+    ),
   };
-}
-
-function whatToTap({ state, moves }: StepBoard): string {
-  const kinds = new Set(trayButtons(state, moves).map(({ kind }) => kind));
-  if (!kinds.has('message')) return 'Tap what a machine does next.';
-  if (kinds.has('action')) return 'Tap a message to let it arrive, or tap what a machine does next.';
-  return 'A message waits below its receiver, and arrives when you tap it.';
 }
 
 /** An attempt ends as soon as the goal is out of reach, so the move that the board narrates is the one that lost it. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { faultsLeft } from '#figures/play/faults-left.ts';
+import { timersLeft } from '#figures/timeline/budgets.ts';
 import { loadGame } from '#puzzles/load-game.ts';
 
 test.each([
@@ -9,5 +9,5 @@ test.each([
 ])('the timers of %s are counted as what they are', async (protocol, words) => {
   const loaded = await loadGame({ protocol, budget: { fires: 2 } });
   if (!loaded.ok) throw new Error(loaded.error.reason);
-  expect(faultsLeft(loaded.value, loaded.value.system.init())).toMatch(new RegExp(`^Left: .*${words}$`));
+  expect(timersLeft(loaded.value, loaded.value.system.init())).toMatch(new RegExp(`^Left: .*${words}$`));
 });

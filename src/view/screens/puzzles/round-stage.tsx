@@ -1,0 +1,37 @@
+import page from '#features/page/board-page.module.css';
+import { Board } from '#figures/stage/board.tsx';
+import type { BoardState } from '#simulator/board.ts';
+import { Button } from '#ui/controls/button.tsx';
+import styles from './puzzle-screen.module.css';
+import type { RoundBoardProps } from './round-timeline.tsx';
+import { useScenery } from './use-scenery.ts';
+
+/** The board of a game that is written by hand. */
+export function RoundStage({ board, opening, caption, letArrive, ...stage }: RoundBoardProps) {
+  const scenery = useScenery(stage);
+  const hasRoom = isBare(board.state);
+  const free = board.moves.flatMap(({ index, handles }) =>
+    handles.flatMap((handle) => (handle.on === 'board' ? [{ index, verb: handle.verb }] : [])),
+  );
+  return (
+    <>
+      <div class={page.board} data-table="stage">
+        <Board {...board} note={hasRoom && opening} scenery={scenery} />
+      </div>
+      <div class={styles.line}>
+        {!hasRoom && opening}
+        {caption || <p aria-hidden="true">Tap a machine to see what it holds and can do.</p>}
+        {free.map(({ index, verb }) => (
+          <Button key={index} variant={index === board.shown ? 'go' : 'plain'} onClick={() => board.onMove(index)}>
+            {verb}
+          </Button>
+        ))}
+        {letArrive && <Button onClick={letArrive}>Let the rest arrive</Button>}
+      </div>
+    </>
+  );
+}
+
+/** Whether nothing stands between the nodes. */
+const isBare = ({ messages, distances, trails }: BoardState): boolean =>
+  messages.length === 0 && distances === undefined && trails === undefined;
