@@ -43,18 +43,17 @@ test('a learner solves a round by touch, and proves that another one is impossib
   ).toBeVisible();
 });
 
-test('on a narrow screen with large text, the goal folds to what is still missing, opens with a tap, and unfolds when there is room', async ({
+test('in a short window, the goal folds to what is still missing, opens with a tap, and unfolds when there is room', async ({
   page,
 }) => {
   // In a shorter window, the whole page scrolls instead.
-  await page.setViewportSize({ width: 320, height: 960 });
-  await open(page, 'puzzles/reading-the-past/');
+  await page.setViewportSize({ width: 320, height: 640 });
+  await open(page, 'puzzles/where-to-lead/');
   const goal = page.getByRole('region', { name: 'The goal' });
-  await page.evaluate(() => document.documentElement.style.setProperty('font-size', '150%'));
-  const whole = goal.getByText('Let the write be confirmed, then start a read that returns the old value.');
-  await tapMachine(page, 'Client 1', /^Writes/);
-  await tapMachine(page, 'Client 2', /^Reads /);
-  const opener = goal.getByRole('button', { name: /^Still to reach ○ write confirmed .*○ old value read later/ });
+  const whole = goal.getByText(/^With three replicas/);
+  await tapMachine(page, 'Virginia', 'Put the leader here');
+  await tapMachine(page, 'Ireland', 'Put a replica here');
+  const opener = goal.getByRole('button', { name: /^Still to reach ○ reads .*○ writes/ });
   // The folded sentence is clipped instead of removed, so that it can keep the focus.
   await expect(whole).toHaveCSS('clip-path', 'inset(50%)');
   await opener.tap();

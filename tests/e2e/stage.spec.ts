@@ -44,6 +44,7 @@ for (const viewport of [
     await page.setViewportSize(viewport);
     await open(page, 'puzzles/reading-the-past/');
     await useLargestText(page);
+    await page.locator('[data-board]').waitFor();
     expect((await reachOf(page.locator('[data-goal] > p'))).isInView).toBe(true);
     for (const part of [page.locator('[data-table]'), page.getByRole('note', { name: 'The story' })])
       expect(await part.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBeLessThan(2);

@@ -51,7 +51,7 @@ const withBothEndings = puzzles.filter(({ rounds }) => new Set(rounds.map(({ tru
 
 for (const puzzle of sampleOrWhole(withBothEndings.slice(0, 1), puzzles))
   test(`${puzzle.id} can be solved offline with the keyboard`, async ({ page, context }) => {
-    await open(page, 'puzzles/charged-or-not/');
+    await open(page, 'puzzles/');
     await installed(page);
     await context.setOffline(true);
     await playPuzzle(page, puzzle);

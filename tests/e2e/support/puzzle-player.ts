@@ -23,7 +23,9 @@ export async function openRound(page: Page, url: string, index: number): Promise
 /** Opens any round, also one that its puzzle no longer lists. */
 export async function openByLink(page: Page, puzzle: string, { id }: ProvenRound, { system }: Game): Promise<void> {
   const start = shareRun(system, { puzzle, round: id }, replayAll(system, []).replay);
-  await page.goto('about:blank');
+  // A page that is open follows the link too, which saves loading it for each round.
+  if (page.url().endsWith(`/puzzles/${puzzle}/`))
+    return page.evaluate((hash) => location.assign(`#${hash}`), sharedText(start));
   await openApp(page, `puzzles/${puzzle}/#${sharedText(start)}`);
   // Whoever follows a link has not read the story yet, so it opens first.
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).tap();

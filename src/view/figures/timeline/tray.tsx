@@ -53,7 +53,8 @@ export const Tray = ({ buttons, rows, lanes, fault, shown, onPress }: TrayProps)
           data-wide={canSpread(button, buttons, lanes)}
           data-makes={button.index}
           data-off={button.index === undefined}
-          onClick={() => onPress(button)}
+          // The app's guard against double taps only loads with the first tap on a page, which may be this one.
+          onClick={({ detail }) => detail < 2 && onPress(button)}
         >
           {fault === 'drop' && '✕ '}
           {unbroken(button.label)} {button.detail && <small>{unbroken(button.detail)}</small>}
