@@ -50,7 +50,7 @@ test('in a short window, the goal folds to what is still missing, opens with a t
   await page.setViewportSize({ width: 320, height: 640 });
   await open(page, 'puzzles/where-to-lead/');
   const goal = page.getByRole('region', { name: 'The goal' });
-  const whole = goal.getByText(/^With three replicas/);
+  const whole = goal.locator('p', { hasText: /^With three replicas/ });
   await tapMachine(page, 'Virginia', 'Put the leader here');
   await tapMachine(page, 'Ireland', 'Put a replica here');
   const opener = goal.getByRole('button', { name: /^Still to reach ○ reads .*○ writes/ });
