@@ -43,7 +43,7 @@ export const convertedPuzzle = (file: PuzzleFile): Puzzle => ({
 /** Up to 25a6339a, an impossible round listed the marks of its ending apart from the facts that its claim accepts. */
 function withOneList(written: Round): Round {
   const { marks: _marks, causes: _causes, ...rest } = written;
-  return written.claim && written.truth?.kind === 'impossible' ? rest : written;
+  return written.claim?.facts && written.truth?.kind === 'impossible' ? rest : written;
 }
 
 function convertedRound({ live, hintMoves: _hintMoves, ...rest }: z.infer<typeof firstRound>): Round {
