@@ -34,7 +34,14 @@ export interface Finding {
 /** A broken rule matters most, then what clients feel, then how the runs end, and then what happens inside the cluster. */
 export function findingOf(comparison: Comparison): Finding {
   const broken = brokenRuleOf(comparison);
-  if (broken) return broken;
+  const finding = broken ?? differenceOf(comparison);
+  if (broken || !comparison.otherRoles) return finding;
+  return { ...finding, sentence: joined(UNFAIR, finding.sentence) };
+}
+
+const UNFAIR = 'This comparison is not fair, because the nodes have other roles when your first fault comes.';
+
+function differenceOf(comparison: Comparison): Finding {
   const { parting } = comparison;
   const result = resultOf(comparison);
   if (parting === null) return { sentence: result ?? noEffect(comparison), cause: null, side: 'changed', mark: null };

@@ -187,7 +187,9 @@ test('the comparison says so if a fault comes before the changed run has its lea
   const { setUp, run } = progressOf(model);
   while (run.events('takesCharge') === 0) run.step();
   model.act({ moves: inCharge(setUp, run.world()).map((node) => ({ kind: 'crash', node })) });
-  expect(caveatsOf(again(model, 'Shortest election timeout: 300 ms instead of 150 ms'))).toEqual([
+  const comparison = again(model, 'Shortest election timeout: 300 ms instead of 150 ms');
+  expect(findingOf(comparison).sentence).toMatch(/^This comparison is not fair/);
+  expect(caveatsOf(comparison)).toEqual([
     'The first fault hits other roles, because B is in charge in your run at that time, and nobody is in the changed one.',
   ]);
 });

@@ -47,6 +47,14 @@ test.each(Object.keys(catalog))('the lab has three to seven questions about %s',
   expect(length).toBeLessThanOrEqual(7);
 });
 
+test('the answer about R = W = 1 names the value that was read and the one that was missed', async () => {
+  const whatIf = whatIfs.find(({ id }) => id === 'quorum-register-one-is-enough')!;
+  const model = await asked(whatIf);
+  model.guess(whatIf.answer, false);
+  const [, read, missed] = /returned (\w), although the write of (\w)/.exec(progressOf(model).run.violation()!.why)!;
+  expect(whatIf.why).toMatch(new RegExp(`read ${read} .* write of ${missed}\\b`));
+});
+
 describe.each(whatIfs.map((whatIf) => [whatIf.id, whatIf] as const))('%s:', (_, whatIf) => {
   test('the run shows what the answer says', async () => {
     const model = await asked(whatIf);
