@@ -19,7 +19,7 @@ export function claimIssues(round: Located<Round>, claim: Claim): readonly Conte
   const mostChanged = change === undefined ? 0 : 1;
   const faults: readonly (readonly [isWrong: boolean, path: string, reason: string])[] = [
     [nearMiss === undefined, 'nearMiss', 'a claim needs a good try, also in a round that can be solved'],
-    [rule !== undefined, 'rule', 'a round with a claim tells its change only in its opening'],
+    [rule !== undefined && change === undefined, 'rule', 'only a round with a change has a rule'],
     [
       truth?.kind === 'possible' && answers.some(isRight),
       'claim',

@@ -72,7 +72,7 @@ export const round = z.strictObject({
     .min(1)
     .max(80)
     .optional()
-    .describe('In a round with reasons: the change in a few words, which stay on the screen.'),
+    .describe('The change in a few words, which stay on the screen after the first move.'),
   ask: markup.describe('The goal in one short sentence. It must not say whether the goal can be reached.'),
   parts: z
     .array(goalPart)

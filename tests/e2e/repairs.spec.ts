@@ -25,7 +25,7 @@ test('a learner sees one repair broken, finds one that holds, and is led to no p
   await expect(page.getByRole('heading', { name: 'The search breaks it in 5 moves' })).toBeFocused();
   await expect(brokenFacts(page)).toHaveText('charges: 20, 20', { timeout: 30_000 });
   await button(page, 'Change the repair').tap();
-  await page.getByRole('switch', { name: /^Reject requests/ }).check();
+  await page.getByRole('switch', { name: /^Reject orders/ }).check();
   await button(page, 'Let the search attack it').tap();
   await expect(page.getByRole('heading', { name: 'This repair holds' })).toBeFocused();
   await expect(page.getByText(/^It costs 3, and no cheaper one holds/)).toBeVisible();

@@ -29,7 +29,7 @@ test.each<[string, Claimed]>([
   ['a claim needs a good try', { ...possible, nearMiss: undefined }],
   ['nearMiss[0]: no move says this here', { ...possible, nearMiss: ['The shop closes'] }],
   ['this try reaches the goal', { ...possible, goal: { atLeast: 1, of: 'charges' } }],
-  ['only in its opening', { ...possible, rule: 'no keys' }],
+  ['only a round with a change', { ...possible, change: undefined, rule: 'no keys' }],
   ['each rule and fact needs a `why`', withClaim(possible, { facts: [{ says: 'Customer' }] })],
   ['a rule or a fact is right', withClaim(impossible, { facts: [] })],
   ['not the first entry that fits any target', withClaim(impossible, { facts: [{ says: 'Bank: keys' }] })],

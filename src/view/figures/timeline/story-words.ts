@@ -22,3 +22,9 @@ function effectWords(event: StoryEvent, names: readonly string[]): string | unde
   if (event.kind !== 'sending' || event.waiting.length === 0) return undefined;
   return event.waiting.map(({ noun, to }) => `${noun} has not reached ${names[to]}`).join('; ');
 }
+
+/** The latest thing before the last move that no machine shows, and that would therefore scroll away with the past. */
+export function turningPointOf({ events, names, moves }: Story): string | undefined {
+  const event = events.findLast(({ kind, move }) => move < moves.length && (kind === 'note' || kind === 'erasure'));
+  return event?.kind === 'erasure' ? `${names[event.node]}: ${event.label}` : event?.label;
+}

@@ -6,7 +6,7 @@ import { SceneCanvas } from '#figures/pictures/scene.tsx';
 import { useRoom, type Room } from '#figures/pictures/use-room.ts';
 import { classNames } from '#ui/styles/class-names.ts';
 import { layOutStory } from './lay-out-story.ts';
-import { storySentences } from './story-words.ts';
+import { storySentences, turningPointOf } from './story-words.ts';
 import type { Story } from './story.ts';
 import css from './timeline.module.css';
 
@@ -45,7 +45,7 @@ export function Timeline({ story, title, scrolls = false, children }: TimelinePr
           <b key={node}>{names[node]}</b>
         ))}
       </div>
-      {scrolls && <MoreAbove beginning={beginning} />}
+      {scrolls && <MoreAbove beginning={beginning} turningPoint={turningPointOf(story)} />}
       <div class={css.past} ref={past} role="group" aria-label={title} tabIndex={scrolls ? 0 : undefined}>
         <SceneCanvas canvas={canvas} before={opening} />
         <ol class="hidden-text">
@@ -60,8 +60,13 @@ export function Timeline({ story, title, scrolls = false, children }: TimelinePr
   );
 }
 
+interface MoreAboveProps {
+  readonly beginning: RefObject<HTMLElement | null>;
+  readonly turningPoint: string | undefined;
+}
+
 /** Covers the upper edge of the past for as long as its beginning is out of view. */
-function MoreAbove({ beginning }: { readonly beginning: RefObject<HTMLElement | null> }) {
+function MoreAbove({ beginning, turningPoint }: MoreAboveProps) {
   const [isCutOff, setCutOff] = useState(false);
   useEffect(() => {
     const element = beginning.current;
@@ -76,7 +81,7 @@ function MoreAbove({ beginning }: { readonly beginning: RefObject<HTMLElement | 
   return (
     isCutOff && (
       <small class={css.more} aria-hidden="true">
-        ↑ scroll for earlier moves
+        ↑ {turningPoint === undefined ? 'scroll for earlier moves' : <b>{turningPoint}</b>}
       </small>
     )
   );

@@ -6,7 +6,9 @@ import { Icon } from '#ui/styles/icon.tsx';
 import styles from './puzzle-screen.module.css';
 
 interface GoalProps {
-  readonly round: Pick<ProvenRound, 'ask' | 'rule'>;
+  readonly round: Pick<ProvenRound, 'ask'>;
+  /** What the round has changed. The opening says it at length, and above a claim it would suggest an answer. */
+  readonly rule?: string | undefined;
   readonly parts?: readonly GoalPart[];
   /** Whether the goal may fold if the board below it has too little room. */
   readonly canFold?: boolean;
@@ -18,7 +20,7 @@ interface GoalProps {
  * What has to be reached, with a tick for each part that is. If the goal has to make room for the board, it folds to the
  * parts that are still missing, and a tap shows all of it again.
  */
-export function Goal({ round, parts = [], canFold = false, note }: GoalProps) {
+export function Goal({ round, rule, parts = [], canFold = false, note }: GoalProps) {
   const section = useRef<HTMLElement>(null);
   const ruleId = useId();
   const isFolded = useIsFolded(section, canFold && parts.length > 0);
@@ -33,12 +35,12 @@ export function Goal({ round, parts = [], canFold = false, note }: GoalProps) {
           <Icon name="chevron" />
         </button>
       )}
-      <p aria-describedby={round.rule === undefined ? undefined : ruleId}>
+      <p aria-describedby={rule === undefined ? undefined : ruleId}>
         <Prose text={round.ask} />
       </p>
-      {round.rule !== undefined && (
+      {rule !== undefined && (
         <p class={styles.rule} id={ruleId}>
-          Now: {round.rule}
+          Now: {rule}
         </p>
       )}
       <GoalParts parts={parts} />

@@ -21,8 +21,8 @@ export function outlookWords(stage: StageProps, outlook: GoalOutlook, question: 
     case 'lost': {
       const { states, moves } = stage.attempt.play.replay;
       const { openUntil } = outlook;
-      const answer = question === 'move' ? 'No move helps from here, but one did' : 'Not from here, but you could';
-      return `${answer} before ${moveName(stage, openUntil)}: ${stage.roundInPlay.game.say(states[openUntil], moves[openUntil])}.`;
+      const answer = question === 'move' ? 'No move helps from here.' : 'Not from here.';
+      return `${answer} The goal went out of reach with ${moveName(stage, openUntil)}: ${stage.roundInPlay.game.say(states[openUntil], moves[openUntil])}.`;
     }
     case 'never': {
       const advice = stage.roundInPlay.round.reasons?.length === 0 ? 'Tap Impossible.' : 'Tap Impossible, and say why.';

@@ -90,7 +90,7 @@ export function Playing(stage: StageProps) {
   const close = () => setDialog(null);
   return (
     <>
-      <Goal round={round} parts={parts} canFold={!isOpening} />
+      <Goal round={round} rule={isOpening ? undefined : round.rule} parts={parts} canFold={!isOpening} />
       <RoundBoard
         {...stage}
         board={{ ...board, ...(isOpening && { before: undefined }), moves, shown: next?.index, onMove }}

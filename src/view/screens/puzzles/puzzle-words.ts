@@ -4,7 +4,7 @@ import type { ProofOutcome } from '#services/simulation/search-service.ts';
 
 /** What our simulator never does, whatever the puzzle. */
 export const caveat =
-  'This is a model of the real system. Its network never corrupts a message, a machine never stops in the middle of a step, and disks keep what was saved.';
+  'This is a model of the real system. Its network never corrupts a message, a machine never stops in the middle of a step, and disks keep what was saved unless the round says otherwise.';
 
 /** `sought` names what the search looks for, such as "the goal". */
 export function proofWords(outcome: ProofOutcome, seen: number, sought: string): string {

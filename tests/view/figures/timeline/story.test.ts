@@ -7,7 +7,7 @@ import { collisionsIn } from '#figures/pictures/collisions.ts';
 import { finalBoard } from '#figures/play/final-board.ts';
 import { withEnding } from '#figures/timeline/ending.ts';
 import { layOutStory } from '#figures/timeline/lay-out-story.ts';
-import { storySentences } from '#figures/timeline/story-words.ts';
+import { storySentences, turningPointOf } from '#figures/timeline/story-words.ts';
 import { hasTimeline, storyOf, type Story } from '#figures/timeline/story.ts';
 import { nearMissOf } from '#puzzles/start.ts';
 import { endingMarks } from '#screens/puzzles/ending-marks.ts';
@@ -96,4 +96,14 @@ test('a listener hears each move with its effect, what has not arrived, and what
     expect.stringMatching(/reaches Shop; Shop: charges: 20; .* has not reached Customer\.$/),
     'Customer’s request times out; Customer: cannot know (this is what went wrong).',
   ]);
+});
+
+test('what a crash has erased stays in view when the past scrolls', () => {
+  expect(turningPointOf(endingOf('two-values-chosen/promises-forgotten'))).toBe('B: forgets “promised 3”');
+  expect(turningPointOf(endingOf('charged-twice/without-a-key'))).toBeUndefined();
+});
+
+test('no two rounds of a puzzle look the same above the board', () => {
+  const goals = rounds.map(({ puzzle, round: { ask, rule, parts } }) => JSON.stringify([puzzle.id, ask, rule, parts]));
+  expect(goals.filter((goal, index) => goals.indexOf(goal) !== index)).toEqual([]);
 });

@@ -323,7 +323,7 @@ describe('under Hint', () => {
     await press('Hint');
     await press('Can I still get there?');
     path()?.end({ kind: 'lost', openUntil: 0 });
-    expect(await says('Not from here, but you could before move 1: Customer pays 20.')).toBeTruthy();
+    expect(await says('Not from here. The goal went out of reach with move 1: Customer pays 20.')).toBeTruthy();
     await press('Go back to before move 1');
     expect(await screen.findByText('0 moves')).toBeTruthy();
   });
@@ -883,4 +883,12 @@ describe('whoever has read the puzzle’s section', () => {
     expect(wayAfterPuzzle(model, null, [fixturePuzzle, unread, taught], '').href).toBe('/puzzles/taught/');
     expect(wayAfterPuzzle(model, null, [fixturePuzzle, unread], '').href).toBe('/puzzles/');
   });
+});
+
+test('the change of a round stays by its goal once the opening has gone', async () => {
+  await show();
+  await openRound(2);
+  expect(goal()).not.toContain('Now:');
+  await press(/^Customer pays 20/);
+  expect(goal()).toContain(`Now: ${fixturePuzzle.rounds[1]!.rule}`);
 });
