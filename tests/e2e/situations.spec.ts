@@ -18,7 +18,7 @@ test('a finished learner sees what a weekly review costs, chooses it, and is lef
   await chooseWeekly(page, 'On Mondays');
   await expect(page.getByText(/you would recall about \d+ of your \d+ cards/)).toBeVisible();
 
-  await page.context().clock.setFixedTime(now.at + 4 * DAY_MS);
+  await page.context().clock.setFixedTime(now.at + 3 * DAY_MS);
   await open(page, '');
   await expect(page.getByText('Your next review is on Monday 23 March')).toBeVisible();
   await expect(page.getByRole('link', { name: 'This week’s real outage' })).toBeVisible();
