@@ -8,8 +8,7 @@ test('a grade in one tab moves the counter in the other tab at once', async ({ p
   await storeStudiedWeeks(page, site.url);
   const today = await context.newPage();
   await open(today, '');
-  // If Today suggests only a part of the review, the whole of it is named last.
-  const offered = today.getByText(/\d+ cards? · \d+ min$/).last();
+  const offered = today.getByRole('link', { name: /^Review \d+ cards/ });
   const before = Number(/\d+/.exec((await offered.textContent()) ?? '')?.[0]);
   expect(before).toBeGreaterThan(2);
   await openReview(page);
