@@ -12,9 +12,11 @@ export interface Chip {
   readonly route: string;
 }
 
+/** A message that no longer matters gets no chip. */
 export function chipsOf({ nodes, messages }: BoardState): readonly Chip[] {
+  const live = messages.filter(({ isIdle }) => !isIdle);
   const sends = new Map<string, BoardMessage[]>();
-  for (const message of messages) {
+  for (const message of live) {
     const { from, to, noun, brief, isLost, hasArrived } = message;
     let key = JSON.stringify([from, noun, brief, isLost, hasArrived]);
     // A second message to the same receiver belongs to another send, even if it says the same.
@@ -26,7 +28,7 @@ export function chipsOf({ nodes, messages }: BoardState): readonly Chip[] {
     const names = sent.map(({ to }) => nodes[to]?.name ?? '');
     const receivers = listOfNames(names);
     const route = first.hasArrived ? `reached ${receivers}` : `${nodes[first.from]?.name} → ${receivers}`;
-    return { key, from: first.from, messages: sent, label: distinctLabel(sent, messages), route };
+    return { key, from: first.from, messages: sent, label: distinctLabel(sent, live), route };
   });
 }
 
