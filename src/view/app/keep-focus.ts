@@ -35,11 +35,12 @@ function handOn({ target, nextSibling, previousSibling }: MutationRecord, change
   const added = changes.flatMap(({ addedNodes }) => [...addedNodes]).filter((node) => target.contains(node));
   const title = () => document.querySelector('main h1');
   // A screen with this mark places the focus in the next frame, and focusing anything now would only force a layout.
-  if (!document.querySelector('[data-awaits-focus]'))
-    focusFirst(added.some((node) => node.contains(title())) ? [title()] : added);
+  const isAwaited = (): boolean => document.querySelector('[data-awaits-focus]') !== null;
+  if (!isAwaited()) focusFirst(added.some((node) => node.contains(title())) ? [title()] : added);
   clearTimeout(waiting);
   waiting = setTimeout(() => {
-    if (document.activeElement === document.body) focusFirst([nextSibling, previousSibling, target, title()]);
+    if (document.activeElement === document.body && !isAwaited())
+      focusFirst([nextSibling, previousSibling, target, title()]);
   }, LOADING_MS);
 }
 

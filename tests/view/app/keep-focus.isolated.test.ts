@@ -21,3 +21,15 @@ test('if nothing replaces it, its neighbour does', () => check('<button>Dismiss<
 
 test('if there is only a text field nearby, the title of the screen does', () =>
   check('<button>Dismiss</button><input>', '', 'Title'));
+
+test('a screen that is about to place the focus keeps that right, however late its frame comes', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  document.body.innerHTML = '<main data-awaits-focus><button>Start</button><a href="/">Back</a></main>';
+  document.querySelector('button')!.focus();
+  await Promise.resolve();
+  document.querySelector('button')!.remove();
+  await vi.waitFor(() => expect(vi.getTimerCount()).toBe(1));
+  vi.runAllTimers();
+  vi.useRealTimers();
+  expect(document.activeElement?.tagName).toBe('BODY');
+});
