@@ -10,20 +10,23 @@ export interface Room {
   readonly isMeasured: boolean;
 }
 
-/** The next picture most likely has the room of the last one, and is then laid out only once. */
-let lastRoom: Room = { widthPx: USUAL_PX, scale: 1, isMeasured: false };
+const USUAL: Room = { widthPx: USUAL_PX, scale: 1, isMeasured: false };
+
+/** The next picture most likely has the room of the last one of its kind, and is then laid out only once. */
+const lastRooms = { picture: USUAL, timeline: USUAL };
 
 /** How much room an element has for a picture. It is measured between the browser's layout and its paint. */
-export function useRoom(element: RefObject<HTMLElement | null>): Room {
-  const [room, setRoom] = useState(lastRoom);
+export function useRoom(element: RefObject<HTMLElement | null>, kind: keyof typeof lastRooms = 'picture'): Room {
+  const [room, setRoom] = useState(lastRooms[kind]);
   useLayoutEffect(
     () =>
       observeSize(element.current, ({ clientWidth: widthPx }) => {
         if (widthPx === 0) return;
         const scale = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 || 1;
+        const lastRoom = lastRooms[kind];
         if (widthPx !== lastRoom.widthPx || scale !== lastRoom.scale || !lastRoom.isMeasured)
-          lastRoom = { widthPx, scale, isMeasured: true };
-        setRoom(lastRoom);
+          lastRooms[kind] = { widthPx, scale, isMeasured: true };
+        setRoom(lastRooms[kind]);
       }),
     [],
   );

@@ -24,14 +24,15 @@ export function Timeline({ story, title, scrolls = false, children }: TimelinePr
   const { lanes, names } = story;
   const past = useRef<HTMLDivElement>(null);
   const beginning = useRef<HTMLElement>(null);
-  const room = useRoom(past);
+  const room = useRoom(past, 'timeline');
   const width = canvasWidth(room, lanes.length);
   const canvas = useMemo(() => layOutStory(story, width, OVERHANG), [story, width]);
   const opening = useMemo(() => canvas.scene, [width]);
   const sentences = useMemo(() => storySentences(story), [story]);
-  // The past is a reversed column, so 0 is its end.
+  const hasScrolled = useRef(false);
+  // The past is a reversed column, so 0 is its end. It stays there by itself, and setting it would force a layout.
   useLayoutEffect(() => {
-    if (past.current) past.current.scrollTop = 0;
+    if (past.current && hasScrolled.current) past.current.scrollTop = 0;
   }, [story]);
   return (
     <div
@@ -46,7 +47,14 @@ export function Timeline({ story, title, scrolls = false, children }: TimelinePr
         ))}
       </div>
       {scrolls && <MoreAbove beginning={beginning} turningPoint={turningPointOf(story)} />}
-      <div class={css.past} ref={past} role="group" aria-label={title} tabIndex={scrolls ? 0 : undefined}>
+      <div
+        class={css.past}
+        ref={past}
+        role="group"
+        aria-label={title}
+        tabIndex={scrolls ? 0 : undefined}
+        onScroll={() => (hasScrolled.current = true)}
+      >
         <SceneCanvas canvas={canvas} before={opening} />
         <ol class="hidden-text">
           {sentences.map((sentence, index) => (

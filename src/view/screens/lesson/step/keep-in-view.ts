@@ -13,13 +13,20 @@ const MARGIN_PX = 8;
 export function usePinnedPicture(picture: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const { style } = document.documentElement;
+    const unpad = (): void => {
+      style.scrollPaddingTop = '';
+    };
+    // A board stands below its words, and would slide over its verdict, so there is nothing to measure.
+    if (picture.current?.matches('[data-step=move] > *')) {
+      picture.current.toggleAttribute('data-scrolls', true);
+      style.scrollPaddingTop = `${MARGIN_PX}px`;
+      return unpad;
+    }
     const measure = (): void => {
       const element = picture.current;
       if (!element?.parentElement) return;
       const isBeside = element.clientWidth < 0.7 * element.parentElement.clientWidth;
-      // A board stands below its words, and would slide over its verdict.
-      const isBoard = element.parentElement.matches('[data-step=move]');
-      const isPinned = !isBoard && element.clientHeight <= innerHeight - (isBeside ? 0 : LEAST_ROOM_PX);
+      const isPinned = element.clientHeight <= innerHeight - (isBeside ? 0 : LEAST_ROOM_PX);
       element.toggleAttribute('data-scrolls', !isPinned);
       style.scrollPaddingTop = `${(isPinned && !isBeside ? element.clientHeight : 0) + MARGIN_PX}px`;
     };
@@ -28,7 +35,7 @@ export function usePinnedPicture(picture: RefObject<HTMLElement | null>): void {
     return () => {
       stop();
       stopListening();
-      style.scrollPaddingTop = '';
+      unpad();
     };
   }, []);
 }
