@@ -290,9 +290,9 @@ test(
     const phone = await newDevice(PICTURE_RELEASE);
     await restoreFinished(laptop, site.url);
     await chooseWeekly(laptop, 'On Mondays');
-    const sunday = studiedMorning.getTime() + 4 * DAY_MS;
+    const saturday = studiedMorning.getTime() + 3 * DAY_MS;
     const tablet = await newDevice();
-    for (const page of [laptop, phone, tablet]) await page.clock.setFixedTime(sunday);
+    for (const page of [laptop, phone, tablet]) await page.clock.setFixedTime(saturday);
     for (const page of [laptop, phone]) await join(page, code);
     await openReview(phone);
     await gradeCard(phone, 'Good');
@@ -323,11 +323,11 @@ test('the last release and this version agree on what is done and passed', async
   for (const page of [laptop, phone]) await join(page, code);
   await open(laptop, 'check/5.1/');
   await takeCheckMissingOne(laptop, '5.1');
+  await exchange(laptop, phone);
   await open(phone, 'learn/5.2/agreeing-on-one-value/');
   await sectionIsOpen(phone);
   await button(phone, 'Skip section').click();
   await phone.getByText('1 of 9 sections done').waitFor();
-  await exchange(laptop, phone);
   await exchange(phone, laptop);
   for (const page of [laptop, phone]) {
     await open(page, 'you/');
