@@ -3,6 +3,7 @@ import type { Confidence, Marked } from '#assessment/response.ts';
 import type { Item } from '#content/item.ts';
 import { plainText } from '#content/markup.ts';
 import type { Reasons } from './drawn-kind.ts';
+import type { Given } from './open-item.ts';
 
 /** The note beside the answer that the learner chose. It repeats how sure the learner was. */
 export function chosenNote(confidence: Confidence | null, did = 'You chose this'): string {
@@ -49,9 +50,11 @@ export function evidenceWords(item: Item): string {
  * The sentence after the verdict. `comesBack` says when the card of a missed item comes back, for example "tomorrow".
  */
 export function adviceWords(
-  { isRight, confidence }: { readonly isRight: boolean; readonly confidence: Confidence | null },
+  { isRight, confidence, countsAs }: Pick<Given, 'isRight' | 'confidence' | 'countsAs'>,
   comesBack: string | null,
 ): string {
+  if (countsAs)
+    return `This question was corrected after you answered it, so your score still counts it as ${countsAs}.`;
   if (isRight) return confidence === 'guess' ? 'That was a guess, so read why it is right.' : '';
   if (confidence === 'sure')
     return `You were sure, so this one is worth a closer look.${comesBack ? ` It comes back ${comesBack}.` : ''}`;

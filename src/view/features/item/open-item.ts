@@ -8,6 +8,8 @@ import type { AnswerDraft } from './draft.ts';
 export interface Given extends Marked {
   readonly response: Response;
   readonly confidence: Confidence | null;
+  /** How a stored answer was marked, if the question has been corrected since and marks it differently today. */
+  readonly countsAs?: 'right' | 'wrong';
 }
 
 /** The item on the screen. */

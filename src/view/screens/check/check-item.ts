@@ -1,4 +1,5 @@
 import { arrangeParts } from '#assessment/arrange-parts.ts';
+import { mark } from '#assessment/mark.ts';
 import { hashText } from '#base/random.ts';
 import type { Item } from '#content/item.ts';
 import type { CheckAnswer } from '#assessment/check-attempt.ts';
@@ -20,6 +21,14 @@ export function askedItem(attempt: CheckRow, item: Item, isVariant: boolean): Op
   return { item, isVariant, shown, draft: emptyDraft, given: null };
 }
 
-export function answeredItem(attempt: CheckRow, item: Item, answer: CheckAnswer): OpenCheckItem {
-  return { ...askedItem(attempt, item, false), draft: draftOf(answer.response), given: answer };
+/**
+ * The options are marked by today's key, so the verdict above them must be too. There is nothing to show if the id now
+ * belongs to another kind of question.
+ */
+export function answeredItem(attempt: CheckRow, item: Item, answer: CheckAnswer): OpenCheckItem | undefined {
+  if (answer.response.kind !== item.kind) return undefined;
+  const today = mark(item, answer.response);
+  const countsAs = answer.isRight ? 'right' : 'wrong';
+  const given = today.isRight === answer.isRight ? answer : ({ ...answer, ...today, countsAs } as const);
+  return { ...askedItem(attempt, item, false), draft: draftOf(answer.response), given };
 }

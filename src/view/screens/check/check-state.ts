@@ -126,8 +126,8 @@ export function openFragment(state: CheckState, fragment: string): CheckState {
     .find(({ answers }) => answers.some(({ item }) => item === fragment));
   const answer = attempt?.answers.find(({ item }) => item === fragment);
   const item = itemWithId(state, fragment);
-  if (attempt && answer && item && open?.item.id !== item.id)
-    return { ...state, attempt, unkept: 0, open: answeredItem(attempt, item, answer) };
+  const answered = attempt && answer && item && answeredItem(attempt, item, answer);
+  if (answered && open?.item.id !== fragment) return { ...state, attempt, unkept: 0, open: answered };
   return fragment === '' && state.attempt?.result && open === null ? { ...state, attempt: null } : state;
 }
 

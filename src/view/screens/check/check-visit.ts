@@ -44,7 +44,7 @@ export function restoreVisit(state: CheckState, visit: CheckVisit | undefined): 
   const { isVariant, draft, given } = visit;
   const restored = { ...state, variantsSeen: new Set(visit.variantsSeen) };
   const answer = attempt.answers.find((each) => each.item === item.id);
-  if (answer && !isVariant) return { ...restored, open: answeredItem(attempt, item, answer) };
+  if (answer && !isVariant) return { ...restored, open: answeredItem(attempt, item, answer) ?? open };
   if (!isVariant && item.id !== open.item.id) return state;
   const work = digestOf(item) === visit.digest ? { draft, given } : { draft: { ...emptyDraft, typed: draft.typed } };
   return { ...restored, open: { ...askedItem(attempt, item, isVariant), ...work } };

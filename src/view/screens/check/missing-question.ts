@@ -1,7 +1,7 @@
 import type { CheckBank } from '#content/compiled.ts';
-import { headOf } from '#assessment/check-attempt.ts';
+import { parseDrillId } from '#assessment/drill-head.ts';
 
 /** Why a stored attempt cannot show one of its questions: an update has retired it, or its drill did not load. */
 export function missingQuestionWords(id: string, bank: CheckBank): string {
-  return headOf(id, bank) ? 'This question could not be loaded' : 'This question has been replaced';
+  return parseDrillId(id, bank.drills) ? 'This question could not be loaded' : 'This question has been replaced';
 }

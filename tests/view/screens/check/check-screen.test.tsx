@@ -310,6 +310,32 @@ test('a past attempt shows each mistake with both answers, the reasons and the w
   expect(document.activeElement).toBe(screen.getByRole('heading', { level: 1 }));
 });
 
+test.each([
+  [0, /Captain of/, 'Not quite.', 'right'],
+  [10, /missed while sure/, 'Right.', 'wrong'],
+])(
+  'after its key was corrected, a past answer has the verdict that its marks show',
+  async (misses, link, verdict, score) => {
+    await open();
+    await takeAll(misses);
+    await screen.findAllByRole('link', { name: link });
+    follow(link);
+    await waitFor(() => expect(location.hash).toMatch(/\/\d+$/));
+    cleanup();
+    const content = fixtureContent(({ items }) => {
+      for (const item of items)
+        if (item.kind === 'single' && item.options[1]?.id === 'astern')
+          item.options = item.options.map(({ isRight: _, ...rest }) =>
+            rest.id === 'astern' ? { ...rest, isRight: true } : rest,
+          );
+    });
+    await renderScreen(checkScreen, { module: '9.1' }, { ...services, content });
+    expect((await screen.findByText(verdict)).parentElement?.textContent).toContain(
+      `This question was corrected after you answered it, so your score still counts it as ${score}.`,
+    );
+  },
+);
+
 test('missed questions can be retried until they are right, and the score stays as it was', async () => {
   await open();
   await takeAll(2);
