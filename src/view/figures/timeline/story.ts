@@ -40,7 +40,7 @@ export type StoryEvent = { readonly move: number; readonly label: string } & (
 
 export type EventOf<Kind extends StoryEvent['kind']> = StoryEvent & { readonly kind: Kind };
 
-/** The games that are written by hand have no messages that wait, so they are only shown on the stage. */
+/** The games that are written by hand have no protocol whose events a timeline could tell, so they use the stage. */
 export const hasTimeline = ({ picture }: Game): boolean => picture.kind === 'worlds';
 
 /** A move adds one state to its replay, and the boards of all earlier ones are known by then. */

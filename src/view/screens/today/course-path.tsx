@@ -28,16 +28,8 @@ export function CoursePath({ day }: { readonly day: Day }) {
   );
 }
 
-function Sections({
-  module,
-  day: {
-    plan,
-    rows: { known, passed },
-  },
-}: {
-  readonly module: ModuleSummary;
-  readonly day: Day;
-}) {
+function Sections({ module, day: { plan, rows } }: { readonly module: ModuleSummary; readonly day: Day }) {
+  const { known, passed } = rows;
   const next = plan.step?.kind === 'section' ? plan.step.section.id : 'check';
   const isDeeper = plan.step?.kind === 'section' && plan.step.number === null;
   const stops = (isDeeper ? module.deeper : module.sections).map(({ id, title }) => {

@@ -11,16 +11,8 @@ import { WEEK_DAYS } from '#progress/weekly-review.ts';
  * All days of study as a count, and the last seven days, lit where the learner studied. In the first week, the days that
  * are still to come fill the row.
  */
-export function Week({
-  day: {
-    rows: { days },
-    today,
-    plan,
-    modules,
-  },
-}: {
-  readonly day: Day;
-}) {
+export function Week({ day: { rows, today, plan, modules } }: { readonly day: Day }) {
+  const { days } = rows;
   const week = recentDays(days, today);
   return (
     <span class={styles.week} data-hue={(plan.step?.module ?? modules.at(-1))?.hue}>

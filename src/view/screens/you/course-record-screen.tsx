@@ -46,7 +46,7 @@ export const courseRecordScreen: Screen<RecordData> = {
 export const courseEndScreen: Screen<RecordData> = { ...courseRecordScreen, title: () => 'The end of the course' };
 
 function CourseRecordView({ data }: { readonly data: RecordData }) {
-  const model = useWatched((services) => createYouModel(services));
+  const model = useWatched(createYouModel);
   const [name, setName] = useState('');
   const state = model.state.value;
   const pass = state && finishingPass(state);
