@@ -19,7 +19,7 @@ import type {
 } from '#content/compiled.ts';
 import { cardFigures, withoutFigure } from './card-figures.ts';
 import { bankOf, familySummaries, keyConceptsOf } from './check-bank.ts';
-import { allCards, allSections, type Course, type CourseModule } from '../course.ts';
+import { allCards, allItems, allSections, type Course, type CourseModule } from '../course.ts';
 import { designLinks, designPages } from './design-pages.ts';
 import { drawingsOf } from './drawings.ts';
 import type { Located } from '../issue.ts';
@@ -45,8 +45,8 @@ import type { Block, Section } from '#content/section.ts';
 
 /**
  * Maps the name of each file to its content. The names are `track`, `front`, `module-<id>`, `cards`, `check-<id>`,
- * `card-figures`, `concepts`, `questions`, `what-ifs`, `reference`, `puzzles`, `puzzles-<id>`, `drawings`, `search`, and the
- * optional ones `optional/records`, `optional/designs`, `optional/outages` and `optional/deeper-<id>`.
+ * `card-figures`, `concepts`, `questions`, `what-ifs`, `reference`, `puzzles`, `puzzles-<id>`, `drawings`, `search`,
+ * `stored-ids`, and the optional ones `optional/records`, `optional/designs`, `optional/outages` and `optional/deeper-<id>`.
  */
 export type CompiledFiles = ReadonlyMap<string, object>;
 
@@ -94,10 +94,18 @@ export function compile(authored: Course): CompiledFiles {
     files.set(`puzzles-${module}`, puzzlePages(puzzles, module, course));
   files.set('drawings', drawingsOf(course));
   files.set('search', searchFile(course));
+  files.set('stored-ids', { ids: storedIds(course) });
   files.set('optional/records', recordPages(course, removed));
   if (course.designs.length > 0) files.set('optional/designs', designPages(course));
   if (outageSummaries(course).length > 0) files.set('optional/outages', outagePages(course));
   return files;
+}
+
+function storedIds(course: Course): readonly string[] {
+  const removed = course.tombstones.filter(({ value }) => value.kind === 'section' || value.kind === 'item');
+  return [...allSections(course), ...allItems(course), ...course.drills, ...removed]
+    .map(({ value }) => value.id)
+    .sort();
 }
 
 /** Removes `says` from figures, because the steps of the run already contain these sentences. A change of a picture may name a part so. */

@@ -1,6 +1,7 @@
 /** Lost progress comes back from a copy that the app has made, and progress moves to another device in a file. */
-import { open as openFile, rm } from 'node:fs/promises';
+import { open as openFile, readFile, rm } from 'node:fs/promises';
 import { appStarted, logCopied } from '#tests/support/browser.ts';
+import { LAST_RELEASE } from '#tests/support/other-commits.ts';
 import { expect, open } from './support/app-test.ts';
 import { test } from './support/devices-test.ts';
 import { counter, gradeCard, openReview } from './support/learner.ts';
@@ -41,6 +42,30 @@ test('if the storage is cleared during a review, the app notices at once and can
   await expect(words).toBeHidden();
 });
 
+test('the last release trusts the header of a backup that names its course, and restores all of it', async ({
+  page,
+  newDevice,
+  site,
+}) => {
+  const old = await newDevice(LAST_RELEASE);
+  await restoreStudiedWeeks(page, site.url);
+  await open(page, 'you/settings/');
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Save a backup' }).click(),
+  ]);
+  const [header = ''] = (await readFile(await download.path(), 'utf8')).split('\n');
+  expect(JSON.parse(header)).toMatchObject({ version: 1, course: 'distributed-systems: Distributed Systems' });
+
+  await open(old, 'you/settings/');
+  await old.locator('input[type=file]').setInputFiles(await download.path());
+  // The date is only shown if the digest of the header is right.
+  await expect(old.getByRole('dialog')).toContainText('This file was saved');
+  await old.getByRole('button', { name: 'Restore progress' }).click();
+  await expect(old.locator('main').getByText(/^Progress restored/)).toBeVisible();
+  expect((await stored(old)).events).toEqual((await stored(page)).events);
+});
+
 test('progress can be sent to another device as a file, and the import there can be undone', async ({
   page,
   newDevice,
@@ -55,7 +80,7 @@ test('progress can be sent to another device as a file, and the import there can
     page.getByRole('button', { name: 'Send to another device' }).click(),
   ]);
   // The share dialog of a phone accepts text only with this extension.
-  expect(download.suggestedFilename()).toBe('quorum-2026-03-18.txt');
+  expect(download.suggestedFilename()).toBe('quorum-distributed-systems-2026-03-18.txt');
   const sent = (await stored(page)).events;
 
   const there = await newDevice();

@@ -190,7 +190,7 @@ test('a backup brings the pictures to another device, and undoing the restore ta
   await writeCardWithPicture(page, 'Which log?', 'This one:', 4);
   await open(page, 'you/settings/#backup');
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save a backup').tap()]);
-  expect(download.suggestedFilename()).toBe('quorum-2026-03-02.zip');
+  expect(download.suggestedFilename()).toBe('quorum-distributed-systems-2026-03-02.zip');
   const there = await newDevice();
   const restore = async () => {
     await open(there, 'you/settings/#backup');

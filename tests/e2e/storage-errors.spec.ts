@@ -126,7 +126,7 @@ async function saveBackup(page: Page): Promise<string> {
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Save a backup', exact: true }).click(),
   ]);
-  expect(download.suggestedFilename()).toBe('quorum-2026-03-18.jsonl');
+  expect(download.suggestedFilename()).toBe('quorum-distributed-systems-2026-03-18.jsonl');
   return readFile(await download.path(), 'utf8');
 }
 

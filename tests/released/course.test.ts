@@ -12,7 +12,8 @@ import { replay } from '#progress/replay.ts';
 import type { CheckRow, PromptRow, SectionRow } from '#progress/rows.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { nextItem, resultOf, withAnswer, withSubstitutes } from '#assessment/check-attempt.ts';
-import type { ContentService } from '#services/content/content-service.ts';
+import { namedContent, type ContentService } from '#services/content/content-service.ts';
+import { foreignShareOf } from '#services/content/foreign-share.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';
 import { createLearner } from '#tests/support/learner.ts';
 import { valueOf } from '#tests/support/stores.ts';
@@ -38,6 +39,14 @@ test('a module that was passed in a release is not offered again', () => {
   const firstTwo = passes.filter(({ module }) => module !== '5.3');
   expect(nextStep(modules, standingFrom(modules, read, firstTwo))).toMatchObject({ module: { id: '5.3' } });
   expect(nextStep(modules, standingFrom(modules, read, passes))).toBeNull();
+});
+
+test('nothing that was read or asked in a release is taken for another course, even if it was removed since', async () => {
+  const content = namedContent(new Set(files.keys()), async (name) => files.get(name));
+  const asked = attempts.flatMap(({ items }) => items);
+  const read = (rowsOf('section') as SectionRow[]).map(({ section }) => section);
+  expect(await foreignShareOf([...asked, ...read], content)).toBe('none');
+  expect(await foreignShareOf([...asked, 'changing-shape'], content)).toBe('some');
 });
 
 test('an outage that was finished in a release stays finished', () => {

@@ -20,6 +20,8 @@ interface Header {
   readonly checksums?: string;
   /** Says that the lines were written with their keys in the order of `canonicalLine`. */
   readonly keys?: 'sorted';
+  /** The name of the course. It stands after the fields that older versions know, which is where they expect it. */
+  readonly course?: string;
   /**
    * The checksum of this line itself, as it is without this field. The line contains the checksums of all others, so
    * this one protects the whole file.
@@ -30,7 +32,7 @@ const fieldsOfOlderHeader: readonly string[] = ['format', 'version', 'exportedAt
 const fieldsInOrder: readonly string[] = [...fieldsOfOlderHeader, 'checksums', 'keys'];
 
 /** `at` is UTC ms. */
-export function writeHeader(lines: readonly string[], device: string, at: number): string {
+export function writeHeader(lines: readonly string[], device: string, at: number, course?: string): string {
   const header: Header = {
     format: FORMAT,
     version: VERSION,
@@ -39,6 +41,7 @@ export function writeHeader(lines: readonly string[], device: string, at: number
     events: lines.length,
     checksums: lines.map(checksumOf).join(' '),
     keys: 'sorted',
+    ...(course !== undefined && { course }),
   };
   return JSON.stringify({ ...header, digest: checksumOf(JSON.stringify(header)) });
 }
@@ -47,6 +50,8 @@ export interface Description {
   readonly events: number;
   /** UTC ms; `null` if the first line is damaged and does not say. */
   readonly savedAt: number | null;
+  /** `null` if the first line is damaged, or if an older version wrote it. */
+  readonly course: string | null;
   /** The checksums of all lines that were in the file when it was saved; `null` for an older backup, which has none. */
   readonly checksums: ReadonlySet<string> | null;
   /** Whether the checksums depend on an order of keys that cannot be found again once it is changed. */
@@ -63,7 +68,7 @@ export function readHeader(line: string, others: readonly string[]): Result<Desc
   // two belong together.
   const checksums = checksumsIn(line);
   if (others.some((other) => checksums.has(checksumOf(other))))
-    return ok({ checksums, events: others.length, savedAt: null, isOrderUnknown: false });
+    return ok({ checksums, events: others.length, savedAt: null, course: null, isOrderUnknown: false });
   if (header === null) return notABackup(whyNoHeader(line, others));
   return versionErrorOf(header) ?? notABackup('its first line is damaged');
 }
@@ -105,6 +110,7 @@ function describe(header: Partial<Header>): Result<Description, BackupFileError>
     checksums: isOlder(header) ? null : checksumsIn(String(header.checksums)),
     events: header.events,
     savedAt: Number.isNaN(savedAt) ? null : savedAt,
+    course: typeof header.course === 'string' ? header.course : null,
     isOrderUnknown: header.keys === undefined,
   });
 }

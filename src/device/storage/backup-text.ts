@@ -42,20 +42,19 @@ export interface BackupContents {
 }
 
 /** What a file says about itself. */
-export interface BackupSummary {
-  readonly events: number;
+export interface BackupSummary extends Pick<Description, 'events' | 'savedAt' | 'course'> {
   /** How many different sections and cards its events are about. */
   readonly sections: number;
   readonly cards: number;
   readonly hasOwnCards: boolean;
-  /** UTC ms; `null` if the first line is damaged and does not say. */
-  readonly savedAt: number | null;
+  /** The ids of the sections and questions that its events are about. */
+  readonly studied: readonly string[];
 }
 
 /** `at` is UTC ms. */
-export function writeBackup(log: readonly LogEvent[], device: string, at: number): string {
+export function writeBackup(log: readonly LogEvent[], device: string, at: number, course?: string): string {
   const lines = log.map(canonicalLine);
-  return [writeHeader(lines, device, at), ...lines, ''].join('\n');
+  return [writeHeader(lines, device, at, course), ...lines, ''].join('\n');
 }
 
 const headFields: readonly string[] = ['id', 'device', 'seq', 'at', 'offset', 'tick'];
@@ -78,15 +77,19 @@ export function describeBackup(text: string): Result<BackupSummary, BackupFileEr
   const [first = '', ...others] = linesOf(text).map((line) => line.text);
   const described = readHeader(first, others);
   if (!described.ok) return described;
-  const { events, savedAt } = described.value;
-  const count = (field: RegExp) => new Set(text.match(field)).size;
-  const hasOwnCards = /"of": ?"ownCard"/.test(text);
+  const { events, savedAt, course } = described.value;
+  const idsIn = (field: string): readonly string[] => [
+    ...new Set(Array.from(text.matchAll(new RegExp(`"${field}": ?"([^"]+)"`, 'g')), ([, id = '']) => id)),
+  ];
+  const sections = idsIn('section');
   return ok({
     events,
     savedAt,
-    hasOwnCards,
-    sections: count(/"section": ?"[^"]+"/g),
-    cards: count(/"card": ?"[^"]+"/g),
+    course,
+    hasOwnCards: /"of": ?"ownCard"/.test(text),
+    sections: sections.length,
+    cards: idsIn('card').length,
+    studied: [...sections, ...idsIn('item')],
   });
 }
 

@@ -53,7 +53,7 @@ export function createServices(): RunningServices {
   );
   /** Writes what the learner has done so far to the log, because a backup and a new version must find it there. */
   const finishWriting = () => moveJournalToLog({ journal, progress, content });
-  const openBackup = () => import('./open-backup.ts').then((file) => file.openBackup(progress, finishWriting));
+  const openBackup = () => import('./open-backup.ts').then((file) => file.openBackup(progress, content, finishWriting));
   const backup = lazyService(async () => (await openBackup()).backup);
   const snapshots = lazyService(async () => (await openBackup()).snapshots);
   let sync: SyncControls | undefined;

@@ -1,4 +1,5 @@
 import type { BackupService } from '#services/backup/backup-service.ts';
+import type { ContentService } from '#services/content/content-service.ts';
 import { systemClock } from '#services/device/clock.ts';
 import { createBackupService } from '#services/backup/log-backup.ts';
 import { createSnapshotService } from '#services/snapshots/log-snapshots.ts';
@@ -17,9 +18,14 @@ interface BackupServices {
  * Creates the services that save backups and copies of this device's log. `finishWriting` writes what the learner has
  * done so far to the log.
  */
-export function openBackup(progress: ProgressStore, finishWriting: () => Promise<unknown>): BackupServices {
+export function openBackup(
+  progress: ProgressStore,
+  content: ContentService,
+  finishWriting: () => Promise<unknown>,
+): BackupServices {
   const plain = createBackupService({
     progress,
+    content,
     clock: systemClock,
     restoreInWorker: async (file, onProgress) => {
       const { restoreInWorker } = await import('#services/backup/worker-restore.ts');

@@ -39,11 +39,14 @@ export async function backupFile({
   return file.ok ? ok({ ...file.value, text }) : file;
 }
 
+const archiveOf = async (file: Blob | string): ReturnType<typeof archiveIn> =>
+  typeof file === 'string' ? ok(undefined) : archiveIn(file, BACKUP_NAME);
+
 export async function describeFile(
   { backup, images }: Dependencies,
-  file: Blob,
+  file: Blob | string,
 ): Outcome<BackupSummary & { readonly images: number; readonly absent: AbsentImages }> {
-  const opened = await archiveIn(file, BACKUP_NAME);
+  const opened = await archiveOf(file);
   if (!opened.ok) return opened;
   const archive = opened.value;
   const described = await backup.describe(archive?.text ?? file);
@@ -60,7 +63,7 @@ export async function restoreFile(
   file: Blob | string,
   onProgress: (fraction: number) => void,
 ): Outcome<RestoreReport & { readonly images: StoredImages; readonly absent: AbsentImages }> {
-  const opened = typeof file === 'string' ? ok(undefined) : await archiveIn(file, BACKUP_NAME);
+  const opened = await archiveOf(file);
   if (!opened.ok) return opened;
   const archive = opened.value;
   const fileName = file instanceof File ? file.name : '';

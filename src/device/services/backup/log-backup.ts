@@ -5,11 +5,16 @@ import { describeBackup, writeBackup } from '#storage/backup-text.ts';
 import type { ProgressStore } from '#storage/progress-store.ts';
 import type { RestoreError, RestoreReport } from '#storage/restoring.ts';
 import type { BackupService } from './backup-service.ts';
+import { courseKeyOf, courseNameOf } from './course-name.ts';
+import type { ContentService } from '#services/content/content-service.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { Clock } from '#services/device/clock.ts';
 
 export interface BackupDependencies {
   readonly progress: ProgressStore;
   readonly clock: Clock;
+  /** Without the course's title, the backup is still saved, but names no course. */
+  readonly content?: Pick<ContentService, 'track'>;
   /** Restores a backup in a worker. Resolves with `null` if that is not possible. */
   readonly restoreInWorker?: (
     file: Blob | string,
@@ -18,7 +23,7 @@ export interface BackupDependencies {
 }
 
 /** The backup service for the log of a store. */
-export function createBackupService({ progress, clock, restoreInWorker }: BackupDependencies): BackupService {
+export function createBackupService({ progress, clock, content, restoreInWorker }: BackupDependencies): BackupService {
   return {
     exportBackup: async () => {
       const [log, summary] = await Promise.all([progress.events(), progress.summary()]);
@@ -26,8 +31,10 @@ export function createBackupService({ progress, clock, restoreInWorker }: Backup
       if (!summary.ok) return summary;
       const { at, offset } = clock.now();
       const localDay = new Date(at + offset * 60_000).toISOString().slice(0, 10);
-      const text = writeBackup(log.value, summary.value.device, at);
-      return ok({ name: `quorum-${localDay}.jsonl`, text, events: log.value.length });
+      const course = await content?.track().catch(nullIfUnavailable);
+      const text = writeBackup(log.value, summary.value.device, at, course ? courseNameOf(course) : undefined);
+      const name = course ? `quorum-${courseKeyOf(course)}` : 'quorum';
+      return ok({ name: `${name}-${localDay}.jsonl`, text, events: log.value.length });
     },
     describe: async (file) => {
       const text = await textOfBackup(file);

@@ -66,6 +66,8 @@ export function namedContent(names: ReadonlySet<string>, read: (name: string) =>
     /** `undefined` for a course that tells no outage. */
     outages: () => readOptional<OutagePages>('optional/outages'),
     drawings: () => readRequired<Drawings>('drawings'),
+    /** Every section, question and family of drills that a log of this course can name, also the removed ones. */
+    storedIds: () => readRequired<{ readonly ids: readonly string[] }>('stored-ids'),
     search: () => readRequired<SearchFile>('search'),
   };
 }

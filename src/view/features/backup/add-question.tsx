@@ -7,6 +7,7 @@ import type { BackupModel } from './backup-model.ts';
 import { alsoWords, dateAndTimeWords } from './backup-words.ts';
 import { absentPictureWords } from './picture-words.ts';
 import { SyncWarning } from './sync-warning.tsx';
+import styles from './backup.module.css';
 
 /** Asks the learner to confirm before the entries of a chosen file are added. */
 export function AddQuestion({ model }: { readonly model: BackupModel }) {
@@ -14,18 +15,19 @@ export function AddQuestion({ model }: { readonly model: BackupModel }) {
   const { chosen } = model.state.value;
   return (
     <Dialog
-      title="Restore this backup?"
+      title={chosen?.warning ? 'Restore another course?' : 'Restore this backup?'}
       isOpen={chosen !== null}
       onClose={model.cancel}
       actions={
         <>
           <Button onClick={model.cancel}>Cancel</Button>
-          <Button variant="go" onClick={() => void model.addChosen()}>
-            Restore progress
+          <Button {...(!chosen?.warning && { variant: 'go' })} onClick={() => void model.addChosen()}>
+            {chosen?.warning ? 'Restore anyway' : 'Restore progress'}
           </Button>
         </>
       }
     >
+      {chosen?.warning && <p class={styles.withFileName}>{chosen.warning}</p>}
       {chosen && (
         <p>
           {chosen.savedAt !== null && `This file was saved ${dateAndTimeWords(chosen.savedAt, clock.now())}. `}

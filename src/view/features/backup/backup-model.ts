@@ -5,13 +5,16 @@ import { countMissingImages } from '#services/images/missing-images.ts';
 import type { Services } from '#services/services.ts';
 import type { Snapshot } from '#services/snapshots/snapshot.ts';
 import { backupErrorWords, mergeWords, restoreErrorWords, savedWords } from './backup-words.ts';
+import { otherCourseWarning } from './other-course-warning.ts';
 import type { Outcome } from './outcome-notice.tsx';
 import { absentPictureWords, restoredPictureWords } from './picture-words.ts';
 import { stateOf } from '#features/page/screen-model.ts';
 
-/** A file that the learner has chosen. None of its entries have been added yet. */
+/** A file or an earlier copy that the learner has chosen. None of its entries have been added yet. */
 interface ChosenFile extends BackupSummary {
-  readonly file: File;
+  readonly file: File | string;
+  /** What to tell the learner if it comes from another course. */
+  readonly warning: string | null;
   readonly images: number;
   readonly absent: AbsentImages;
 }
@@ -45,12 +48,13 @@ const good = (words: string) => ({ outcome: { isGood: true, words } });
  */
 export function createBackupModel({
   backup,
+  content,
   images,
   snapshots,
   progress,
   device,
   sync,
-}: Pick<Services, 'backup' | 'images' | 'snapshots' | 'progress' | 'device' | 'sync'>) {
+}: Pick<Services, 'backup' | 'content' | 'images' | 'snapshots' | 'progress' | 'device' | 'sync'>) {
   const { state, set } = stateOf<BackupState>({
     chosen: null,
     copies: [],
@@ -108,11 +112,12 @@ export function createBackupModel({
   };
 
   /** Reads what a file contains, so that the learner can confirm before anything is added. */
-  const choose = (file: File) =>
-    inTurn(async () => {
-      const described = await describeFile({ backup, images }, file);
-      return described.ok ? { chosen: { file, ...described.value } } : bad(restoreErrorWords(described.error));
-    });
+  const examine = async (file: File | string): Promise<Partial<BackupState>> => {
+    const described = await describeFile({ backup, images }, file);
+    if (!described.ok) return bad(restoreErrorWords(described.error));
+    return { chosen: { file, ...described.value, warning: await otherCourseWarning(described.value, content) } };
+  };
+  const choose = (file: File) => inTurn(() => examine(file));
 
   return {
     state,
@@ -123,8 +128,8 @@ export function createBackupModel({
       inTurn(async () => {
         const saved = await backupFile({ backup, images });
         if (!saved.ok) return bad(backupErrorWords(saved.error));
-        const { name, content, text } = saved.value;
-        device.saveFile(name, 'text/plain', content);
+        const { name, text } = saved.value;
+        device.saveFile(name, 'text/plain', saved.value.content);
         const described = await backup.describe(text);
         return withMissingPictures(savedWords(name, described.ok ? described.value : undefined, saved.value.images));
       }),
@@ -153,7 +158,9 @@ export function createBackupModel({
     bringBack: (copy: Snapshot) =>
       inTurn(async () => {
         const text = await snapshots.read(copy);
-        return text === null ? bad('This copy can no longer be read. Nothing was changed.') : add(text);
+        if (text === null) return bad('This copy can no longer be read. Nothing was changed.');
+        const examined = await examine(text);
+        return examined.chosen?.warning ? examined : add(text);
       }),
     /** Removes the entries that the last restore added. Everything that the learner has done since then stays. */
     undo: () => {

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { BackupModel } from '#features/backup/backup-model.ts';
+import { OtherCourseNotice } from '#features/backup/other-course-notice.tsx';
 import { OutcomeNotice } from '#features/backup/outcome-notice.tsx';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -67,6 +68,7 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
           {!import.meta.env.WITHOUT_LAB && <li>your puzzles and saved lab set-ups</li>}
           <li>settings{sync.isOn() && ', and the sync code, which switches sync off here'}</li>
         </ul>
+        <OtherCourseNotice isDeleting />
         <p class="quiet">This does not affect the course, your backup files or your other devices.</p>
         {sync.isOn() && (
           <Deferred load={loadBeforeLeaving} props={{}}>

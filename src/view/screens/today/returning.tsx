@@ -34,6 +34,7 @@ interface ReturningProps {
 }
 
 const loadCoursePath = async () => (await import('./course-path.tsx')).CoursePath;
+const loadOtherCourse = async () => (await import('#features/backup/other-course-notice.tsx')).OtherCourseNotice;
 const loadAfterCourse = async () => (await import('./after-course.tsx')).AfterCourse;
 
 /** What a returning learner sees: what to do today and, on a wide screen, their path through the course. */
@@ -63,6 +64,7 @@ export function DayView({ day }: { readonly day: Day }) {
   return (
     <div class={styles.day}>
       <div class={`stack ${styles.steps}`}>
+        {mayBeOfOtherCourse(day) && <Deferred load={loadOtherCourse} props={{ isDeleting: false }} />}
         <NeedsYou openChoices={day.openChoices} />
         {day.plan.deadline && <DeadlineLine deadline={day.plan.deadline} today={day.today} />}
         <DayList day={day} drawings={drawings} />
@@ -73,6 +75,12 @@ export function DayView({ day }: { readonly day: Day }) {
       {hasRoomForPath && <Deferred load={loadCoursePath} props={{ day }} />}
     </div>
   );
+}
+
+/** Nearly everybody has opened a section of this course, and then the ids of its questions need not be loaded. */
+function mayBeOfOtherCourse({ modules, rows }: Day): boolean {
+  const own = modules.flatMap(({ sections, deeper }) => [...sections, ...deeper]).map(({ id }) => id);
+  return rows.sections.length + rows.checks.length > 0 && !rows.sections.some(({ section }) => own.includes(section));
 }
 
 function visitorOf(state: TodayState | null, error: StorageError | null): Visitor {

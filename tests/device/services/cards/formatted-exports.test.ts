@@ -66,14 +66,14 @@ async function savedBackup() {
 
 test('a backup without pictures is the text that it always was', async () => {
   expect(await valueOf(backupFile(device()))).toMatchObject({
-    name: 'quorum-2026-11-22.jsonl',
+    name: 'quorum-ferries-2026-11-22.jsonl',
     content: expect.any(String),
   });
 });
 
 test('a backup with pictures is a ZIP file around the unchanged text, and restores both', async () => {
   const { laptop, file, zip, entries } = await savedBackup();
-  expect(file).toMatchObject({ name: 'quorum-2026-11-22.zip', images: 2 });
+  expect(file).toMatchObject({ name: 'quorum-ferries-2026-11-22.zip', images: 2 });
   const { name, text } = await valueOf(laptop.backup.exportBackup());
   expect(new Set(Object.keys(entries))).toEqual(new Set([`pictures/${one.id}.png`, `pictures/${two.id}.png`, name]));
   expect(new TextDecoder().decode(entries[name])).toBe(text);

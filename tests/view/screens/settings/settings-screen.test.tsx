@@ -96,7 +96,7 @@ test('one tap saves a backup, which another device can add after a confirmation'
   await open({ backup: createBackupService(services) });
   press('Save a backup');
   await waitFor(() => expect(services.savedFiles).toHaveLength(1));
-  await part('Backup').findByText(/Saved your progress on 0 sections and 1 card as quorum-2026-11-22\.jsonl/);
+  await part('Backup').findByText(/Saved your progress on 0 sections and 1 card as quorum-ferries-2026-11-22\.jsonl/);
   const text = services.savedFiles[0]?.text ?? '';
   cleanup();
 
@@ -238,7 +238,7 @@ test('after sending a backup, the app says what to do on the other device, unles
   onTestFinished(() => void vi.unstubAllGlobals());
   press('Save a backup');
   press('Send to another device');
-  await waitFor(() => expect(sent).toEqual(['quorum-2026-11-22.txt']));
+  await waitFor(() => expect(sent).toEqual(['quorum-ferries-2026-11-22.txt']));
   expect(part('Backup').queryByText(/^Sent/)).toBeNull();
   answer = 'shared';
   await waitFor(() =>

@@ -1,0 +1,35 @@
+import type { VNode } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { type ForeignShare, foreignShareOf } from '#services/content/foreign-share.ts';
+import { useServices } from '#services/services.ts';
+import { readStanding } from '#services/study/read-standing.ts';
+import { announce } from '#ui/layout/live-region.tsx';
+import { Notice } from '#ui/layout/notice.tsx';
+
+type Words = Partial<Record<ForeignShare, string>>;
+
+const onToday: Words = {
+  all: 'Another course has used this address, so the progress that you see here is from that course. To keep the two apart, open each at an address of its own.',
+};
+
+const beforeDeleting: Words = {
+  all: 'Another course has used this address, and its progress will be deleted too.',
+  some: 'Some of your progress is on sections or questions that this course does not have. If another course has used this address, its progress will be deleted too.',
+};
+
+/** All courses at one address share the log, whose storage does not know the course. */
+export function OtherCourseNotice({ isDeleting }: { readonly isDeleting: boolean }): VNode | null {
+  const services = useServices();
+  const [words, setWords] = useState<string | undefined>(undefined);
+  useEffect(() => {
+    void readStanding(services).then(async (standing) => {
+      if (!standing.ok) return;
+      const { sections, checks } = standing.value;
+      const ids = [...sections.map(({ section }) => section), ...checks.flatMap(({ items }) => items)];
+      const found = (isDeleting ? beforeDeleting : onToday)[await foreignShareOf(ids, services.content)];
+      setWords(found);
+      if (found) announce(found);
+    });
+  }, []);
+  return words ? <Notice tone="bad">{words}</Notice> : null;
+}

@@ -1,0 +1,21 @@
+import type { BackupSummary } from '#services/backup/backup-service.ts';
+import { isNameOf, titleIn } from '#services/backup/course-name.ts';
+import type { ContentService } from '#services/content/content-service.ts';
+import { foreignShareOf } from '#services/content/foreign-share.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+
+const LONGEST_TITLE_CHARACTERS = 100;
+
+/** An older backup names no course, and a copied course may have kept its id, so what a backup is about counts too. */
+export async function otherCourseWarning(
+  { course: name, studied }: BackupSummary,
+  content: ContentService,
+): Promise<string | null> {
+  const course = await content.track().catch(nullIfUnavailable);
+  if (!course) return null;
+  const hasOtherName = name !== null && !isNameOf(course, name);
+  if (!hasOtherName && (await foreignShareOf(studied, content)) !== 'all') return null;
+  const title = name === null ? course.title : titleIn(name).slice(0, LONGEST_TITLE_CHARACTERS);
+  const other = title === course.title ? 'another course' : `the course “${title}”`;
+  return `This backup is from ${other}, but you are in “${course.title}”. Restoring it mixes the two, so modules that you have not studied may count as passed.`;
+}
