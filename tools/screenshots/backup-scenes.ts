@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { editOf, textsWritten } from '#progress/writing-edits.ts';
+import { writeBackup } from '#storage/backup-text.ts';
 import type { Learner } from '#tests/support/learner.ts';
 import { appStarted, logCopied } from '#tests/support/browser.ts';
 import { refuseSharing } from '#tests/e2e/support/sharing.ts';
@@ -27,6 +28,23 @@ async function chooseFile(page: Page): Promise<void> {
   await page.locator('input[type=file]').setInputFiles(file);
 }
 
+async function chooseOtherCourse(page: Page): Promise<void> {
+  const head = { id: 'moon-1-n', device: 'moon', seq: 1, at: 1e12, offset: 0, tick: 1e12 };
+  const read = { ...head, kind: 'sectionRead', section: 'changing-shape', module: '1.1' };
+  const buffer = Buffer.from(writeBackup([read], 'moon', Date.UTC(2026, 2, 17, 20), 'moon: The Moon'));
+  await page.locator('input[type=file]').setInputFiles({ name: 'moon.jsonl', mimeType: 'text/plain', buffer });
+}
+
+/** Leaves the device with nothing but the progress of another course, and then does what is `next`. */
+const afterOtherCourse =
+  (next: (page: Page) => Promise<void>) =>
+  async (page: Page): Promise<void> => {
+    await chooseOtherCourse(page);
+    await press(page, 'Restore anyway');
+    await page.locator('main').getByText('Progress restored').waitFor();
+    await next(page);
+  };
+
 /** Two devices have answered the same question of a design review. */
 async function writeTwoVersions(learner: Learner): Promise<void> {
   const answers = { phone: 'We retry three times.', laptop: 'We retry with the same idempotency key.' };
@@ -53,6 +71,19 @@ export const backupScenes: readonly Scene[] = [
     study: asUsual,
     act: chooseFile,
     shows: 'Restore this backup?',
+  },
+  { name: 'other-course-backup', path: 'you/settings/#backup', act: chooseOtherCourse, shows: 'Restore anyway' },
+  {
+    name: 'other-course-today',
+    path: 'you/settings/#backup',
+    act: afterOtherCourse((page) => page.getByRole('link', { name: 'Today', exact: true }).click()),
+    shows: 'Another course has used this address',
+  },
+  {
+    name: 'other-course-deleting',
+    path: 'you/settings/#backup',
+    act: afterOtherCourse((page) => press(page, 'Delete everything…')),
+    shows: 'Another course has used this address',
   },
   { name: 'you-versions', path: 'you/', study: writeTwoVersions, shows: 'Which version do you want to keep?' },
   { name: 'settings-copies', path: 'you/settings/#backup', study: asUsual, act: openCopies, shows: 'Weekly copy' },

@@ -69,7 +69,7 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
           <li>settings{sync.isOn() && ', and the sync code, which switches sync off here'}</li>
         </ul>
         <OtherCourseNotice isDeleting />
-        <p class="quiet">This does not affect the course, your backup files or your other devices.</p>
+        <p class="quiet">This does not affect the lessons, your backup files or your other devices.</p>
         {sync.isOn() && (
           <Deferred load={loadBeforeLeaving} props={{}}>
             <p>Some of your progress may not have reached your storage yet.</p>
