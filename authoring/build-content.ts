@@ -30,6 +30,8 @@ export interface BuiltContent extends CompiledCourse {
   /** Absent if the files cannot even be parsed. */
   readonly course?: Course;
   readonly issues: readonly ContentIssue[];
+  /** What the course is built without, although its author has written it. */
+  readonly ignored: readonly ContentIssue[];
   /** Whether the course needs any of the code about distributed systems: protocols, puzzles, drills or recorded runs. */
   readonly usesLab: boolean;
 }
@@ -47,10 +49,10 @@ export interface CompiledFile {
 /** Compiles even a course with issues, as far as that is possible, so that an author can look at a draft. */
 export function buildContent(root: string, written: readonly ContentFile[] = readContent(root)): BuiltContent {
   const parsed = parsedContent(written);
-  const issues = issuesOf(parsed);
-  if (!parsed.ok) return { files: [], issues, usesLab: true, styles: '' };
+  const [issues, ignored] = [issuesOf(parsed), ignoredIn(parsed)];
+  if (!parsed.ok) return { files: [], issues, ignored, usesLab: true, styles: '' };
   const course = parsed.value;
-  return { course, issues, ...compiledCourse(course), usesLab: usesLab(course) };
+  return { course, issues, ignored, ...compiledCourse(course), usesLab: usesLab(course) };
 }
 
 export const parsedContent = (written: readonly ContentFile[]): Parsed => parse(written, runSimulation, families);
@@ -60,6 +62,12 @@ export function issuesOf(parsed: Parsed): readonly ContentIssue[] {
   if (parsed.ok) return issuesIn({ course: parsed.value, gaps: [] });
   const { error, draft } = parsed;
   return [...error, ...((draft && despiteGaps(() => issuesIn(draft))) ?? [])];
+}
+
+/** A strict course has these among its issues. Any other still builds, so whoever checks or builds it must warn of them. */
+export function ignoredIn(parsed: Parsed): readonly ContentIssue[] {
+  const course = parsed.ok ? parsed.value : parsed.draft?.course;
+  return course === undefined || course.track.value.isStrict ? [] : course.ignored;
 }
 
 const issuesIn = ({ course, gaps }: Draft): readonly ContentIssue[] => [

@@ -54,6 +54,8 @@ export interface Course {
   readonly ledger: Located<Ledger>;
   /** The JSON of each file by its path, without the runs, facts and defaults that parsing fills in. */
   readonly writtenFiles: ReadonlyMap<string, unknown>;
+  /** What was written but is not part of the course: misnamed files, and the earlier values of repeated keys. */
+  readonly ignored: readonly ContentIssue[];
 }
 
 /** The core sections of a module, and then the deeper ones. */

@@ -52,3 +52,12 @@ export function issueLine(issue: ContentIssue): string {
 export function issueReport(issues: readonly ContentIssue[]): string {
   return [`The content has ${counted(issues.length, 'issue')}:`, ...issues.map(issueLine)].join('\n');
 }
+
+export const ignoredReport = (ignored: readonly ContentIssue[]): string =>
+  ['Warning: some of what you wrote is missing from the course:', ...ignored.map(issueLine)].join('\n');
+
+/** What a check ends with, or `null` if it has found nothing. */
+export function checkReport(issues: readonly ContentIssue[], ignored: readonly ContentIssue[]): string | null {
+  const parts = [issues.length > 0 && issueReport(issues), ignored.length > 0 && ignoredReport(ignored)];
+  return parts.filter(Boolean).join('\n') || null;
+}

@@ -52,7 +52,7 @@ function buildAndCache(root: string, files: CacheFiles): BuiltContent {
   const built = buildContent(root);
   const { course, ...compiled } = built;
   // Issues name the paths of files, which the hash does not cover.
-  if (compiled.issues.length > 0) return built;
+  if (compiled.issues.length + compiled.ignored.length > 0) return built;
   writeWhole(files.parsed, serialize(course));
   writeWhole(files.compiled, JSON.stringify(compiled));
   return built;

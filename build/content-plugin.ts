@@ -2,7 +2,7 @@ import { resolve, sep } from 'node:path';
 import type { Plugin, ViteDevServer } from 'vite';
 import { courseFolder } from '#authoring/course-folder.ts';
 import type { CompiledCourse } from '#authoring/build-content.ts';
-import { issueReport } from '#authoring/issue.ts';
+import { ignoredReport, issueReport } from '#authoring/issue.ts';
 import { compiledContent, type CompiledContent } from './compiled-content.ts';
 import { CONTENT_CHANGED, listenerCode } from './dev/content-changed.ts';
 import { liveContent, type Listeners, type LiveContent } from './dev/live-content.ts';
@@ -42,7 +42,8 @@ export function content(): Plugin {
 
     buildStart() {
       if (live) return;
-      const { issues, files } = forBuild();
+      const { issues, ignored, files } = forBuild();
+      if (ignored.length > 0 && this.environment.name === 'client') this.warn(ignoredReport(ignored));
       if (issues.length === 0) return;
       if (isDraft && files.length > 0) this.warn(issueReport(issues));
       else this.error(issueReport(issues));

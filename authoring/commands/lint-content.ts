@@ -1,8 +1,8 @@
 import { parseArgs } from 'node:util';
-import { issuesOf, parsedContent } from '../build-content.ts';
+import { ignoredIn, issuesOf, parsedContent } from '../build-content.ts';
 import { countsOf } from '../course-counts.ts';
 import { issuesThatApply } from '../course.ts';
-import { issueLine, issueReport } from '../issue.ts';
+import { checkReport, issueLine } from '../issue.ts';
 import { amountIssues } from '../lint/amount-rules.ts';
 import { completeModules } from '../lint/known.ts';
 import { warningsOf } from '../lint/warnings.ts';
@@ -30,6 +30,6 @@ export function main(root: string): number {
   }
   const warnings = course ? issuesThatApply(course, warningsOf(course)) : [];
   for (const warning of warnings) console.log(`Warning: ${issueLine(warning)}`);
-  console.log(issues.length === 0 ? 'The content follows every rule.' : issueReport(issues));
+  console.log(checkReport(issues, ignoredIn(parsed)) ?? 'The content follows every rule.');
   return issues.length === 0 ? 0 : 1;
 }

@@ -45,6 +45,7 @@ const taste =
 
 /** Each rule with what it reads, which decides whether its issues count while a file has gaps. */
 const rules: readonly (readonly [Rule, Reach])[] = [
+  [taste(({ ignored }) => ignored), 'value'],
   [referencesResolve, 'value and names'],
   [namesAreSound, 'entry'],
   [huesCanBeRead, 'entry and names'],

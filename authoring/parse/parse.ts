@@ -33,7 +33,7 @@ export function parse(
   const reader = new Reader(files, runSimulation);
   const titles = new Map(families.map(({ id, title }) => [id, title]));
   const course = courseIn(reader, titles);
-  if (course === undefined) return failed(reader.issues);
+  if (course === undefined) return failed([...reader.issues, ...reader.ignored]);
   const unknownDrills = course.drills.flatMap((drill) =>
     issueIf(!titles.has(drill.value.id), drill, 'id', `src/study/drills/catalog.ts has no family ${drill.value.id}`),
   );
@@ -73,6 +73,7 @@ function courseIn(reader: Reader, drillTitles: ReadonlyMap<string, string>): Cou
     tombstones: reader.read(formats.tombstones),
     ledger: reader.read(formats.released)[0] ?? { value: {}, file: `${reader.folder}released.json`, path: '' },
     writtenFiles: reader.writtenFiles,
+    ignored: reader.ignored,
   };
   const [written] = reader.readNeeded('track.json', formats.track);
   if (written === undefined) return undefined;

@@ -2,13 +2,17 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { courseFolder } from '../course-folder.ts';
 import { decodedFile } from './decoded-file.ts';
+import { looksLikeContent } from './ignored-content.ts';
 import type { ContentFile } from './parse-json.ts';
 
-/** Every JSON file of the course, with its path from the repository's root. The generated schemas are not included. */
+/**
+ * Every JSON file of the course, with its path from the repository's root, and every other file that seems to be meant as
+ * content, so that the check can name it. The generated schemas are not included.
+ */
 export function readContent(root: string): readonly ContentFile[] {
   const folder = courseFolder(root);
   return filesOfCourse(folder)
-    .filter((name) => name.endsWith('.json') && !name.startsWith('schemas/'))
+    .filter((name, _, names) => looksLikeContent(name, names) && !name.startsWith('schemas/'))
     .map((name) => {
       const file = join(folder, name);
       return decodedFile(relative(root, file).replaceAll(sep, '/'), readFileSync(file));

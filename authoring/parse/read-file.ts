@@ -6,6 +6,7 @@ import type { ContentIssue, Located } from '../issue.ts';
 import { isWithin } from '../json-path.ts';
 import { withQuotedQueues, type QueueResults } from '../queue/quotations.ts';
 import { checkSchema } from './check-schema.ts';
+import { repeatedKeyIssues } from './ignored-content.ts';
 import { parseJson, type ContentFile } from './parse-json.ts';
 import { withQuotedFacts } from './quoted-facts.ts';
 import { salvage } from './salvage.ts';
@@ -33,6 +34,7 @@ export interface Entries<Entry> {
 export interface Reading<Entry> extends Required<Entries<Entry>> {
   /** The JSON as it is written. */
   readonly json: unknown;
+  readonly ignored: readonly ContentIssue[];
   readonly gaps: readonly FileGap[];
 }
 
@@ -44,14 +46,16 @@ export function readFile<Value, Entry>(
   const inFile = <Part>(part: Part) => ({ file: file.path, ...part });
   const unread = { entries: [], gaps: [inFile({ path: '', lost: 'parts' } as const)] };
   const json = parseJson(file);
-  if (!json.ok) return { ...unread, json: undefined, issues: [json.error] };
+  if (!json.ok) return { ...unread, json: undefined, ignored: [], issues: [json.error] };
+  const ignored = repeatedKeyIssues(file);
   const { value, errors, gaps } = valueOf(file.text, json.value, schema, surroundings);
   const read = () => entriesOf({ value, file: file.path, path: '' }, surroundings);
   const found = errors.length + gaps.length === 0 ? read() : despiteGaps(read);
-  if (!found) return { ...unread, json: json.value, issues: errors.map(inFile) };
+  if (!found) return { ...unread, json: json.value, ignored, issues: errors.map(inFile) };
   const issues = certainIssues(() => found.issues ?? [], 'entry', gaps.map(inFile));
   return {
     json: json.value,
+    ignored,
     entries: found.entries,
     issues: [...errors.map(inFile), ...issues],
     gaps: [...gaps, ...issues.map(({ path }) => ({ path, lost: 'choice' }) as const)].map(inFile),

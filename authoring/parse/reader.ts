@@ -2,6 +2,7 @@ import type { RecordedRun } from '#content/record.ts';
 import type { FileGap } from '../gaps.ts';
 import type { ContentIssue, Located } from '../issue.ts';
 import { formats, type PlacedFormat } from './file-formats.ts';
+import { misnamedFileIssue } from './ignored-content.ts';
 import type { ContentFile } from './parse-json.ts';
 import { readFile, type Reading, type Surroundings } from './read-file.ts';
 import type { RunSimulation } from './simulated-runs.ts';
@@ -22,6 +23,7 @@ const keptReadings = new WeakMap<ContentFile, KeptReading>();
 export class Reader {
   readonly issues: ContentIssue[] = [];
   readonly gaps: FileGap[] = [];
+  readonly ignored: ContentIssue[] = [];
   readonly writtenFiles = new Map<string, unknown>();
   readonly folder: string;
   readonly records: readonly Located<RecordedRun>[];
@@ -36,7 +38,8 @@ export class Reader {
     this.folder = front?.path.replace(/track\.json$/, '') ?? files[0]?.path.replace(/^([^/]+\/[^/]+\/).*$/, '$1') ?? '';
     this.#files = files.toSorted((one, other) => (one.path < other.path ? -1 : 1));
     for (const file of this.#files)
-      if (!Object.values(formats).some(({ path }) => this.#isAt(path, file)))
+      if (!file.path.endsWith('.json')) this.ignored.push(misnamedFileIssue(file));
+      else if (!Object.values(formats).some(({ path }) => this.#isAt(path, file)))
         this.#lose(file.path, 'no kind of content belongs at this path');
 
     // The queues and the records come first, because any other file may quote them.
@@ -54,9 +57,10 @@ export class Reader {
     return this.#files
       .filter((file) => this.#isAt(format.path, file))
       .flatMap((file) => {
-        const { json, entries, issues, gaps } = this.#readingOf(file, format);
+        const { json, entries, issues, ignored, gaps } = this.#readingOf(file, format);
         this.writtenFiles.set(file.path, json);
         this.issues.push(...issues);
+        this.ignored.push(...ignored);
         this.gaps.push(...gaps);
         return entries;
       });

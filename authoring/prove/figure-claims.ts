@@ -42,7 +42,7 @@ const LEAST_UPDATES: Readonly<Record<string, number>> = { 'or-set': 4, 'version-
 
 export function figureClaims(root: string): readonly FigureClaim[] {
   return readContent(root)
-    .filter(({ path }) => path.includes('/sections/'))
+    .filter(({ path }) => path.includes('/sections/') && path.endsWith('.json'))
     .flatMap(({ path, text }) =>
       simulationsIn(JSON.parse(text)).map((each) => claimOf(/([^/]+)\.json$/.exec(path)?.[1] ?? path, each)),
     );

@@ -3,8 +3,8 @@
  * Every request checks the whole course, but the work on a file that has not changed is remembered.
  */
 import { once } from 'node:events';
-import { compiledCourse, issuesOf, parsedContent, type CompiledCourse } from '#authoring/build-content.ts';
-import { issueReport } from '#authoring/issue.ts';
+import { compiledCourse, ignoredIn, issuesOf, parsedContent, type CompiledCourse } from '#authoring/build-content.ts';
+import { checkReport } from '#authoring/issue.ts';
 import type { ContentFile } from '#authoring/parse/parse-json.ts';
 import { readContent } from '#authoring/parse/read-content.ts';
 
@@ -42,7 +42,8 @@ async function check(read: () => readonly ContentFile[]): Promise<void> {
   const compiled = parsed?.ok ? attempt(() => compiledCourse(parsed.value)) : undefined;
   if (compiled) await tell({ compiled });
   const issues = (parsed && attempt(() => issuesOf(parsed))) ?? [];
-  if (issues.length > 0) reports.unshift(issueReport(issues));
+  const report = checkReport(issues, parsed ? ignoredIn(parsed) : []);
+  if (report !== null) reports.unshift(report);
   await tell({ report: reports.length > 0 ? reports.join('\n') : null, isCompiled: compiled !== undefined });
 }
 

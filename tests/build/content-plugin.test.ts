@@ -81,6 +81,20 @@ test('if the content breaks a rule, the build stops and lists every issue', asyn
   );
 });
 
+test('the build warns of content that it leaves out, and goes on', async () => {
+  const warnings: string[] = [];
+  const stray = join(root, `${paths.cards}.txt`);
+  writeFileSync(stray, '{}');
+  await build({
+    ...config,
+    logLevel: 'warn',
+    customLogger: { ...createLogger('silent'), warn: (text) => void warnings.push(text) },
+    plugins: [content()],
+    build: { write: false, rolldownOptions: { input: join(root, 'entry.ts') } },
+  }).finally(() => rmSync(stray));
+  expect(warnings).toEqual([expect.stringContaining(`missing from the course:\n${paths.cards}.txt: this file is`)]);
+});
+
 test('a draft is built in spite of its issues, unless it cannot be parsed', async () => {
   write(breakRules);
   expect((await built({ mode: 'draft' })).assets).toHaveLength(13);

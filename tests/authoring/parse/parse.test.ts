@@ -42,16 +42,16 @@ test('everything in a course knows its file and its path there', () => {
 
 test('invalid JSON is reported with its line', () => {
   expect(errorsWith('sources', (text) => text.replace('"author"', 'author'))[0]).toMatch(
-    /sources\/books\.json: line 6: Expected double-quoted property name/,
+    /sources\/books\.json: line 6: the key author needs double quotes/,
   );
   expect(errorsWith('sources', (text) => text.replace('1999,', 'x1999,'))[0]).toMatch(
-    /sources\/books\.json: line 7: Unexpected token 'x'/,
+    /sources\/books\.json: line 7: “x1999” stands outside a text/,
   );
   expect(errorsWith('sources', (text) => text.slice(0, -4))[0]).toMatch(/sources\/books\.json: line 1\d: /);
 });
 
 test('invalid JSON in a small file is also reported with its line', () => {
-  expect(errorsWith('released', () => '{\n"a": x}')[0]).toMatch(/released\.json: line 2: Unexpected token 'x'/);
+  expect(errorsWith('released', () => '{\n"a": x}')[0]).toMatch(/released\.json: line 2: “x” stands outside a text/);
 });
 
 test('all errors are reported at once, each with its path', () => {

@@ -100,3 +100,54 @@ test.each([
   const track = buildContent(root).files.find(({ name }) => name === 'track');
   expect(track?.json.includes(`"reportTo":"${address}"`) ?? false).toBe(isValid);
 });
+
+describe('what the build would leave out', () => {
+  const cardsFolder = paths.cards.replace(/[^/]+$/, '');
+  const found = () => {
+    const { issues, ignored } = buildContent(root);
+    return { errors: issues.map(issueLine), warnings: ignored.map(issueLine) };
+  };
+  const misnamed = (path: string) => expect.stringContaining(`${path}: this file is ignored, because its name`);
+
+  test.each(['more.json.txt', 'more.JSON', 'more.jsonc', 'more.json5', 'more.json.rtf', 'more.csv', 'more'])(
+    'the file %s gets a warning',
+    (name) => {
+      writeCourse(root, soundFixture());
+      writeFileSync(join(root, cardsFolder, name), '{}');
+      expect(found()).toEqual({ errors: [], warnings: [misnamed(cardsFolder + name)] });
+    },
+  );
+
+  test('backups, notes and the table behind a JSON file get none', () => {
+    writeCourse(root, soundFixture());
+    const leftovers = ['a.json~', 'a.json.bak', 'a.json.orig', 'a.json.swp', '#a.json#', '.DS_Store', 'notes.md'];
+    for (const name of leftovers) writeFileSync(join(root, cardsFolder, name), '{');
+    writeFileSync(join(root, paths.cards.replace(/json$/, 'csv')), 'a,b');
+    expect(found()).toEqual({ errors: [], warnings: [] });
+  });
+
+  test('it is an error in a strict course', () => {
+    const fixture = soundFixture();
+    fixture.track.isStrict = true;
+    writeCourse(root, fixture, (text) => text.replace('"isStrict"', '"isStrict": true, "isStrict"'));
+    writeFileSync(join(root, folder, 'questions.json.txt'), '{}');
+    expect(found()).toEqual({
+      errors: [
+        misnamed(`${folder}/questions.json.txt`.replace('//', '/')),
+        expect.stringContaining('the earlier “isStrict” is ignored'),
+      ],
+      warnings: [],
+    });
+  });
+
+  test('two entries that have run together get one warning, with both lines', () => {
+    writeCourse(root, soundFixture());
+    const entries = '{ "tombstones": [{\n"id": "a", "kind": "card", "reason": "Old.",\n"id": "b", "kind": "card"\n}] }';
+    writeFileSync(join(root, folder, 'tombstones.json'), entries);
+    expect(found().warnings).toEqual([
+      expect.stringContaining(
+        'tombstones.json: tombstones[0]: line 3: “id” already stands in line 2, so the earlier “id” and “kind” are ignored; if a new entry begins here, put “}, {” before it',
+      ),
+    ]);
+  });
+});
