@@ -25,9 +25,17 @@ describe('after a release', () => {
 
   test('an edit must raise the revision', () => {
     expect(issuesOnceReleased(edited({}))).toEqual(
-      at('it was edited since revision 1.0 was released; raise rev, or let npm run content:release do it'),
+      at(
+        'it was edited since revision 1.0 was released; if its fact has changed, set rev to 2.0 with a revReason, so that it is learnt again, and otherwise raise rev, or let npm run content:release do it',
+      ),
     );
     expect(issuesOnceReleased(edited({ rev: '1.1' }))).toEqual([]);
+  });
+
+  test('the author of an edited check question is told that a new answer needs a new id', () => {
+    expect(issuesOnceReleased(({ items }) => Object.assign(items[0] ?? {}, { prompt: 'Which is it?' }))).toEqual([
+      expect.stringContaining('if its facts or its answer have changed, give it a new id and the old id a tombstone'),
+    ]);
   });
 
   test('a major revision must give its reason', () => {
