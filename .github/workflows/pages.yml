@@ -14,7 +14,10 @@ concurrency:
 # The packages run their own code while they are installed, tested and built with, so the jobs that do this may not
 # deploy. Actions are named by commit, because a tag can be moved.
 jobs:
+  # These test the app with its own course. If the repository's variable COURSE names another, the export checks that
+  # one, and the tests would only hold it up, or fail because its author has deleted ours.
   tests:
+    if: vars.COURSE == '' || vars.COURSE == 'distributed-systems'
     permissions:
       contents: read
     uses: ./.github/workflows/all-tests.yml
@@ -43,12 +46,14 @@ jobs:
       - run: npm run export -- site
         env:
           BASE_PATH: ${{ steps.pages.outputs.base_path }}/
+          COURSE: ${{ vars.COURSE }}
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: site
 
   deploy:
     needs: [tests, build]
+    if: ${{ !cancelled() && needs.build.result == 'success' && contains(fromJSON('["success", "skipped"]'), needs.tests.result) }}
     runs-on: ubuntu-latest
     permissions:
       pages: write

@@ -5,6 +5,11 @@ import { join } from 'node:path';
 import { runCommandLine } from '../hosting/command-line.mjs';
 import { packagedSite } from '../hosting/packaged-site.mjs';
 
+if (process.env['COURSE'])
+  console.warn(
+    'COURSE is ignored, because this package holds one built course. To pack another, run "npm pack" with COURSE in a clone.',
+  );
+
 await runCommandLine(process.argv.slice(2), () => {
   if (existsSync(join(packagedSite, 'sw.js'))) return packagedSite;
   throw new Error(

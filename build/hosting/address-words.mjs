@@ -1,5 +1,7 @@
 import { encodeQR } from 'qr';
 
+const TO_A_PHONE = 'To install it on a phone, export the site to a host with HTTPS, as docs/hosting.md describes.';
+
 const isLoopback = (hostname) => /^(localhost|127\.[\d.]+|\[::1\])$/.test(hostname);
 
 /**
@@ -10,7 +12,7 @@ const isLoopback = (hostname) => /^(localhost|127\.[\d.]+|\[::1\])$/.test(hostna
  */
 export function addressWords(url, interfaces, hasColours) {
   const { hostname } = new URL(url);
-  if (isLoopback(hostname)) return `Quorum is at ${url}`;
+  if (isLoopback(hostname)) return `Quorum is at ${url}\n${TO_A_PHONE}`;
   const isEverywhere = hostname === '0.0.0.0' || hostname === '[::]';
   const at = (host) => url.replace(hostname, host);
   const here = `Quorum is at ${isEverywhere ? at('localhost') : url}`;

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { type NetworkInterfaceInfo, tmpdir } from 'node:os';
@@ -46,12 +47,24 @@ describe('the arguments', () => {
   });
 });
 
+test('the installed command says that it ignores COURSE, and goes on', () => {
+  const run = (COURSE: string) =>
+    spawnSync(process.execPath, ['build/commands/quorum.mjs', '--help'], {
+      env: { ...process.env, COURSE },
+      encoding: 'utf8',
+    });
+  expect(run('tea')).toMatchObject({ status: 0, stderr: expect.stringMatching(/^COURSE is ignored.*npm pack.*\n$/) });
+  expect(run('').stderr).toBe('');
+});
+
 describe('the address', () => {
   const at = (address: string, internal = false) => [{ address, family: 'IPv4', internal } as NetworkInterfaceInfo];
   const interfaces = { lo: at('127.0.0.1', true), docker: at('172.17.0.1'), wifi: at('192.168.1.7') };
 
-  test('of this computer alone is one line', () => {
-    expect(addressWords('http://localhost:4173/', interfaces, true)).toBe('Quorum is at http://localhost:4173/');
+  test('of this computer alone comes with one line on how to get the app onto a phone', () => {
+    expect(addressWords('http://localhost:4173/', interfaces, true)).toBe(
+      'Quorum is at http://localhost:4173/\nTo install it on a phone, export the site to a host with HTTPS, as docs/hosting.md describes.',
+    );
   });
 
   test('for a phone is in the home network, and comes with its QR code and with what needs HTTPS', () => {
