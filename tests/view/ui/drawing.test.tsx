@@ -28,8 +28,7 @@ test('a drawing says what it means, unless the words beside it do', () => {
   expect(screen.getAllByRole('img').map((each) => each.getAttribute('aria-label'))).toEqual(['The ferry waits.']);
 });
 
-test('a course without drawings gets a plain one, which a screen reader skips', () => {
+test('nothing stands in for a drawing that a course does not have', () => {
   const { container } = render(<DrawingView drawing={undefined} />);
-  expect(container.querySelectorAll('rect')).toHaveLength(3);
-  expect(screen.queryByRole('img')).toBeNull();
+  expect(container.innerHTML).toBe('');
 });

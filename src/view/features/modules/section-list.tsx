@@ -30,11 +30,12 @@ const SHORT_ENTRIES = 2;
 /** The sections of a module and its check, each with its drawing. The one that comes next stands out. */
 export function CoreSections({ state, isShort = false, ...list }: CoreSectionsProps) {
   const { module } = list;
+  const hasDrawings = module.sections.some(({ id }) => `section:${id}` in list.drawings);
   const check: Entry = {
     path: `/check/${module.id}/`,
     title: 'The check',
     note: checkWords(state),
-    picture: <CheckRing state={state} />,
+    picture: hasDrawings && <CheckRing state={state} />,
     isFinished: state?.isPassed === true,
   };
   const entries = [...module.sections.map((section) => entryOf(section, list)), ...(module.items > 0 ? [check] : [])];

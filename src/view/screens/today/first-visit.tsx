@@ -48,7 +48,7 @@ export function FirstVisit({ track: { title, hook, modules, subject }, answered,
         <ul class="stack loose">
           {modules.map(({ id, title, hue, minutes, cover }) => (
             <li key={id} class="stack tight" data-hue={hue}>
-              <div class={styles.cover}>{hasCovers && <DrawingView drawing={cover} isDecorative />}</div>
+              {cover && <div class={styles.cover}>{hasCovers && <DrawingView drawing={cover} isDecorative />}</div>}
               <p class="kicker">
                 Module {id} · {minutes} min
               </p>

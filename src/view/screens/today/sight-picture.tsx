@@ -11,13 +11,13 @@ export type Sight = RingProps | string;
 
 interface SightPictureProps {
   readonly sight: Sight;
-  /** `null` until they have been loaded, because the day does not wait for them. */
+  /** `null` until they have been loaded, because the day does not wait for them. Meanwhile, their room is kept. */
   readonly drawings: Drawings | null;
   readonly isSmall?: boolean;
 }
 
 export function SightPicture({ sight, drawings, isSmall }: SightPictureProps) {
-  if (typeof sight === 'string') return drawings && <DrawingView drawing={drawings[sight]} isDecorative />;
+  if (typeof sight === 'string') return drawings ? <DrawingView drawing={drawings[sight]} isDecorative /> : <span />;
   const { nodes, centre } = sight;
   return <Ring nodes={nodes} centre={isSmall && centre && 'count' in centre ? { count: centre.count } : centre} />;
 }

@@ -5,27 +5,15 @@ import { Cross, Message, Node, Note } from './parts.tsx';
 import { Wire } from './wire.tsx';
 
 interface DrawingViewProps {
-  /** A course need not have drawings, so there is a plain one. */
+  /** A course need not have drawings, and nothing stands in for one that is missing. */
   readonly drawing: Drawing | undefined;
   /** Set it if the words beside the drawing say all that a listener needs, as in a link. */
   readonly isDecorative?: boolean;
 }
 
-const plain: Drawing = {
-  meaning: '',
-  nodes: [
-    { id: 'first', at: [32, 66], state: 'filled' },
-    { id: 'second', at: [80, 34], state: 'filled' },
-    { id: 'third', at: [128, 66] },
-  ],
-  wires: [
-    { from: 'first', to: 'second' },
-    { from: 'second', to: 'third', state: 'dashed' },
-  ],
-};
-
 /** Draws a drawing of the course, as wide as its container and in the container's hue. */
-export function DrawingView({ drawing = plain, isDecorative = false }: DrawingViewProps) {
+export function DrawingView({ drawing, isDecorative = false }: DrawingViewProps) {
+  if (!drawing) return null;
   const { meaning, isWide } = drawing;
   const spoken = isDecorative || !meaning ? { 'aria-hidden': true } : ({ role: 'img', 'aria-label': meaning } as const);
   return (

@@ -5,7 +5,7 @@ import css from './tile.module.css';
 interface TileProps {
   readonly href: string;
   readonly hue?: Hue | undefined;
-  /** A `Picture` or a `Ring`. Its room is kept while it is missing, so that it may arrive later. */
+  /** A `Picture` or a `Ring`. If it draws nothing, the words take its room. */
   readonly picture: ComponentChildren;
   /** Whether the picture stands beside the words, which is the default, or above them. */
   readonly layout?: 'beside' | 'above';
