@@ -19,6 +19,7 @@ export function questionPages(course: Course): QuestionPages {
     intro,
     questions,
     workedExamples,
+    offersReviews: offersReviews(course),
     models: modelSummaries(course),
     incidents: outageSummaries(course).length,
     meanings: meaningsIn([intro, workedExamples], course),
@@ -26,6 +27,10 @@ export function questionPages(course: Course): QuestionPages {
     sources: citedBy([intro, questions, workedExamples], course),
   };
 }
+
+/** A table of questions can be about anything, so only design models or worked examples show that there are systems to review. */
+export const offersReviews = ({ questions, designs, workedExamples }: Course): boolean =>
+  questions.length > 0 && designs.length + workedExamples.length > 0;
 
 export const questionSummaries = ({ questions }: Course): readonly QuestionSummary[] =>
   questions.map(({ value }) => pick(value, 'id', 'text', 'why', 'section'));

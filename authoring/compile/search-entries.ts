@@ -4,6 +4,7 @@ import { plainText } from '#content/markup.ts';
 import { canMakeRevisionSheet } from '#content/summary.ts';
 import { linkText } from '#lab/settings-text.ts';
 import { meaningfulWords } from '../meaningful-words.ts';
+import { offersReviews } from './question-pages.ts';
 import { textsOfOutage, toldOutages } from './told-outages.ts';
 
 /** `words` are further words that lead to the page. */
@@ -67,9 +68,14 @@ export function searchFile(course: Course): SearchFile {
     ...whatIfEntries(course),
     ...designEntries(course),
     ...outageEntries(course),
-    ...pages.filter(({ path }) => course.questions.length > 0 || !path.startsWith('/questions/')),
+    ...pages.filter(({ path }) => isOffered(path, course)),
   ];
   return { entries, synonyms: course.track.value.synonyms ?? [] };
+}
+
+function isOffered(path: string, course: Course): boolean {
+  if (path === '/questions/review/') return offersReviews(course);
+  return path !== '/questions/' || course.questions.length > 0;
 }
 
 function moduleEntries(each: CourseModule, course: Course): readonly SearchEntry[] {

@@ -39,6 +39,7 @@ const ofModule: Parts = {
 };
 const ofSection: Parts = { covers: filled, objectives: filled, recall: { least: 2, most: 3 }, ask: written };
 const ofConcept: Parts = { explanation: written, lookAlikes: written, aliases: written, sources: written };
+const ofQuestion: Parts = { examples: { least: 2 }, traps: filled, links: filled, concepts: filled };
 
 export const strictCourseHasEveryPart: Rule = (course) => {
   if (!course.track.value.isStrict) return [];
@@ -53,7 +54,7 @@ export const strictCourseHasEveryPart: Rule = (course) => {
       }),
     ),
     ...course.concepts.flatMap((concept) => lacking(concept, ofConcept)),
-    ...course.questions.flatMap((question) => lacking(question, { examples: { least: 2 } })),
+    ...course.questions.flatMap((question) => lacking(question, ofQuestion)),
     ...allCards(course).flatMap((card) => lacking(card, { sources: written, angle: written })),
     ...allItems(course).flatMap((item) => lacking(item, partsOfItem(item))),
   ];

@@ -308,6 +308,8 @@ export interface QuestionPages extends WithReferences {
   readonly intro: string;
   readonly questions: readonly Question[];
   readonly workedExamples: readonly WorkedExample[];
+  /** Whether learners are invited to begin a design review. */
+  readonly offersReviews: boolean;
   /** The design models, in the order of their catalog, and how many outages the course retells. */
   readonly models: readonly Pick<DesignLink, 'id' | 'title' | 'module'>[];
   readonly incidents: number;

@@ -257,10 +257,10 @@ export const question = z.strictObject({
   text: z.string().describe('The question itself, without markup. An example is “What if this call fails?”'),
   why: markup.describe('The principle behind the question, such as “Design for partial failure”.'),
   section: slug.optional().describe('The id of the section whose ending hands the question to the learner.'),
-  examples: z.array(markup).min(1).describe('Cases in which the question matters.'),
+  examples: z.array(markup).default([]).describe('Cases in which the question matters.'),
   traps: z
     .array(markup)
-    .min(1)
+    .default([])
     .describe('Answers that sound good and are not. A design review asks about each of them.'),
   findings: z
     .array(z.string().min(1))
@@ -273,9 +273,9 @@ export const question = z.strictObject({
         text: z.string().describe('The words of the link, without markup.'),
       }),
     )
-    .min(1)
+    .default([])
     .describe('The places in the course that teach the question.'),
-  concepts: shared.concepts,
+  concepts: z.array(slug).default([]).describe('The ids of the concepts that the question is about.'),
 });
 export const questionsFile = z.strictObject({
   ...schemaKey,

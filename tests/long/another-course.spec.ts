@@ -97,7 +97,7 @@ test('it has its own name and version, and neither the pictures nor the lab of t
   expect(JSON.parse(textOf('manifest.webmanifest'))).toMatchObject({ name: 'Moon', screenshots: [] });
   expect(textOf('index.html')).toContain('<title>Quorum: the Moon, offline</title>');
   expect(JSON.parse(textOf('version.json'))).not.toMatchObject({ id: buildId(root) });
-  const ofLab = /^(screenshots|lab|puzzles|questions|reference|learn\/records|practise\/drills)\//;
+  const ofLab = /^(screenshots|lab|puzzles|reference|learn\/records|practise\/drills)\//;
   expect(shipped().filter((file) => ofLab.test(file))).toEqual([]);
 });
 
@@ -147,7 +147,12 @@ test(
   otherCourses,
   async ({ page, context }) => {
     await open(page, 'practise/');
-    await expect(page.locator('main li a b')).toHaveText(['Key concepts', 'Flashcards', 'Quiz and checks']);
+    await expect(page.locator('main li a b')).toHaveText([
+      'Key concepts',
+      'Flashcards',
+      'Quiz and checks',
+      'Questions to ask',
+    ]);
     await open(page, 'learn/');
     await page.getByText('About this course').click();
     await expect(page.getByText(/^1 module · about \d minutes$/)).toBeVisible();

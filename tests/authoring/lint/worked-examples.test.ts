@@ -103,3 +103,13 @@ test('the page of questions gets the examples, with the meanings and sources tha
   expect(pages.meanings).toEqual({ crossing: 'Going over water' });
   expect(pages.sources.map(({ id }) => id)).toEqual(['harbour-1999']);
 });
+
+test.each([
+  [true, [soundExample()]],
+  [false, []],
+])('whether the table and the search offer a design review follows the worked examples: %s', (isOffered, examples) => {
+  const course = examples.length > 0 ? parsed(...examples) : parse(filesOf(soundFixture()), noSimulator);
+  const files = course.ok ? compile(course.value) : undefined;
+  expect(files?.get('questions')).toMatchObject({ offersReviews: isOffered });
+  expect(JSON.stringify(files?.get('search')).includes('/questions/review/')).toBe(isOffered);
+});

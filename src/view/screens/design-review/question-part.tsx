@@ -57,20 +57,26 @@ export function QuestionPart({
       {summary.findings.map((finding) => (
         <Finding key={finding.system + finding.headline} finding={finding} review={review} />
       ))}
-      <Sheet tone="list">
-        <Disclosure summary={trapsWords(summary)}>
-          {traps.map((trap) => (
-            <Trap key={trap} trap={trap} review={review} />
-          ))}
-        </Disclosure>
-        <Disclosure summary="Examples">
-          <ul class="bullets">
-            {examples.map((example) => (
-              <li key={example}>{plainText(example)}</li>
-            ))}
-          </ul>
-        </Disclosure>
-      </Sheet>
+      {traps.length + examples.length > 0 && (
+        <Sheet tone="list">
+          {traps.length > 0 && (
+            <Disclosure summary={trapsWords(summary)}>
+              {traps.map((trap) => (
+                <Trap key={trap} trap={trap} review={review} />
+              ))}
+            </Disclosure>
+          )}
+          {examples.length > 0 && (
+            <Disclosure summary="Examples">
+              <ul class="bullets">
+                {examples.map((example) => (
+                  <li key={example}>{plainText(example)}</li>
+                ))}
+              </ul>
+            </Disclosure>
+          )}
+        </Sheet>
+      )}
     </div>
   );
 }

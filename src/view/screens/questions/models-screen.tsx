@@ -45,7 +45,7 @@ export const modelsScreen: Screen<ModelsData> = {
           </li>
         ))}
       </ul>
-      {pages.questions.length > 0 && <ReviewTile questions={pages.questions} />}
+      {pages.questions.length > 0 && <ReviewTile pages={pages} />}
       {pages.incidents > 0 && (
         <Rows>
           <LinkRow href={href('/outages/')} end={pages.incidents}>

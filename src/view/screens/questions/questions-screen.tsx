@@ -77,7 +77,7 @@ function QuestionsView({ data }: { readonly data: QuestionsData }) {
         <div class="stack loose">
           <Prose as="p" class="quiet" text={intro} />
           <ClosingTile {...data} />
-          <ReviewTile questions={questions} />
+          <ReviewTile pages={data.pages} />
           <Rows>
             {hasModels && <LinkRow href={href('/design/')}>Try your design</LinkRow>}
             {workedExamples.length > 0 && <ExampleLinks examples={workedExamples} />}
@@ -131,31 +131,40 @@ function QuestionRow({ question, data }: { readonly question: Question; readonly
       <h2 id={id}>{text}</h2> <span class="quiet">{plainText(why)}</span>
     </div>
   );
+  if (!section && examples.length + traps.length + more.length === 0) return <div class={styles.plain}>{row}</div>;
   return (
     <Disclosure summary={row}>
-      <h3 class="kicker">For example</h3>
-      <Texts texts={examples} />
-      <h3 class="kicker">Traps</h3>
-      <Texts texts={traps} />
+      <Texts title="For example" texts={examples} />
+      <Texts title="Traps" texts={traps} />
       {section && <Button href={href(linkPath(section, data.modules))}>Read “{titles[section]}”</Button>}
-      {more.length > 0 && <h3 class="kicker">More about it</h3>}
-      <ul class={classNames('chips', styles.links)}>
-        {more.map((to) => (
-          <li key={to}>
-            <a href={href(linkPath(to, data.modules))}>{titles[to] ?? links.find((link) => link.to === to)?.text}</a>
-          </li>
-        ))}
-      </ul>
+      {more.length > 0 && (
+        <>
+          <h3 class="kicker">More about it</h3>
+          <ul class={classNames('chips', styles.links)}>
+            {more.map((to) => (
+              <li key={to}>
+                <a href={href(linkPath(to, data.modules))}>
+                  {titles[to] ?? links.find((link) => link.to === to)?.text}
+                </a>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
     </Disclosure>
   );
 }
 
-function Texts({ texts }: { readonly texts: readonly string[] }) {
+function Texts({ title, texts }: { readonly title: string; readonly texts: readonly string[] }) {
+  if (texts.length === 0) return null;
   return (
-    <ul class={`bullets ${styles.texts}`}>
-      {texts.map((text) => (
-        <Prose as="li" key={text} text={text} />
-      ))}
-    </ul>
+    <>
+      <h3 class="kicker">{title}</h3>
+      <ul class={`bullets ${styles.texts}`}>
+        {texts.map((text) => (
+          <Prose as="li" key={text} text={text} />
+        ))}
+      </ul>
+    </>
   );
 }

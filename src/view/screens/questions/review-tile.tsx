@@ -1,5 +1,5 @@
 import { counted } from '#base/counted.ts';
-import type { Question } from '#content/track.ts';
+import type { QuestionPages } from '#content/compiled.ts';
 import { isPresent, textOf, type WritingRow } from '#progress/writing.ts';
 import { systemName } from '#services/design-review/review-fields.ts';
 import { href } from '#services/device/navigation-service.ts';
@@ -18,9 +18,10 @@ function createReviewsModel({ progress }: Services) {
 }
 
 /** Leads to the learner's design reviews. Its ring has a node for each question, lit if the latest review answers it. */
-export function ReviewTile({ questions }: { readonly questions: readonly Question[] }) {
+export function ReviewTile({ pages: { questions, offersReviews } }: { readonly pages: QuestionPages }) {
   const { reviews } = useWatched(createReviewsModel).state.value;
   const [latest] = reviews;
+  if (!offersReviews && !latest) return null;
   const nodes = questions.map(({ id }) => ({ isLit: latest !== undefined && textOf(latest, id).trim() !== '' }));
   const answered = nodes.filter(({ isLit }) => isLit).length;
   return (

@@ -34,6 +34,17 @@ test('a new learner sees the six questions, each with a reason and a common mist
   expect(screen.getAllByRole('group', { name: 'It will pass.', hidden: true })).toHaveLength(6);
 });
 
+test('a question without traps or examples has no fold for them', async () => {
+  const content = fixtureContent(({ questions }) => {
+    for (const question of questions)
+      Object.assign(question, { traps: [] }, question !== questions[0] && { examples: [] });
+  });
+  await show(fakeServices(content));
+  await system();
+  expect(screen.queryByText(/^Traps/)).toBeNull();
+  expect(screen.getAllByText('Examples')).toHaveLength(1);
+});
+
 const withExamples = () => {
   const content = fixtureContent();
   const questions = async () => {

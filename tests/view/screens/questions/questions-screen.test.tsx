@@ -62,7 +62,11 @@ test('a common mistake can cite a source', async () => {
 });
 
 test('a tile leads to the reviews of the learner’s own systems, and says how far the latest has come', async () => {
-  const services = fakeServices();
+  const content = fixtureContent();
+  const services = fakeServices({
+    ...content,
+    questions: async () => ({ ...(await content.questions()), offersReviews: true }),
+  });
   await renderScreen(questionsScreen, {}, services);
   const tile = screen.getByRole('link', { name: /Review your own system/ });
   expect(tile.getAttribute('href')).toBe('/questions/review/');
@@ -75,4 +79,26 @@ test('a tile leads to the reviews of the learner’s own systems, and says how f
 test('a course without design models does not offer any', async () => {
   await show();
   expect(screen.queryByRole('link', { name: 'Try your design' })).toBeNull();
+});
+
+test('a table alone brings no invitation to a review, but a stored review can still be reached', async () => {
+  const services = fakeServices();
+  await renderScreen(questionsScreen, {}, services);
+  expect(screen.queryByRole('link', { name: /Review your own system/ })).toBeNull();
+  const review = { review: 'desk', system: 'Ticket desk', answers: {} };
+  await services.progress.append([{ kind: 'designReviewSaved', ...review }], services.clock.now());
+  expect((await screen.findByRole('link', { name: /Ticket desk/ })).getAttribute('href')).toBe('/questions/review/');
+});
+
+test('a row with only its two columns does not fold, and a fold has no empty part', async () => {
+  const none = { examples: [], traps: [], links: [], concepts: [] };
+  await show(
+    fixtureContent(({ questions }) => {
+      for (const question of questions)
+        Object.assign(question, none, question.id === 'what-if-fog' && { traps: ['No.'] });
+    }),
+  );
+  expect(screen.getAllByRole('heading', { level: 2, name: /what-if-/ })).toHaveLength(6);
+  expect([...document.querySelectorAll('#table details')]).toEqual([card()]);
+  expect([...card().querySelectorAll('h3, ul')].map((part) => part.textContent)).toEqual(['Traps', 'No.']);
 });
