@@ -155,12 +155,15 @@ function puzzlesWay({ puzzles }: PractiseData, state: PractiseState): Way {
   };
 }
 
-const questionsWay = ({ track: { questions } }: PractiseData, { reviews }: PractiseState): Way => ({
+const questionsWay = ({ track: { questions }, hasModels }: PractiseData, { reviews }: PractiseState): Way => ({
   path: '/questions/',
   title: 'Questions to ask',
   picture: <QuestionsPicture questions={questions} isReviewed={reviews > 0} />,
-  progress: reviews > 0 ? counted(reviews, 'design review') : `${questions} for your own work`,
-  about: 'Find out what can go wrong.',
+  progress:
+    reviews > 0
+      ? counted(reviews, 'design review')
+      : `${questions} ${hasModels ? 'for your own work' : 'to keep at hand'}`,
+  about: hasModels ? 'Find out what can go wrong.' : 'See why each of them matters.',
 });
 
 function Further({ incidents, hasModels, standing }: PractiseData & Pick<PractiseState, 'standing'>) {

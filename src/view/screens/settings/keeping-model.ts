@@ -20,7 +20,7 @@ interface KeepingState {
   readonly storage: StorageState | null;
   /** Whether the browser has agreed to keep the storage, or `null` if it has not been asked yet. */
   readonly isKeepingGranted: boolean | null;
-  /** A design review answers the questions to ask, which not every course has. */
+  /** Whether the course offers design reviews, or the learner has one anyway. */
   readonly hasDesignReviews: boolean;
   readonly exported: Outcome | null;
   /** All cards, for as long as the dialog that exports them is open. */
@@ -54,12 +54,14 @@ export function createKeepingModel(services: Services) {
   });
 
   const load = async () => {
-    const [summary, storage, track] = await Promise.all([
+    const [summary, storage, pages, reviews] = await Promise.all([
       progress.summary(),
       device.storage(),
-      content.track().catch(nullIfUnavailable),
+      content.questions().catch(nullIfUnavailable),
+      progress.rows('designReview'),
     ]);
-    set({ storage, hasDesignReviews: track?.questions !== 0, ...(summary.ok && { summary: summary.value }) });
+    const hasDesignReviews = pages?.offersReviews !== false || (reviews.ok && reviews.value.length > 0);
+    set({ storage, hasDesignReviews, ...(summary.ok && { summary: summary.value }) });
   };
 
   /** Runs one command at a time. A second tap does nothing until the first command has ended. */
