@@ -37,7 +37,7 @@ interface ReviewOverProps {
 export function ReviewOver({ model, modules, queue }: ReviewOverProps) {
   const { cards, today, entries, deck, settings, filter } = queue;
   const reviewed = filter ? narrowedQueue(queue, filter.ids) : queue;
-  const { session } = model.state.value;
+  const { session, rowsAtStart } = model.state.value;
   const { clock } = useServices();
   // The review has just read the rows, so its ending waits for nothing.
   const day = useMemo(() => dayOf({ modules, rows: queue.studyRows, deck, index: null, now: clock.now() }), [queue]);
@@ -47,7 +47,9 @@ export function ReviewOver({ model, modules, queue }: ReviewOverProps) {
   const scheduled = [...reviewed.rows.values()].filter(
     (row) => row.dueDay !== null && !row.isSuspended && (cards.has(row.card) || isOwnCardId(row.card)),
   );
-  const graded = firstGrades(session);
+  const graded = new Map(firstGrades(session));
+  // A card that has come back from an earlier sitting was not known at the first try.
+  for (const card of cardsToRetry({ ...queue, rows: rowsAtStart })) if (graded.has(card)) graded.set(card, 'again');
   const doneEarlier = scheduled.filter(({ lastDay }) => lastDay === today).map(({ card }) => card);
   const task = filter ? undefined : day.plan.open.find((each) => each.kind === 'review');
   const left = filter ? { due: countDueCards(reviewed), fresh: 0, toRetry: cardsToRetry(queue).length } : day.left;

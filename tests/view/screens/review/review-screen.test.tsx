@@ -201,7 +201,7 @@ test('a learner who comes back after today’s review gets the card that they mi
   await show();
   expect(await question()).toBe('watch-1');
   await answer(/^Good/);
-  await screen.findByText('You knew it');
+  await screen.findByText('You practised 1 card');
   cleanup();
   await show();
   expect(await screen.findByRole('heading', { name: 'Today’s cards are done' })).toBeTruthy();
@@ -383,6 +383,22 @@ test('a screen reader hears the position after the question, and the note after 
   await read();
   press(/^Good/);
   await waitFor(() => expect(description()?.textContent).toBe('Card 2 of 2'));
+});
+
+test('a card that was missed before the review was left does not count as known at its end', async () => {
+  await begin(withManyCards(3));
+  await show();
+  await screen.findByText('1 of 3');
+  await answer(/^Again/);
+  await waitFor(async () => expect(await kinds()).toContain('cardGraded'));
+  cleanup();
+  history.replaceState(null, '', '/');
+  await show();
+  for (const at of [1, 2, 3]) {
+    await screen.findByText(`${at} of 3`);
+    await answer(/^Good/);
+  }
+  await screen.findByRole('heading', { name: 'You knew 2 of 3' });
 });
 
 test('the end has one node for each card, lights those that were known at once, and leads to the day’s next step', async () => {
