@@ -32,8 +32,13 @@ function ModuleBar({ state, rows }: { readonly state: ModuleState; readonly rows
   const count = (mark: Mark, words: string): string | false =>
     marks.includes(mark) && `${marks.filter((each) => each === mark).length} ${words}`;
   const nextName = next?.kind === 'section' ? next.section.title : 'the check';
+  // Today leads past a failed check, so it is not called the next thing to do.
+  const isFailed = best && next?.kind === 'check' && !next.open;
   const notes = [
-    [(done > 0 || best) && next && `Next: ${nextName}`, done > 0 && minutesLeft > 0 && `${minutesLeft} min left`],
+    [
+      (done > 0 || best) && next && !isFailed && `Next: ${nextName}`,
+      done > 0 && minutesLeft > 0 && `${minutesLeft} min left`,
+    ],
     [count('skipped', 'skipped'), count('covered', 'covered by the check')],
     [best && `Check: ${checkWords(state)}`],
   ].map((parts) => parts.filter(Boolean).join(' · '));

@@ -53,14 +53,14 @@ test('a new learner sees the whole course ahead and the empty map, and no empty 
 test.each([
   ['read', [read], 'Next: the check'],
   ['skipped', [skipped], 'Next: the check 1 skipped'],
-  ['read before a failed check', [read, finished(6)], 'Next: the check Check: best so far, 6 of 10'],
+  ['read before a failed check', [read, finished(6)], 'Check: best so far, 6 of 10'],
 ])('a section that was %s counts, colours its concept and leads on to the check', async (_how, events, note) => {
   await append(services, ...events);
   await open();
   expect(lead()).toBe('You have done 1 of 1 section.1 check remains.');
   expect(
     linkIn('Modules')
-      .textContent.replace(/^.*Next/, 'Next')
+      .textContent.replace(/^.*?(?=Next|Check:)/, '')
       .trim(),
   ).toBe(note);
   expect(linkIn('Modules').getAttribute('href')).toBe('/check/9.1/');
