@@ -149,10 +149,13 @@ test('the prompt leaves the end of a page free on a phone and all of it on a lap
     await expect(updatePrompt(page)).toBeVisible();
     await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
     expect(await edge('main a', 'bottom')).toBeLessThanOrEqual(await edge(prompt, 'top'));
+    await page.setViewportSize({ width: 320, height: 640 });
+    expect(await edge(prompt, 'bottom')).toBeLessThan((await edge(prompt, 'top')) + 80);
     await page.setViewportSize({ width: 1280, height: 800 });
     expect(await edge(prompt, 'right')).toBeLessThanOrEqual(await edge('main', 'left'));
     await page.getByRole('button', { name: 'Update later' }).click();
     await expect(page.locator(prompt)).toBeHidden();
+    await expect(page.locator('main h1')).toBeFocused();
     await runs(page, thisVersion);
   } finally {
     await site.close();

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { Button } from '#ui/controls/button.tsx';
 import { IconButton } from '#ui/controls/icon-button.tsx';
+import { moveFocus } from '#ui/layout/focus.ts';
 import type { Updates } from './app-navigation.ts';
 import styles from './update-prompt.module.css';
 
@@ -32,6 +33,10 @@ export function UpdatePrompt({ updates }: { readonly updates: Pick<Updates, 'app
     const outcome = await apply();
     if (outcome !== 'reloading') setStep(outcome === 'postponed' ? 'offered' : outcome);
   };
+  const close = (): void => {
+    setClosed(true);
+    moveFocus(document.querySelector<HTMLElement>('main h1'));
+  };
   const isSwitching = step === 'switching' || step === 'slow';
   if (isClosed) return null;
   return (
@@ -41,7 +46,7 @@ export function UpdatePrompt({ updates }: { readonly updates: Pick<Updates, 'app
       <Button variant="go" isOff={isSwitching} onClick={() => void accept(updates.apply)}>
         {buttonLabels[step]}
       </Button>
-      {step === 'offered' && <IconButton icon="cross" label="Update later" onClick={() => setClosed(true)} />}
+      {step === 'offered' && <IconButton icon="cross" label="Update later" onClick={close} />}
     </aside>
   );
 }
