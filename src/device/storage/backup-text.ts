@@ -78,9 +78,11 @@ export function describeBackup(text: string): Result<BackupSummary, BackupFileEr
   const described = readHeader(first, others);
   if (!described.ok) return described;
   const { events, savedAt, course } = described.value;
-  const idsIn = (field: string): readonly string[] => [
-    ...new Set(Array.from(text.matchAll(new RegExp(`"${field}": ?"([^"]+)"`, 'g')), ([, id = '']) => id)),
-  ];
+  const idsIn = (field: string): readonly string[] => {
+    const quoted = Array.from(text.matchAll(new RegExp(`"${field}": ?("[^"]+")`, 'g')), ([, id = '']) => id);
+    // A tool may have written some characters as escapes.
+    return [...new Set(quoted)].map((id) => String(parseJson(id) ?? id));
+  };
   const sections = idsIn('section');
   return ok({
     events,

@@ -126,16 +126,18 @@ test('a backup of an older version, which has no checksums, can be restored', as
 test('before a restore, the app can tell when a backup was saved and how many events it has', async () => {
   const { text, lines } = await sample();
   const { backup } = device();
-  const saved = { events: 3, sections: 0, cards: 0, hasOwnCards: false, savedAt: clock.now().at };
-  expect(await valueOf(backup.describe(text))).toEqual(saved);
-  expect(await valueOf(backup.describe(new Blob([older(lines)])))).toEqual(saved);
-  expect(await valueOf(backup.describe(text.replace('exportedAt', 'exportedAd')))).toEqual({
+  const saved = {
     events: 3,
     sections: 0,
-    hasOwnCards: false,
     cards: 0,
-    savedAt: null,
-  });
+    hasOwnCards: false,
+    savedAt: clock.now().at,
+    course: null,
+    studied: [],
+  };
+  expect(await valueOf(backup.describe(text))).toEqual(saved);
+  expect(await valueOf(backup.describe(new Blob([older(lines)])))).toEqual(saved);
+  expect(await valueOf(backup.describe(text.replace('exportedAt', 'exportedAd')))).toEqual({ ...saved, savedAt: null });
   expect(await errorOf(backup.describe('Dear diary'))).toMatchObject({ kind: 'not-a-backup' });
 });
 
