@@ -51,7 +51,7 @@ const breakRules = (fixture: Fixture) => {
 
 test('the build for the browser contains every content file, and the app knows its hash', async () => {
   const { assets, code } = await built();
-  expect(assets).toHaveLength(13);
+  expect(assets).toHaveLength(14);
   for (const asset of assets) {
     expect(asset).toMatch(/^content\/(optional\/)?[a-z0-9.-]+-[0-9a-f]{8}\.json$/);
     expect(code).toContain(hashOf(asset));
@@ -97,7 +97,7 @@ test('the build warns of content that it leaves out, and goes on', async () => {
 
 test('a draft is built in spite of its issues, unless it cannot be parsed', async () => {
   write(breakRules);
-  expect((await built({ mode: 'draft' })).assets).toHaveLength(13);
+  expect((await built({ mode: 'draft' })).assets).toHaveLength(14);
   writeFileSync(join(root, paths.track), '{');
   await expect(built({ mode: 'draft' })).rejects.toThrow(`${paths.track}: line 1`);
 });

@@ -33,6 +33,7 @@ test('a course is compiled into one file for each kind of screen', () => {
     'reference',
     'drawings',
     'search',
+    'stored-ids',
     'optional/records',
   ]);
 });
@@ -208,5 +209,5 @@ test('a draft with references that lead nowhere can still be compiled', () => {
   const fixture = soundFixture();
   Object.assign(fixture.items[0] ?? {}, { teaches: 'nowhere#at-all', card: 'no-such-card' });
   Object.assign(fixture.cards[0] ?? {}, { paragraph: 'nowhere#at-all' });
-  expect(compile(courseOf(fixture)).size).toBe(13);
+  expect(compile(courseOf(fixture)).size).toBe(14);
 });

@@ -325,7 +325,7 @@ test.each([
     const content = fixtureContent(({ items }) => {
       for (const item of items)
         if (item.kind === 'single' && item.options[1]?.id === 'astern')
-          item.options = item.options.map(({ isRight: _, ...rest }) =>
+          item.options = item.options.map(({ isRight: _former, ...rest }) =>
             rest.id === 'astern' ? { ...rest, isRight: true } : rest,
           );
     });

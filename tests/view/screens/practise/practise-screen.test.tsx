@@ -28,7 +28,7 @@ test('each tile says how far the learner has come', async () => {
     '1 to solve',
     '1 to work through',
     '1 main idea',
-    '6 for your own work',
+    '6 to keep at hand',
   ])
     await screen.findByText(words);
   const attempt = { attempt: 'one', module: '9.1' };

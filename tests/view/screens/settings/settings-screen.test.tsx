@@ -147,7 +147,8 @@ test('a damaged line of a backup is reported and left out', async () => {
 
 test('cards, grades and design reviews can be exported for other programs', async () => {
   await append(grade('ferry-needs-two'));
-  await open();
+  const questions = async () => ({ ...(await services.content.questions()), offersReviews: true });
+  await open({ content: { ...services.content, questions } });
   press('Cards for Anki');
   const dialog = await screen.findByRole('dialog', { name: 'Export for Anki' });
   expect(dialog.textContent).toMatch(/Schedules stay behind.*will arrive there a second time/);
