@@ -24,7 +24,8 @@ const itemScenes = kinds.flatMap((kind): readonly Scene[] => [
     study: async (learner, { bank }) => {
       await learner.takeCheck(bank, { items: beginningWith(kind, bank), answered: 0 });
     },
-    act: (page) => press(page, 'Continue'),
+    // An attempt without an answer is not mentioned, but the button goes on with it.
+    act: (page) => press(page, 'Take it again'),
     shows: /how sure (you are|are you)/i,
   },
   {
@@ -92,7 +93,8 @@ const hasManyCards: NonNullable<Scene['study']> = async (learner, { content }) =
 
 const reviewedManyCards: NonNullable<Scene['study']> = async (learner, course) => {
   await hasManyCards(learner, course);
-  await learner.review();
+  // A card that was missed would come back when the review opens.
+  await learner.review('good');
 };
 
 const drills = 'practise/drills/compare-vectors/';
