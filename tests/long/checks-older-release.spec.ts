@@ -13,10 +13,10 @@ import { exchange, join, status } from '../e2e/support/syncing.ts';
 
 test.use({ serviceWorkers: 'block' });
 
-/** Answers all ten, and misses both questions of one objective. */
-async function scoreEight(page: Page, items: readonly Item[]): Promise<void> {
+/** Answers all ten, or those that are `asked` now, and misses both questions of one objective. */
+async function scoreEight(page: Page, items: readonly Item[], asked = items): Promise<void> {
   const weak = items.find(({ objective }) => items.filter((item) => item.objective === objective).every(canBeMissed));
-  for (const item of items) {
+  for (const item of asked) {
     await answerItem(page, item, item.objective !== weak?.objective, 'Sure');
     await page.getByRole('button', { name: /^(Next|See the result)$/ }).click();
   }
@@ -44,6 +44,9 @@ test(
     const [phone, laptop] = [await newDevice(EXTRA_STEPS_RELEASE), await newDevice()];
     for (const page of [phone, laptop]) await fixDraws(page.context());
     const begun = await startInRelease(phone);
+    // An attempt without an answer would not count as begun.
+    await scoreEight(phone, begun, begun.slice(0, 1));
+    await expect.poll(() => storedRows(phone, 'check')).toMatchObject([{ answers: [{ item: begun[0]!.id }] }]);
     for (const page of [phone, laptop]) await join(page, code);
 
     await open(laptop, 'check/5.1/');
@@ -59,7 +62,7 @@ test(
     await open(phone, 'check/5.1/');
     await expect(phone.getByRole('link', { name: /of 10 ·/ })).toHaveText([/^8 of 10 · passed/]);
     await button(phone, 'Continue').click();
-    await scoreEight(phone, begun);
+    await scoreEight(phone, begun, begun.slice(1));
     await expect(phone.getByRole('heading', { name: 'Not yet: 8 of 10' })).toBeVisible();
     await exchange(phone, laptop);
     expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
