@@ -130,7 +130,9 @@ test(
       await readAnswer(page);
       await press(page.getByRole('button', { name: 'Got it' }));
     }
-    await hear(plainText(section.takeaway ?? ''));
+    // This section ends with the card of its key concept, and its takeaway follows.
+    await hear('Raft heading');
+    await readOnTo(plainText(section.takeaway ?? '').split(' ', 4).join(' '), 30);
   },
 );
 
