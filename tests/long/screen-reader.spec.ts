@@ -132,7 +132,12 @@ test(
     }
     // This section ends with the card of its key concept, and its takeaway follows.
     await hear('Raft heading');
-    await readOnTo(plainText(section.takeaway ?? '').split(' ', 4).join(' '), 30);
+    await readOnTo(
+      plainText(section.takeaway ?? '')
+        .split(' ', 4)
+        .join(' '),
+      30,
+    );
   },
 );
 

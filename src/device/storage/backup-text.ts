@@ -81,7 +81,7 @@ export function describeBackup(text: string): Result<BackupSummary, BackupFileEr
   const idsIn = (field: string): readonly string[] => {
     const quoted = Array.from(text.matchAll(new RegExp(`"${field}": ?("[^"]+")`, 'g')), ([, id = '']) => id);
     // A tool may have written some characters as escapes.
-    return [...new Set(quoted)].map((id) => String(parseJson(id) ?? id));
+    return [...new Set(quoted)].map((id) => (parseJson(id) as string | undefined) ?? id);
   };
   const sections = idsIn('section');
   return ok({
