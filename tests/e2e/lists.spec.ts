@@ -1,5 +1,5 @@
 /** Every list comes back as it was left, by the header's arrow as by the browser's Back. */
-import type { Page } from '@playwright/test';
+import type { JSHandle, Locator, Page } from '@playwright/test';
 import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { expect, open } from './support/app-test.ts';
@@ -13,6 +13,8 @@ interface List {
   readonly to: string;
   readonly words?: string;
   readonly buttons?: readonly string[];
+  /** Selectors of the parts to wait for, if the link is on the page before they have loaded. */
+  readonly lateParts?: readonly string[];
   /** Set if the arrow of the opened page leads to another page above it. */
   readonly isBackOnly?: true;
   /** Set if the list is empty until the learner has written something. */
@@ -35,27 +37,43 @@ const lists: readonly List[] = [
   { path: 'cards/', to: '/cram/', words: 'leader' },
   { path: 'cards/?concept=raft&from=course', to: '/cram/' },
   { path: 'cards/?all', to: '/cram/', buttons: ['Show 100 more', 'Select', 'All'] },
-  { path: 'cards/?module=5.2', to: '/import/' },
+  { path: 'cards/?module=5.2', to: '/import/', lateParts: ['li'] },
   { path: 'search/', to: '/concepts/', words: 'clock', buttons: ['Show 8 more'], isBackOnly: true },
   { path: 'you/', to: '/concepts/raft/', isBackOnly: true },
-  { path: 'you/settings/', to: '/you/sources/' },
+  { path: 'you/settings/', to: '/you/sources/', lateParts: ['input:checked', 'text=offline use'] },
   { path: 'you/notes/', to: '/learn/', isBackOnly: true, isWritten: true },
   { path: 'you/record/', to: '/check/', isBackOnly: true, isWritten: true },
   { path: 'questions/review/', to: '', isWritten: true },
 ];
 
-const viewOf = (page: Page) =>
-  page.locator('main').evaluate((main) => ({
+/** Makes a function within the page that describes what the page shows. */
+const viewReaderOf = (page: Page) =>
+  page.evaluateHandle(() => () => ({
     address: location.href,
     scrollTop: Math.round(scrollY),
-    words: main.querySelector<HTMLInputElement>('[type=search]')?.value,
-    counts: ['li', 'details[open]', 'input:checked'].map((part) => main.querySelectorAll(part).length),
+    words: document.querySelector<HTMLInputElement>('main [type=search]')?.value,
+    counts: ['li', 'details[open]', 'input:checked'].map((part) => document.querySelectorAll(`main ${part}`).length),
   }));
 
-for (const { path, to, words, buttons = [], isBackOnly, isWritten } of lists)
+/** Returns the view at the moment of the click, because the browser scrolls by itself if a part above the link loads late. */
+async function follow(link: Locator, viewReader: JSHandle<() => object>): Promise<object> {
+  await link.focus();
+  const followed = await link.elementHandle();
+  const left = await viewReader.evaluateHandle((read) => {
+    const view = {};
+    addEventListener('click', () => Object.assign(view, read()), { capture: true, once: true });
+    return view;
+  });
+  await link.page().keyboard.press('Enter');
+  await followed?.waitForElementState('hidden');
+  return left.jsonValue();
+}
+
+for (const { path, to, words, buttons = [], lateParts = [], isBackOnly, isWritten } of lists)
   test(`${path}${words ? ` with “${words}”` : ''} comes back as it was left`, async ({ page, sharedTab: site }) => {
     if (isWritten) await restoreBackup(page, site.url, sample('backup-ac334263.jsonl'));
     await open(page, path);
+    for (const part of lateParts) await expect(page.locator('main').locator(part).first()).toBeAttached();
     if (words) await page.getByRole('searchbox').fill(words);
     for (const name of buttons) await page.getByRole('button', { name, exact: true }).click();
     const link = (to ? page.locator(`main a[href*="${to}"]`) : page.getByRole('button', { name: /answered/ })).last();
@@ -63,13 +81,11 @@ for (const { path, to, words, buttons = [], isBackOnly, isWritten } of lists)
       for (const fold of document.querySelectorAll('details')) fold.open ||= fold.contains(inner);
     });
     const arrow = page.locator('main header [data-returns]');
+    const viewReader = await viewReaderOf(page);
     for (const way of isBackOnly ? ['Back'] : ['arrow', 'Back']) {
-      await link.focus();
-      const [left, followed] = [await viewOf(page), await link.elementHandle()];
-      await page.keyboard.press('Enter');
-      await followed?.waitForElementState('hidden');
+      const left = await follow(link, viewReader);
       await (way === 'arrow' ? arrow.click() : page.goBack());
       await expect(link, way).toBeFocused();
-      await expect.poll(() => viewOf(page), way).toEqual(left);
+      await expect.poll(() => viewReader.evaluate((read) => read()), way).toEqual(left);
     }
   });
