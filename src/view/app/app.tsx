@@ -1,4 +1,4 @@
-import { useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useErrorBoundary, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { CAME_FROM } from '#services/device/navigation-service.ts';
 import { ServicesContext, type Services } from '#services/services.ts';
 import { Deferred } from '#ui/layout/deferred.tsx';
@@ -34,6 +34,10 @@ function Pages({ services, navigation, first }: AppProps) {
   const focusOnLeaving = useRef<Element>(null);
   const [cameFrom, setCameFrom] = useState<string>();
   const [crash, forget] = useErrorBoundary((error) => console.error(error));
+  const screenServices = useMemo(
+    (): Services => ({ ...services, navigation: { ...navigation, ...navigation.entryWritersOf(page.path) } }),
+    [page.path],
+  );
 
   navigation.setShownPath(page.path);
   useLayoutEffect(navigation.listen, []);
@@ -79,7 +83,9 @@ function Pages({ services, navigation, first }: AppProps) {
 
   return (
     <Layout cameFrom={cameFrom} tab={page.tab} isFocused={page.screen?.isFocused} updates={navigation.updates}>
-      {crash ? <Deferred load={loadErrorScreen} props={{ error: crash }} /> : page.view()}
+      <ServicesContext.Provider key={page.path} value={screenServices}>
+        {crash ? <Deferred load={loadErrorScreen} props={{ error: crash }} /> : page.view()}
+      </ServicesContext.Provider>
     </Layout>
   );
 }

@@ -24,7 +24,12 @@ export interface Router extends Omit<NavigationService, 'holdUpdates'> {
   /** Begins to follow links and the browser's buttons. Returns a function that stops this. */
   readonly listen: () => () => void;
   readonly setShownPath: (path: string) => void;
+  /** The writers for the screen at `path`. They do nothing once it has been left, because its data may arrive after that. */
+  readonly entryWritersOf: (path: string) => EntryWriters;
 }
+
+/** The functions that change the current entry. */
+type EntryWriters = Pick<NavigationService, 'replace' | 'rewriteAddress' | 'setEntryState'>;
 
 /** What `history.state` holds. An entry that the browser has made, for example for a footnote, has no id at first. */
 type EntryState = Readonly<Record<string, unknown>> & { readonly id?: number | undefined };
@@ -118,6 +123,24 @@ export function createRouter(): Router {
     history.back();
   };
 
+  const entryWriters = (mayWrite: () => boolean): EntryWriters => ({
+    replace: (path) => {
+      if (mayWrite()) open(href(path), 'replaceState');
+      else handedOver = {};
+    },
+    rewriteAddress: ({ query = address().query, fragment = address().fragment }) => {
+      const ending = query + (fragment && `#${fragment}`);
+      if (!mayWrite() || ending === location.search + location.hash) return;
+      history.replaceState(history.state, '', location.pathname + ending);
+      entry = { ...entry, query: location.search };
+    },
+    setEntryState: ({ name, isInMemory }, value) => {
+      if (!mayWrite()) return;
+      if (isInMemory) inMemory.set(name, { id: entry.state.id, value });
+      else enter({ ...history.state, [name]: value });
+    },
+  });
+
   return {
     lastMove,
     listen: () => {
@@ -135,16 +158,11 @@ export function createRouter(): Router {
       shownPath = path;
     },
     go,
-    replace: (path) => open(href(path), 'replaceState'),
+    ...entryWriters(isShown),
+    entryWritersOf: (path) => entryWriters(() => isShown() && path === shownPath),
     back,
     reload: () => location.reload(),
     address,
-    rewriteAddress: ({ query = address().query, fragment = address().fragment }) => {
-      const ending = query + (fragment && `#${fragment}`);
-      if (!isShown() || ending === location.search + location.hash) return;
-      history.replaceState(history.state, '', location.pathname + ending);
-      entry = { ...entry, query: location.search };
-    },
     onAddressChange: (listener) => {
       const tell = (): void => {
         if (isShown()) listener(address());
@@ -160,11 +178,6 @@ export function createRouter(): Router {
       if (!isInMemory) return history.state?.[name];
       const held = inMemory.get(name);
       return held?.id === entry.state.id ? held?.value : undefined;
-    },
-    setEntryState: ({ name, isInMemory }, value) => {
-      if (!isShown()) return;
-      if (isInMemory) inMemory.set(name, { id: entry.state.id, value });
-      else enter({ ...history.state, [name]: value });
     },
     handOver: ({ name }, value) => {
       handedOver = { ...handedOver, [name]: value };

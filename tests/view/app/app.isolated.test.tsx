@@ -7,7 +7,7 @@ import { App } from '#app/app.tsx';
 import { createNavigation, type AppNavigation } from '#app/app-navigation.ts';
 import { openPage, type Page } from '#app/page.ts';
 import type { ContentService } from '#services/content/content-service.ts';
-import type { Services } from '#services/services.ts';
+import { useServices, type Services } from '#services/services.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 
 let services: FakeServices;
@@ -166,6 +166,35 @@ test('each entry of the history has its own state, and a screen that is being le
   await heading('Practise');
   expect(values()).toEqual([1, 2]);
 });
+
+test.each(['is still loading', 'is shown'])(
+  'a screen whose data arrives when the next page %s cannot change its entry',
+  async (nextPage) => {
+    const { content, come } = slowQuestions();
+    let left!: Services['navigation'];
+    function Slow() {
+      left = useServices().navigation;
+      return <a href="/questions/">Leave</a>;
+    }
+    history.pushState(null, '', '/slow/');
+    const page: Page = { path: '/slow/', tab: null, title: 'Slow', screen: null, view: () => <Slow /> };
+    show(page, { ...services, navigation, content });
+    follow('Leave');
+    if (nextPage === 'is shown') {
+      come();
+      await heading('Questions to ask');
+    }
+    const [before, key] = [[location.href, history.state], { name: 'late' }];
+    left.rewriteAddress({ query: '?late' });
+    left.setEntryState(key, 1);
+    left.handOver(key, 2);
+    left.replace('/practise/');
+    expect([location.href, history.state]).toEqual(before);
+    follow('Learn');
+    await heading('Ferries');
+    expect(navigation.entryState(key)).toBeUndefined();
+  },
+);
 
 test('a lesson that was opened from a review leads back to the card as the learner left it', async () => {
   const read = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' } as const;

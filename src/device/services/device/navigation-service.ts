@@ -1,6 +1,6 @@
 /**
- * The address, and the entries of the browser's history. Paths here never include the base path. A screen stays until
- * the next one is ready, and whatever it writes to the address or the entry in that time is ignored.
+ * The address, and the entries of the browser's history. Paths here never include the base path. Once the learner has
+ * left a screen, it can no longer change or replace the current entry, even while it stays in view until the next is ready.
  */
 export interface NavigationService {
   /** Goes to `/path/`, as if a link had been followed. */
