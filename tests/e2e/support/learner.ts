@@ -173,14 +173,22 @@ export const gradeButton = (page: Page, grade: GradeName): Locator =>
 
 /** Shows the answer, grades the card, and waits until the grade is saved. A failure says how far the grade has come. */
 export async function gradeCard(page: Page, grade: GradeName): Promise<void> {
-  const before = (await counter(page).textContent()) ?? '';
   await showAnswer(page);
+  // Until a card is open, the title of the page stands in the place of the counter.
+  const before = (await counter(page).textContent()) ?? '';
   const gradesBefore = await storedGrades(page);
   expect(await receiverOfClick(gradeButton(page, grade)), 'the button that the click has reached').toContain(grade);
   await expect(counter(page), 'the app has accepted the grade').not.toHaveText(before);
+  // After the last card, the counter disappears at once, and only the summary shows that the grade is saved.
+  const summary = page.locator(':focus', { hasText: /^You (knew|practised)/ });
+  await expect(
+    counter(page)
+      .filter({ hasText: /^\d+ of/ })
+      .or(summary),
+  ).toBeVisible();
   expect(await storedGrades(page), 'the grade is in the log').toBeGreaterThan(gradesBefore);
   await declineDrill(page);
-  await expect(focusedSide(page).or(page.locator(':focus', { hasText: /^You (knew|practised)/ }))).toBeVisible();
+  await expect(focusedSide(page).or(summary)).toBeVisible();
 }
 
 /** Clicks, and returns the text of the button that got the click, which is another one or none if the layout has moved. */
