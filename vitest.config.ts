@@ -68,6 +68,7 @@ export default defineConfig({
     // A machine may be busy: nothing here is about how fast it is. One test of a whole sweep can take minutes.
     testTimeout: process.env['WHOLE_SWEEPS'] === '1' ? HALF_AN_HOUR_MS : 120_000,
     hookTimeout: 120_000,
+    expect: { poll: { timeout: 20_000 } },
     // Keeps the transformed modules for later runs, under a hash of their text.
     experimental: { fsModuleCache: true, fsModuleCachePath: join(import.meta.dirname, '.cache/vitest') },
     projects: [
