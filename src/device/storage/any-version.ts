@@ -6,6 +6,7 @@
 import { openDB, type IDBPDatabase } from 'idb';
 import type { LogEvent } from '#progress/event.ts';
 import type { Connection, ProgressSchema } from './schema.ts';
+import { withoutFrozenLocks } from './frozen-page.ts';
 import { eventsIn } from './log-batches.ts';
 
 /**
@@ -18,7 +19,7 @@ export async function readAnyVersion<Value>(
 ): Promise<Value | undefined> {
   const connection = await openDB<ProgressSchema>(name);
   try {
-    return await read(connection);
+    return await withoutFrozenLocks(connection, read);
   } catch {
     return undefined;
   } finally {

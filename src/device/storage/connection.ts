@@ -3,6 +3,7 @@ import { failed, type Result } from '#base/result.ts';
 import { openDatabase, type DatabaseDependencies, type OnClosed } from './database.ts';
 import type { Connection } from './schema.ts';
 import { storageErrorOf } from './errors.ts';
+import { withoutFrozenLocks } from './frozen-page.ts';
 import type { StorageError } from './progress-store.ts';
 
 export interface SharedConnection {
@@ -73,7 +74,7 @@ export function shareConnection(
         const opened = await attempt;
         if (!opened.ok) return opened;
         try {
-          return await work(opened.value);
+          return await withoutFrozenLocks(opened.value, work);
         } catch (error) {
           const storageError = storageErrorOf(error);
           if (storageError.kind !== 'lost' || isRetry) return failed(storageError);
@@ -98,7 +99,7 @@ async function openPrepared(
   const opened = await openDatabase(name, dependencies, onClosed);
   if (!opened.ok) return opened;
   try {
-    await prepare(opened.value);
+    await withoutFrozenLocks(opened.value, prepare);
     return opened;
   } catch (error) {
     opened.value.close();

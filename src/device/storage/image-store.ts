@@ -6,6 +6,7 @@ import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
 import { MOST_IMAGE_BYTES, MOST_IMAGES } from '#content/card-images.ts';
 import { storageErrorOf } from './errors.ts';
+import { withoutFrozenLocks } from './frozen-page.ts';
 import type { CardImage } from './image-file.ts';
 import type { StorageError } from './progress-store.ts';
 
@@ -51,7 +52,7 @@ export function openImageStore(name: string): ImageStore {
           created.createObjectStore('sizes');
         },
       });
-      return ok(await work(database));
+      return ok(await withoutFrozenLocks(database, work));
     } catch (error) {
       return failed(storageErrorOf(error));
     } finally {

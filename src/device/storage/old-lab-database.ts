@@ -1,5 +1,6 @@
 /** Older apps kept the lab's set-ups in a database of their own. They are in the log now, so this only empties it. */
 import { deleteDB, openDB } from 'idb';
+import { withoutFrozenLocks } from './frozen-page.ts';
 
 interface SavedSetUp {
   readonly name: string;
@@ -15,7 +16,7 @@ export async function oldSetUps(database: string): Promise<readonly SavedSetUp[]
     upgrade: (created) => void created.createObjectStore('setUps', { keyPath: 'name' }),
   });
   try {
-    return (await connection.getAll('setUps')) as SavedSetUp[];
+    return (await withoutFrozenLocks(connection, () => connection.getAll('setUps'))) as SavedSetUp[];
   } finally {
     connection.close();
   }

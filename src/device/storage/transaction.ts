@@ -1,4 +1,5 @@
 import { unwrap, type IDBPTransaction } from 'idb';
+import { abort } from './abort.ts';
 import type { Connection, ProgressSchema } from './schema.ts';
 
 type Stores = ['log', 'rows', 'meta'];
@@ -71,14 +72,5 @@ async function abortingOnError<Value>(
   } catch (error) {
     abort(transaction);
     throw error;
-  }
-}
-
-function abort(transaction: WriteTransaction): void {
-  try {
-    transaction.abort();
-  } catch (error) {
-    // The transaction has already ended if a request failed or the connection was lost.
-    if (!(error instanceof DOMException)) throw error;
   }
 }

@@ -3,6 +3,7 @@
  * because a browser writes it to the disk seconds later, and a kill in between would lose the note.
  */
 import { deleteDB, type IDBPDatabase, openDB } from 'idb';
+import { withoutFrozenLocks } from './frozen-page.ts';
 
 export interface UnfinishedWork {
   readonly kind: 'import' | 'restore';
@@ -18,7 +19,7 @@ const KEY = 'latest';
 async function inDatabase<Value>(name: string, use: (database: IDBPDatabase) => Promise<Value>): Promise<Value> {
   const database = await openDB(name, 1, { upgrade: (created) => void created.createObjectStore(STORE) });
   try {
-    return await use(database);
+    return await withoutFrozenLocks(database, use);
   } finally {
     database.close();
   }

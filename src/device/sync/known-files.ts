@@ -2,6 +2,7 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
 import { storageErrorOf } from '#storage/errors.ts';
+import { withoutFrozenLocks } from '#storage/frozen-page.ts';
 import type { StorageError } from '#storage/progress-store.ts';
 import { idsIn, type KnownFile, type KnownFiles } from './sync-parts.ts';
 
@@ -28,7 +29,7 @@ export function openKnownFiles(name: string): StoredKnownFiles {
           created.createObjectStore('meta');
         },
       });
-      return ok(await work(database));
+      return ok(await withoutFrozenLocks(database, work));
     } catch (error) {
       return failed(storageErrorOf(error));
     } finally {

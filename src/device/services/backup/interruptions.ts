@@ -51,5 +51,13 @@ export async function forgetInterruption(): Promise<void> {
 async function withLock<Value>(mode: LockMode, run: () => Promise<Value>): Promise<Value> {
   const locks = globalThis.navigator?.locks;
   const isAllowed = await locks?.query().catch(withoutNote);
-  return isAllowed ? locks.request(storageName('workDatabase'), { mode }, run) : run();
+  if (!isAllowed) return run();
+  let running: Promise<Value> | undefined;
+  try {
+    return await locks.request(storageName('workDatabase'), { mode }, () => (running = run()));
+  } catch (error) {
+    // WebKit takes the lock from a page that it freezes, but the work goes on if the page comes back.
+    if (running) return running;
+    throw error;
+  }
 }

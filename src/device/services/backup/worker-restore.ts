@@ -1,7 +1,8 @@
 import type { Result } from '#base/result.ts';
 import type { RestoreError, RestoreReport } from '#storage/restoring.ts';
 import type { RestoreReply, RestoreRequest } from '#workers/log-worker.ts';
-import { askWorker, type WorkerFor } from '../ask-worker.ts';
+import { askStorageWorker } from '../ask-storage-worker.ts';
+import type { WorkerFor } from '../ask-worker.ts';
 
 export type RestoreWorker = WorkerFor<RestoreRequest, RestoreReply>;
 
@@ -18,7 +19,7 @@ export function restoreInWorker(
   onProgress: (fraction: number) => void,
   start: (() => RestoreWorker) | null = startRestoreWorker,
 ): Promise<Result<RestoreReport, RestoreError> | null> {
-  return askWorker(start, (worker, resolve) => {
+  return askStorageWorker(start, (worker, resolve) => {
     worker.addEventListener('message', ({ data }) => {
       if (data.kind === 'progress') onProgress(data.fraction);
       else resolve(data.restored);

@@ -3,7 +3,8 @@ import type { PreviewPart } from '#workers/import/preview-parts.ts';
 import type { PackageAnswers, PackageReply, PackageRequest } from '#workers/package-worker.ts';
 import type { PackageError } from '#workers/package/archive.ts';
 import type { PackageDeck } from '#workers/package/read-package.ts';
-import { askWorker, type WorkerFor } from '../ask-worker.ts';
+import { askStorageWorker } from '../ask-storage-worker.ts';
+import type { WorkerFor } from '../ask-worker.ts';
 
 export type { PackageDeck };
 
@@ -12,7 +13,8 @@ export type ReaderError = PackageError | 'noReader';
 
 interface Listeners {
   readonly onProgress?: (fraction: number) => void;
-  readonly onPart?: (part: PreviewPart) => void;
+  /** Gets all parts just before the answer, so that none comes from a worker that was replaced. */
+  readonly onParts?: (parts: readonly PreviewPart[]) => void;
   readonly signal?: AbortSignal;
 }
 
@@ -22,15 +24,22 @@ const startPackageWorker = (): WorkerFor<PackageRequest, PackageReply> =>
 /** Resolves with `null` if the worker fails or the signal aborts. */
 export function askPackageWorker<Kind extends PackageRequest['kind']>(
   request: PackageRequest & { readonly kind: Kind },
-  { onProgress, onPart, signal }: Listeners = {},
+  { onProgress, onParts, signal }: Listeners = {},
 ): Promise<PackageAnswers[Kind] | null> {
-  return askWorker<PackageRequest, PackageReply, PackageAnswers[Kind] | null>(startPackageWorker, (worker, resolve) => {
-    signal?.addEventListener('abort', () => resolve(null));
-    worker.addEventListener('message', ({ data }) => {
-      if (data.kind === 'progress') onProgress?.(data.fraction);
-      else if (data.kind === 'part') onPart?.(data);
-      else resolve(data.answer as PackageAnswers[Kind]);
-    });
-    worker.postMessage(request);
-  });
+  return askStorageWorker<PackageRequest, PackageReply, PackageAnswers[Kind] | null>(
+    startPackageWorker,
+    (worker, resolve) => {
+      const parts: PreviewPart[] = [];
+      signal?.addEventListener('abort', () => resolve(null));
+      worker.addEventListener('message', ({ data }) => {
+        if (data.kind === 'progress') onProgress?.(data.fraction);
+        else if (data.kind === 'part') parts.push(data);
+        else {
+          onParts?.(parts);
+          resolve(data.answer as PackageAnswers[Kind]);
+        }
+      });
+      worker.postMessage(request);
+    },
+  );
 }

@@ -10,7 +10,8 @@ import { type PreviewPart, withParts } from '#workers/import/preview-parts.ts';
 import type { CardsPreview, PlanChoices, Previewed } from '#workers/import/preview.ts';
 import type { TableGuesses, TextChoices, TextError } from '#workers/import/text-cards.ts';
 import type { TextRequest } from '#workers/import/text-preview.ts';
-import { askWorker, type WorkerFor } from '../ask-worker.ts';
+import { askStorageWorker } from '../ask-storage-worker.ts';
+import type { WorkerFor } from '../ask-worker.ts';
 import type { ImportSource } from './import-source.ts';
 import { askPackageWorker, type ReaderError } from './package-service.ts';
 import { pauses } from './pauses.ts';
@@ -53,11 +54,11 @@ export async function previewSource(
     const previewed = await previewInWorker(request, source.medium, listeners);
     return previewed ?? previewOnThisThread(request, source.medium, services.progress, listeners);
   }
-  const parts: PreviewPart[] = [];
+  let parts: readonly PreviewPart[] = [];
   const reading = { file: source.file, leftOutDecks: choices.leftOutDecks ?? [], knownImages, now };
   const rest = await askPackageWorker(
     { kind: 'preview', reading, planning, database: storageName('database') },
-    { ...listeners, onPart: (part) => void parts.push(part) },
+    { ...listeners, onParts: (all) => (parts = all) },
   );
   return rest ? withParts(rest, parts) : failed('noReader');
 }
@@ -67,7 +68,7 @@ const startImportWorker = (): WorkerFor<ImportRequest, ImportReply> =>
 
 /** Resolves with `null` if the worker fails. */
 const previewInWorker = (request: TextRequest, medium: ReadMedium, { onProgress, signal }: Reading) =>
-  askWorker<ImportRequest, ImportReply, Preview>(startImportWorker, (worker, resolve) => {
+  askStorageWorker<ImportRequest, ImportReply, Preview>(startImportWorker, (worker, resolve) => {
     const parts: PreviewPart[] = [];
     let sending: Promise<void> = Promise.resolve();
     const giveUp = (): void => resolve(failed('unreadable'));

@@ -2,7 +2,8 @@ import { ok } from '#base/result.ts';
 import type { EventBody, ProgressEvent } from '#progress/event.ts';
 import type { ProgressStore } from '#storage/progress-store.ts';
 import type { AppendReply, AppendRequest, LogNames } from '#workers/log-worker.ts';
-import { askWorker, type WorkerFor } from '../ask-worker.ts';
+import { askStorageWorker } from '../ask-storage-worker.ts';
+import type { WorkerFor } from '../ask-worker.ts';
 
 type Append = ProgressStore['append'];
 
@@ -17,7 +18,7 @@ export function appendInWorker(
   names: LogNames,
   ...[bodies, time, token, onProgress]: Required<Parameters<Append>>
 ): Promise<Awaited<ReturnType<Append>> | null> {
-  return askWorker(startLogWorker, (worker, resolve) => {
+  return askStorageWorker(startLogWorker, (worker, resolve) => {
     let sent = 0;
     const sendNext = (): void => {
       const part: readonly EventBody[] = bodies.slice(sent, (sent += EVENTS_PER_MESSAGE));

@@ -1,0 +1,23 @@
+import { onFreeze, pageIsBack } from '#storage/frozen-page.ts';
+import { askWorker, type WorkerFor } from './ask-worker.ts';
+
+const FROZEN = Symbol('frozen');
+
+/**
+ * Like `askWorker`, for a worker that opens a database. It would be frozen with its page and keep its locks, so it is
+ * terminated instead, and `ask` gets a new worker if the page comes back.
+ */
+export async function askStorageWorker<Request, Reply, Answer>(
+  start: (() => WorkerFor<Request, Reply>) | null,
+  ask: (worker: WorkerFor<Request, Reply>, resolve: (answer: Answer) => void) => void,
+): Promise<Answer | null> {
+  for (;;) {
+    let stop = (): void => {};
+    const answer = await askWorker<Request, Reply, Answer | typeof FROZEN>(start, (worker, resolve) => {
+      stop = onFreeze(() => resolve(FROZEN));
+      ask(worker, resolve);
+    }).finally(() => stop());
+    if (answer !== FROZEN) return answer;
+    await pageIsBack();
+  }
+}

@@ -1,0 +1,8 @@
+/** Aborts a transaction, unless it is committing or has ended, for example because a request has failed. */
+export function abort(transaction: Pick<IDBTransaction, 'abort'>): void {
+  try {
+    transaction.abort();
+  } catch (error) {
+    if (!(error instanceof DOMException)) throw error;
+  }
+}
