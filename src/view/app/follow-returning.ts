@@ -9,16 +9,17 @@ const MOST_SETTINGS = 100;
  * more than settings. Only deleting everything takes that back, because a log that is empty otherwise has been lost.
  */
 export function followReturning({ progress, device }: Services): void {
-  const hasBegun = async (): Promise<boolean> => {
-    const summary = await progress.summary();
-    if (!summary.ok || summary.value.events === 0) return false;
-    if (summary.value.events > MOST_SETTINGS) return true;
-    const events = await progress.events();
-    return events.ok && events.value.some(({ kind }) => kind !== 'settingChanged');
-  };
   const follow = async (): Promise<void> => {
-    if (!readFirstPaint().isReturning && (await hasBegun())) device.saveFirstPaint({ isReturning: true });
+    if (!readFirstPaint().isReturning && (await hasBegun(progress))) device.saveFirstPaint({ isReturning: true });
   };
   void follow();
   progress.subscribe(() => void follow());
+}
+
+export async function hasBegun(progress: Services['progress']): Promise<boolean> {
+  const summary = await progress.summary();
+  if (!summary.ok || summary.value.events === 0) return false;
+  if (summary.value.events > MOST_SETTINGS) return true;
+  const events = await progress.events();
+  return events.ok && events.value.some(({ kind }) => kind !== 'settingChanged');
 }

@@ -5,6 +5,7 @@ import { areDaysKept, forgetDays, keepDays, type RememberedDay } from '#services
 import { whenIdle } from '#services/device/when-idle.ts';
 import type { Services } from '#services/services.ts';
 import { startScript } from '#services/updates/chunk-reload.ts';
+import { hasBegun } from './follow-returning.ts';
 
 /** The log has to rest this long, so that a series of changes costs the work only once. */
 const PAUSE_MS = 1_000;
@@ -20,7 +21,8 @@ export function keepRememberingDays(services: Services, isHeld: () => boolean): 
 
   const remember = async (): Promise<void> => {
     const own = ++latest;
-    if (!readFirstPaint().isReturning) return;
+    // `followReturning` may still be reading the log.
+    if (!readFirstPaint().isReturning && !(await hasBegun(services.progress))) return;
     const now = services.clock.now();
     const days: Record<number, RememberedDay> = {};
     for await (const [day, html] of daysAhead(services, now)) {

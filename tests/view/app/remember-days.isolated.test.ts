@@ -1,0 +1,15 @@
+// @vitest-environment happy-dom
+import { expect, test } from 'vitest';
+import { keepRememberingDays } from '#app/remember-days.ts';
+import { readFirstPaint } from '#services/device/first-paint.ts';
+import { areDaysKept } from '#services/device/remembered-days.ts';
+import { fakeServices } from '#tests/support/fake-services.tsx';
+
+test('the days are remembered for a learner who has begun, but is not yet marked as returning', async () => {
+  const services = fakeServices();
+  const { progress, clock } = services;
+  await progress.append([{ kind: 'drillAnswered', family: 'quorums', level: 1, isRight: true }], clock.now());
+  expect(readFirstPaint().isReturning).toBeUndefined();
+  keepRememberingDays(services, () => false);
+  await expect.poll(areDaysKept).toBe(true);
+});
