@@ -5,6 +5,7 @@ import { LAST_RELEASE } from '#tests/support/other-commits.ts';
 import { expect, open } from './support/app-test.ts';
 import { test } from './support/devices-test.ts';
 import { counter, gradeCard, openReview } from './support/learner.ts';
+import { openSettings } from './support/settings.ts';
 import { stored } from './support/stored.ts';
 import { refuseSharing } from './support/sharing.ts';
 import { restoreStudiedWeeks } from './support/studied-weeks.ts';
@@ -49,7 +50,7 @@ test('the last release trusts the header of a backup that names its course, and 
 }) => {
   const old = await newDevice(LAST_RELEASE);
   await restoreStudiedWeeks(page, site.url);
-  await open(page, 'you/settings/');
+  await openSettings(page);
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Save a backup' }).click(),
@@ -72,7 +73,7 @@ test('progress can be sent to another device as a file, and the import there can
   site,
 }) => {
   await restoreStudiedWeeks(page, site.url);
-  await open(page, 'you/settings/');
+  await openSettings(page);
   await page.evaluate(refuseSharing);
   await page.getByRole('button', { name: 'Save a backup' }).click();
   const [download] = await Promise.all([

@@ -12,6 +12,7 @@ import {
   saveCard,
   side,
 } from './support/own-cards.ts';
+import { openSettings } from './support/settings.ts';
 
 test.use({ serviceWorkers: 'block' });
 
@@ -113,7 +114,7 @@ test('the picture of a draft is not unused, and the draft is gone once it is sav
   await choosePicture(page, pictureFile(1));
   await expect(side(page, 'Answer')).toHaveValue(/\(image:/);
   await page.keyboard.press('Escape');
-  await open(page, 'you/settings/');
+  await openSettings(page);
   await page.locator('details:has(button:text("Remove unused pictures")) > summary').first().tap();
   await button(page, 'Remove unused pictures').tap();
   await expect(page.getByText('Every picture is on a card.').first()).toBeVisible();

@@ -2,6 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, installed, open, test } from './support/app-test.ts';
 import { button } from './support/own-cards.ts';
+import { openSettings } from './support/settings.ts';
 import { restoreStudiedWeeks } from './support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
@@ -53,7 +54,7 @@ test('after a declined offer, Install names the browser’s menu, and Settings h
   await button(page, 'Dismiss the offer').press('Enter');
   await expect(line(page)).toBeHidden();
   await expect(page.locator('main :focus')).toBeVisible();
-  await open(page, 'you/settings/');
+  await openSettings(page);
   await offerToInstall(page, 'accepted');
   await page.getByText('Install Quorum').tap();
   await button(page, 'Install').tap();

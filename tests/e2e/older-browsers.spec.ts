@@ -6,6 +6,7 @@ import { expect, installed, open, test } from './support/app-test.ts';
 import { thisVersion } from './support/builds.ts';
 import { keptFiles } from './support/replaceable-site.ts';
 import { firstAnswer } from './support/first-question.ts';
+import { openSettings } from './support/settings.ts';
 
 const likeSafari15 = `for (const name of ['toSorted', 'toReversed', 'toSpliced', 'with']) delete Array.prototype[name];
 delete self.CompressionStream; delete self.DecompressionStream;`;
@@ -63,7 +64,7 @@ test.describe('without a service worker', () => {
     });
     await open(page, '');
     await firstAnswer(page, true).click();
-    await open(page, 'you/settings/');
+    await openSettings(page);
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Save a backup' }).click();
     const worker = page.waitForEvent('worker');

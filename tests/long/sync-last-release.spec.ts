@@ -305,6 +305,7 @@ test(
     expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
 
     await open(phone, 'you/settings/');
+    await expect(phone.getByLabel('New cards a day')).toBeVisible();
     const [file] = await Promise.all([phone.waitForEvent('download'), button(phone, 'Save a backup').click()]);
     await restoreBackup(tablet, site.url, readFileSync(await file.path(), 'utf8'));
     for (const page of [laptop, tablet]) {

@@ -58,7 +58,12 @@ export const otherScenes: readonly Scene[] = [
     name: 'settings-delete',
     path: 'you/settings/',
     study: asUsual,
-    act: (page) => press(page, 'Delete everything…'),
+    act: async (page) => {
+      // These come late and move the button.
+      await page.getByLabel('New cards a day').waitFor();
+      await page.getByText(/ready for offline use/).waitFor();
+      await press(page, 'Delete everything…');
+    },
     shows: 'Delete everything?',
   },
   { name: 'sources', path: 'you/sources/', shows: 'Sources' },
