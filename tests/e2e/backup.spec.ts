@@ -1,10 +1,11 @@
 /** Lost progress comes back from a copy that the app has made, and progress moves to another device in a file. */
 import { open as openFile, readFile, rm } from 'node:fs/promises';
 import { appStarted, logCopied } from '#tests/support/browser.ts';
-import { LAST_RELEASE } from '#tests/support/other-commits.ts';
+import { CONCEPT_CARDS_RELEASE } from '#tests/support/other-commits.ts';
 import { expect, open } from './support/app-test.ts';
 import { test } from './support/devices-test.ts';
 import { counter, gradeCard, openReview } from './support/learner.ts';
+import { olderReleases } from './support/release-tags.ts';
 import { openSettings } from './support/settings.ts';
 import { stored } from './support/stored.ts';
 import { refuseSharing } from './support/sharing.ts';
@@ -43,29 +44,29 @@ test('if the storage is cleared during a review, the app notices at once and can
   await expect(words).toBeHidden();
 });
 
-test('the last release trusts the header of a backup that names its course, and restores all of it', async ({
-  page,
-  newDevice,
-  site,
-}) => {
-  const old = await newDevice(LAST_RELEASE);
-  await restoreStudiedWeeks(page, site.url);
-  await openSettings(page);
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Save a backup' }).click(),
-  ]);
-  const [header = ''] = (await readFile(await download.path(), 'utf8')).split('\n');
-  expect(JSON.parse(header)).toMatchObject({ version: 1, course: 'distributed-systems: Distributed Systems' });
+test(
+  'a release that knows nothing of courses trusts the header of a backup that names one, and restores all of it',
+  olderReleases,
+  async ({ page, newDevice, site }) => {
+    const old = await newDevice(CONCEPT_CARDS_RELEASE);
+    await restoreStudiedWeeks(page, site.url);
+    await openSettings(page);
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Save a backup' }).click(),
+    ]);
+    const [header = ''] = (await readFile(await download.path(), 'utf8')).split('\n');
+    expect(JSON.parse(header)).toMatchObject({ version: 1, course: 'distributed-systems: Distributed Systems' });
 
-  await open(old, 'you/settings/');
-  await old.locator('input[type=file]').setInputFiles(await download.path());
-  // The date is only shown if the digest of the header is right.
-  await expect(old.getByRole('dialog')).toContainText('This file was saved');
-  await old.getByRole('button', { name: 'Restore progress' }).click();
-  await expect(old.locator('main').getByText(/^Progress restored/)).toBeVisible();
-  expect((await stored(old)).events).toEqual((await stored(page)).events);
-});
+    await open(old, 'you/settings/');
+    await old.locator('input[type=file]').setInputFiles(await download.path());
+    // The date is only shown if the digest of the header is right.
+    await expect(old.getByRole('dialog')).toContainText('This file was saved');
+    await old.getByRole('button', { name: 'Restore progress' }).click();
+    await expect(old.locator('main').getByText(/^Progress restored/)).toBeVisible();
+    expect((await stored(old)).events).toEqual((await stored(page)).events);
+  },
+);
 
 test('progress can be sent to another device as a file, and the import there can be undone', async ({
   page,

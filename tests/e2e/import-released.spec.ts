@@ -1,7 +1,12 @@
 /** A phone that runs the real build of a release shares its imports with an updated laptop through sync. */
 import type { Page } from '@playwright/test';
 import { isPresent, textsOf } from '#progress/writing.ts';
-import { EXTRA_STEPS_RELEASE, IMPORTS_RELEASE, LAST_RELEASE } from '#tests/support/other-commits.ts';
+import {
+  CONCEPT_CARDS_RELEASE,
+  EXTRA_STEPS_RELEASE,
+  IMPORTS_RELEASE,
+  LAST_RELEASE,
+} from '#tests/support/other-commits.ts';
 import { expect, firstMorning, open } from './support/app-test.ts';
 import { test } from './support/devices-test.ts';
 import { gradeCard } from './support/learner.ts';
@@ -18,7 +23,7 @@ const cards = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRol
 /** Each release misreads the first cards of its file. `added` counts those that it takes for a part of another. */
 const files = [
   {
-    release: LAST_RELEASE,
+    release: CONCEPT_CARDS_RELEASE,
     name: 'slides.md',
     text: '---\ntitle: x\n---\n\n# Lease?\n\n. . .\n\nLock\n\n# Quorum?\n\n. . .\n\nMajority\n\n---\n\nWhat is a WAL?\n\n. . .\n\nA log',
     answers: ['Lock', 'Majority', 'My log'],

@@ -4,7 +4,14 @@ import type { EventOf } from '#progress/event.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { lacksHistory } from '#tests/support/other-commits.ts';
 import { expect, installed, open, test } from '../e2e/support/app-test.ts';
-import { extraStepsRelease, importsRelease, lastRelease, stepsRelease, thisVersion } from '../e2e/support/builds.ts';
+import {
+  conceptCardsRelease,
+  extraStepsRelease,
+  importsRelease,
+  lastRelease,
+  stepsRelease,
+  thisVersion,
+} from '../e2e/support/builds.ts';
 import { moduleContent } from '../e2e/support/course.ts';
 import { answerAnyhow, atStep, gradeCard, openReview, readSection, turnPage } from '../e2e/support/learner.ts';
 import {
@@ -23,7 +30,7 @@ const BEGUN = 'learn/5.3/copies-that-disagree/';
 let site: ReplaceableSite;
 test.use({ viewport: { width: 360, height: 740 } });
 
-for (const release of [lastRelease, extraStepsRelease, importsRelease, stepsRelease])
+for (const release of [lastRelease, conceptCardsRelease, extraStepsRelease, importsRelease, stepsRelease])
   test.describe(release.id, release === lastRelease ? {} : olderReleases, () => {
     test.skip(lacksHistory(release.id), 'The history does not have the release.');
     test.use({

@@ -7,6 +7,7 @@ import { firstHalfPrompt } from '#progress/split-sections.ts';
 import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import {
+  CONCEPT_CARDS_RELEASE,
   EXTRA_STEPS_RELEASE,
   IMPORTS_RELEASE,
   lacksHistory,
@@ -214,7 +215,7 @@ test(
   },
 );
 
-for (const release of [LAST_RELEASE, EXTRA_STEPS_RELEASE, IMPORTS_RELEASE, STEPS_RELEASE])
+for (const release of [LAST_RELEASE, CONCEPT_CARDS_RELEASE, EXTRA_STEPS_RELEASE, IMPORTS_RELEASE, STEPS_RELEASE])
   test(
     `${release} exchanges pictures and all that its backup holds, and calls nothing damaged`,
     detailsFor(release),
@@ -241,7 +242,7 @@ for (const release of [LAST_RELEASE, EXTRA_STEPS_RELEASE, IMPORTS_RELEASE, STEPS
     },
   );
 
-for (const release of [LAST_RELEASE, EXTRA_STEPS_RELEASE, IMPORTS_RELEASE, STEPS_RELEASE])
+for (const release of [LAST_RELEASE, CONCEPT_CARDS_RELEASE, EXTRA_STEPS_RELEASE, IMPORTS_RELEASE, STEPS_RELEASE])
   test(
     `${release} follows a place at the cards, and passes on extra steps, places in a text and a finished first half`,
     detailsFor(release),

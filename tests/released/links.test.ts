@@ -12,7 +12,8 @@ const links = allLinks.map((link) => link.split('#'));
 const hashesOf = (path: string) => links.filter(([start]) => start?.startsWith(path)).map(([, hash = '']) => hash);
 const entries = await Promise.all(Object.values(catalog).map((load) => load()));
 
-test.each(hashesOf('/puzzles/'))('the puzzle link %s replays', async (hash) => {
+// A link without a hash has no position to replay.
+test.each(hashesOf('/puzzles/').filter((hash) => hash !== ''))('the puzzle link %s replays', async (hash) => {
   const shared = readShared(hash);
   const file = new URL(`../../content/distributed-systems/puzzles/${shared?.puzzle}.json`, import.meta.url);
   const round = puzzle.parse(JSON.parse(readFileSync(file, 'utf8'))).rounds.find(({ id }) => id === shared?.round);

@@ -31,7 +31,7 @@ const events = releases.flatMap((release) =>
     .slice(1)
     .map((line) => JSON.parse(line) as ProgressEvent),
 );
-const links = allLinks.filter((link) => link.startsWith('/puzzles/')).map((link) => readShared(link.split('#')[1]!)!);
+const links = allLinks.filter((link) => /^\/puzzles\/.*#/.test(link)).map((link) => readShared(link.split('#')[1]!)!);
 
 test('a released link opens its own position, also in a round that now starts later', async () => {
   const later = links.filter((link) =>

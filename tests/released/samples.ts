@@ -10,6 +10,7 @@ export const releases = [
   '25a6339a',
   '46c97dbb',
   'ca97bc10',
+  '5a639497',
 ] as const;
 
 /** A file that a released version has made. `README.md` says how. */

@@ -7,6 +7,7 @@ import { exportSite } from '#build/hosting/export-site.mjs';
 import { packagedSite, PLACEHOLDER_BASE } from '#build/hosting/packaged-site.mjs';
 import { buildSite, dist, root, type BuildOptions } from '#tests/support/built-site.ts';
 import {
+  CONCEPT_CARDS_RELEASE,
   EXTRA_STEPS_RELEASE,
   IMPORTS_RELEASE,
   LAST_RELEASE,
@@ -53,6 +54,7 @@ const releaseOf = (commit: string): Build => ({
 });
 
 export const lastRelease: Build = releaseOf(LAST_RELEASE);
+export const conceptCardsRelease: Build = releaseOf(CONCEPT_CARDS_RELEASE);
 export const extraStepsRelease: Build = releaseOf(EXTRA_STEPS_RELEASE);
 export const importsRelease: Build = releaseOf(IMPORTS_RELEASE);
 export const stepsRelease: Build = releaseOf(STEPS_RELEASE);
