@@ -7,6 +7,7 @@ import { allCards, type Course, type CourseModule } from '../course.ts';
 import type { Located } from '../issue.ts';
 import { keyConceptOf, keyConceptsInOrder } from '../key-concepts.ts';
 import { cardSections, type Paragraph } from '../paragraphs.ts';
+import { BEFORE_QUESTION } from './question-boundary.ts';
 import { pick, written } from './taken-over.ts';
 
 export function bankOf(
@@ -16,7 +17,7 @@ export function bankOf(
   course: Course,
   paragraphs: ReadonlyMap<string, Paragraph>,
 ): CheckBank {
-  const items = asked.map((item) => laidOut(written(item)));
+  const items = asked.map((item) => laidOut(written(item), BEFORE_QUESTION));
   const all = [...items, ...drills.map((family) => ({ ...family, card: family.cards[0] }))];
   const cards = allCards(course).filter((card) => all.some((item) => item.card === card.value.id));
   const concepts = course.concepts.filter(({ value }) => all.some((item) => item.concept === value.id));

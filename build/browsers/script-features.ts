@@ -1,10 +1,11 @@
 /**
- * Finds the built-ins and the regular expressions in bundled code that the oldest browsers lack. The code has no types
+ * Finds the built-ins and regular expression flags in bundled code that the oldest browsers lack. The code has no types
  * any more, so a method is found only if its name belongs to nothing older. TypeScript's `lib` keeps out the rest, such
  * as `map` on an iterator.
  */
 import { parseSync, Visitor, type ESTree } from 'vite';
 import { compatData, fallbacks, featureAt, lackedBy, type Finding } from './oldest-browsers.ts';
+import { REGEX_ADVICE } from './regex-features.ts';
 
 export interface Script {
   readonly file: string;
@@ -16,7 +17,7 @@ interface Uses {
   /** Names, as in `CompressionStream`, and their properties, as in `Response.json`. */
   readonly globals: Set<string>;
   readonly methods: Set<string>;
-  readonly patterns: Set<string>;
+  readonly regexFlags: Set<string>;
   /** What the file asks about with `typeof`, `in` or `?.` before it uses it. */
   readonly tested: Set<string>;
 }
@@ -29,45 +30,39 @@ const instances: Readonly<Record<string, string>> = {
   performance: 'Performance',
   history: 'History',
 };
-const patternFeatures = { lookbehind_assertion: /\(\?<[=!]/, modifier: /(^|[^\\])\(\?(?=[ims-])[ims]*(-[ims]+)?:/ };
 
 const BUILT_IN_ADVICE =
   'Use something older, or test for it in the same file (with typeof, in or ?.), or import a fallback in ' +
   'src/device/fallbacks/fallbacks.ts and list it under `fallbacks` in build/browsers/oldest-browsers.ts.';
-const PATTERN_ADVICE = 'Write the regular expression without it, for example with a capturing group.';
 
 /** Pass all modules of one program, because a name that any of them declares is not the browser's. */
 export function scriptFindings(scripts: readonly Script[]): Finding[] {
   const own = { variables: new Set<string>(), properties: new Set<string>() };
   const allUses = scripts.map((script) => usesIn(script, own));
-  return allUses.flatMap(({ file, globals, methods, patterns, tested }) => {
+  return allUses.flatMap(({ file, globals, methods, regexFlags, tested }) => {
     const builtIns = [
       ...[...globals]
         .filter((path) => !own.variables.has(path.split('.')[0] ?? ''))
         .map((path) => [path, globalLackedBy(path)] as const),
       ...[...methods].filter((name) => !own.properties.has(name)).map((name) => [name, methodLackedBy(name)] as const),
     ].filter(([path]) => !Object.hasOwn(fallbacks, path) && !path.split('.').some((name) => tested.has(name)));
-    const syntax = [...patterns].map((name) => [name, lackedBy(patternFeature(name), 'script')] as const);
+    const syntax = [...regexFlags].map((name) => [name, flagLackedBy(name)] as const);
     const findings = (found: typeof builtIns, advice: string) =>
       found.flatMap(([feature, browser]) => (browser === undefined ? [] : { file, feature, browser, advice }));
-    return [...findings(builtIns, BUILT_IN_ADVICE), ...findings(syntax, PATTERN_ADVICE)];
+    return [...findings(builtIns, BUILT_IN_ADVICE), ...findings(syntax, REGEX_ADVICE)];
   });
 }
 
 function usesIn({ file, code }: Script, own: Readonly<Record<'variables' | 'properties', Set<string>>>): Uses {
-  const uses: Uses = { file, globals: new Set(), methods: new Set(), patterns: new Set(), tested: new Set() };
+  const uses: Uses = { file, globals: new Set(), methods: new Set(), regexFlags: new Set(), tested: new Set() };
   const add = (names: Set<string>, name: string | undefined) => void (name !== undefined && names.add(name));
   const declare = (node: ESTree.Node | null | undefined) => add(own.variables, variableName(node));
   const declareFunction = (node: { readonly id?: ESTree.Node | null; readonly params: readonly ESTree.Node[] }) =>
     [node.id, ...node.params].forEach(declare);
-  const readPattern = (pattern: unknown, flags: unknown) => {
-    for (const [name, sign] of Object.entries(patternFeatures))
-      if (typeof pattern === 'string' && sign.test(pattern)) uses.patterns.add(name);
-    if (typeof flags === 'string' && flags.includes('v')) uses.patterns.add('unicodeSets');
-  };
+  const readFlags = (flags = '') => flags.includes('v') && add(uses.regexFlags, 'unicodeSets');
   const readCall = (callee: ESTree.Node, parameters: readonly ESTree.Node[]) => {
     add(uses.globals, variableName(callee));
-    if (variableName(callee) === 'RegExp') readPattern(textOf(parameters[0]), textOf(parameters[1]));
+    if (variableName(callee) === 'RegExp') readFlags(textOf(parameters[1]));
   };
   new Visitor({
     VariableDeclarator: ({ id }) => declare(id),
@@ -86,7 +81,7 @@ function usesIn({ file, code }: Script, own: Readonly<Record<'variables' | 'prop
       if (operator === 'in') add(uses.tested, textOf(left));
       if (operator === 'instanceof') add(uses.globals, variableName(right));
     },
-    Literal: (node) => 'regex' in node && readPattern(node.regex.pattern, node.regex.flags),
+    Literal: (node) => 'regex' in node && readFlags(node.regex.flags),
     NewExpression: (node) => readCall(node.callee, node.arguments),
     CallExpression: (node) => {
       readCall(node.callee, node.arguments);
@@ -113,8 +108,8 @@ function textOf(node: ESTree.Node | undefined): string | undefined {
   return node?.type === 'Literal' && typeof node.value === 'string' ? node.value : undefined;
 }
 
-const patternFeature = (name: string) =>
-  featureAt('javascript', 'regular_expressions', name) ?? featureAt('javascript', 'builtins', 'RegExp', name);
+const flagLackedBy = (name: string): string | undefined =>
+  lackedBy(featureAt('javascript', 'builtins', 'RegExp', name), 'script');
 
 function globalLackedBy(path: string): string | undefined {
   const [name = '', property = ''] = path.split('.');

@@ -3,7 +3,7 @@ import type { Grid, Item } from './item.ts';
 import type { PictureOf } from './picture.ts';
 import { factsAndQuestion } from './question-words.ts';
 
-export function laidOut({ grid, solution, ...item }: Item, boundary?: RegExp): Item {
+export function laidOut({ grid, solution, ...item }: Item, boundary: RegExp): Item {
   const isOneParagraph = item.text === undefined && item.picture === undefined && item.kind !== 'cloze';
   return {
     ...item,

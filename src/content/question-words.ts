@@ -6,19 +6,11 @@ type Words = Pick<Item, 'text' | 'prompt'>;
 
 export const wholeQuestion = ({ text, prompt }: Words): string => (text === undefined ? prompt : `${text} ${prompt}`);
 
-/** A full stop may belong to an abbreviation, so a sentence only counts as new if it opens as questions and tasks do. */
-const BEFORE_QUESTION = new RegExp(
-  String.raw`(?<!\b(?:Dr|Mrs?|Ms|vs|cf|e\.g|i\.e))[.?!]”? (?=\**(?:` +
-    'What|Which|Who|Whom|Whose|When|Where|Why|How|Is|Are|Was|Were|Do|Does|Did|Has|Can|Could|Should|Would|' +
-    'About|After|At|By|For|From|If|In|On|To|Under|Up|With|Choose|Match|Order|Pick|Put|Select|Tap)[ ,’*])',
-  'g',
-);
-
 /** For words that are known to have no abbreviations, such as those of drills. */
 export const BEFORE_ANY_SENTENCE = /[.?!]”? (?=[\p{Lu}\d`*[“])/gu;
 
 /** Divides a paragraph before its first question or its task, but never inside markup or quotes. */
-export function factsAndQuestion(paragraph: string, boundary: RegExp = BEFORE_QUESTION): Words {
+export function factsAndQuestion(paragraph: string, boundary: RegExp): Words {
   const masked = paragraph.replaceAll(/`.*?`|(\*+).+?\1|\[.*?\]|“.*?(?=[.?!]?”)/g, (span) => 'X'.repeat(span.length));
   const beforeQuestion = masked.split(/\?(?!”)/)[0] ?? '';
   const end = [...paragraph.matchAll(boundary)].findLast(({ index }) => beforeQuestion[index] === paragraph[index]);

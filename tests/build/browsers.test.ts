@@ -1,5 +1,9 @@
-import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createBuilder, type Plugin } from 'vite';
+import { expect, onTestFinished, test } from 'vitest';
+import { browserCheck } from '#build/browsers/browsers-plugin.ts';
 import { fallbacks, oldestBrowsers } from '#build/browsers/oldest-browsers.ts';
 import { scriptFindings } from '#build/browsers/script-features.ts';
 import { styleFindings } from '#build/browsers/style-features.ts';
@@ -16,15 +20,13 @@ test.each([
   ['navigator.setAppBadge(1)', 'navigator.setAppBadge'],
   ['text.isWellFormed()', 'isWellFormed'],
   ['form.requestSubmit()', 'requestSubmit'],
-  ['text.split(/(?<=a) /)', 'lookbehind_assertion'],
-  ['new RegExp(`(?<!a)${word}`)', 'lookbehind_assertion'],
   ['/[a]/v.test(text)', 'unicodeSets'],
 ])('the build refuses the script %s', (code, feature) => {
   expect(inScript(code)).toContain(feature);
 });
 
 test.each([
-  'list.at(-1); structuredClone(list); URL.createObjectURL(blob); /(?<name>a)(?:b)/.test(text)',
+  'list.at(-1); structuredClone(list); URL.createObjectURL(blob)',
   'list.toSorted(); new CompressionStream("gzip")',
   'if ("requestIdleCallback" in window) requestIdleCallback(run)',
   'if (typeof OffscreenCanvas !== "undefined") new OffscreenCanvas(1, 1)',
@@ -33,6 +35,34 @@ test.each([
   'class Highlight { isWellFormed() {} } new Highlight().isWellFormed()',
 ])('the build accepts the script %s', (code) => {
   expect(inScript(code)).toEqual([]);
+});
+
+/** Builds a site from one script, which is either bundled or copied from `public/`. */
+async function buildWith(file: 'main.js' | 'public/boot.js', code: string): Promise<void> {
+  const root = mkdtempSync(join(tmpdir(), 'quorum-browsers-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  mkdirSync(join(root, 'public'));
+  writeFileSync(join(root, 'main.js'), 'console.log(1)');
+  writeFileSync(join(root, file), code);
+  const site: Plugin = { name: 'site', buildApp: async (app) => void (await app.build(app.environments.client!)) };
+  const build = { rolldownOptions: { input: join(root, 'main.js') } };
+  const plugins = [browserCheck(root), site];
+  await (await createBuilder({ root, configFile: false, logLevel: 'silent', plugins, build })).buildApp();
+}
+
+test.each([
+  ['main.js', 'name.split(/(?<=a) /)', 'lookbehind_assertion'],
+  ['main.js', 'name.split(new RegExp(`(?<!a)${name}`))', 'lookbehind_assertion'],
+  ['main.js', 'name.split(new RegExp(String.raw`(?<!\\b)a` + name))', 'lookbehind_assertion in “(?<!\\b)a'],
+  ['main.js', 'const part = "(?<" + "=a)"; name.split(new RegExp(part))', 'lookbehind_assertion'],
+  ['main.js', 'name.split(new RegExp("(?i:a)" + name))', 'modifier'],
+  ['public/boot.js', 'name.split(/(?<=a) /)', 'boot.js uses lookbehind_assertion'],
+] as const)('the build refuses a %s with the regular expression in %s', async (file, code, finding) => {
+  await expect(buildWith(file, code)).rejects.toThrow(finding);
+});
+
+test('the build accepts named and non-capturing groups, and a lookahead', async () => {
+  await expect(buildWith('main.js', 'name.split(/(?<name>a)(?:b)(?!c)/)')).resolves.toBeUndefined();
 });
 
 test.each([

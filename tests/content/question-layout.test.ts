@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { BEFORE_QUESTION } from '#authoring/compile/question-boundary.ts';
 import type { Grid } from '#content/item.ts';
 import { factsAndQuestion } from '#content/question-words.ts';
 import { addTwin } from '#tests/authoring/fixture.ts';
@@ -20,7 +21,7 @@ test.each([
   [undefined, 'Who says “Stop. Go” first?'],
   [undefined, '**B is down. Who** leads?'],
 ])('the facts “%s” are set apart from “%s”', (text, prompt) => {
-  expect(factsAndQuestion(`${text ?? ''} ${prompt}`.trim())).toEqual({ text, prompt });
+  expect(factsAndQuestion(`${text ?? ''} ${prompt}`.trim(), BEFORE_QUESTION)).toEqual({ text, prompt });
 });
 
 test('the app gets twins that were written as one paragraph and a grid with a picture, facts and a prompt', async () => {

@@ -9,7 +9,14 @@ import { firstAnswer } from './support/first-question.ts';
 import { openSettings } from './support/settings.ts';
 
 const likeSafari15 = `for (const name of ['toSorted', 'toReversed', 'toSpliced', 'with']) delete Array.prototype[name];
-delete self.CompressionStream; delete self.DecompressionStream;`;
+delete self.CompressionStream; delete self.DecompressionStream;
+{
+  const parsed = ([pattern, flags]) => {
+    if (/[(][?]<[=!]/.test(pattern)) throw new SyntaxError('Invalid regular expression');
+    return [pattern, flags];
+  };
+  self.RegExp = new Proxy(RegExp, { construct: (target, given) => new target(...parsed(given)) });
+}`;
 
 test('a current browser never downloads the fallbacks', async ({ page }) => {
   await open(page, '');
@@ -72,6 +79,20 @@ test.describe('without a service worker', () => {
     await page.getByRole('dialog').getByRole('button', { name: 'Restore progress' }).click();
     await expect(page.getByRole('main')).toContainText(/already/i);
     expect((await worker).url()).toContain('fallbacks.js');
+  });
+
+  test('with the built-ins of Safari 15.4, checks, progress and the quiz open', async ({ page }) => {
+    await page.addInitScript(likeSafari15);
+    await open(page, 'check/5.1/');
+    await page.getByRole('button', { name: 'Start', exact: true }).click();
+    await expect(page.getByRole('button', { name: 'Think so' })).toBeVisible();
+    for (const [address, title] of [
+      ['you/', /^You/],
+      ['practise/mixed/', /quiz/i],
+    ] as const) {
+      await open(page, address);
+      await expect(page).toHaveTitle(title);
+    }
   });
 
   test('a browser that is too old gets one sentence, and the app is not started', async ({ page }) => {

@@ -10,6 +10,7 @@ import { type AnswerDraft, draftOf, emptyDraft } from '#features/item/draft.ts';
 import { samples } from '#tests/study/assessment/sample-items.ts';
 import { rightTexts } from '#tests/study/drills/guessers.ts';
 import { responseTo } from '#tests/support/responses.ts';
+import { BEFORE_QUESTION } from '#authoring/compile/question-boundary.ts';
 import { laidOut } from '#content/question-layout.ts';
 
 const grid: Grid = {
@@ -18,7 +19,10 @@ const grid: Grid = {
   rows: ['A', 'B', 'C', 'D'].map((name) => ({ name, cells: [{ text: '7' }] })),
 };
 const solved: Grid = { caption: 'The newest log', rows: [{ name: 'A', cells: [{ text: '7', mark: 'current' }] }] };
-const withGrid = laidOut({ ...samples.single, grid, solution: { text: 'Compare the terms.', grid: solved } });
+const withGrid = laidOut(
+  { ...samples.single, grid, solution: { text: 'Compare the terms.', grid: solved } },
+  BEFORE_QUESTION,
+);
 const options = ['D', 'B', 'C'].map((text) => ({ id: text.toLowerCase(), text, why: 'So it is.' }));
 
 /** Draws the item, and returns the list into which the changes of the answer go. */
@@ -48,7 +52,7 @@ test('the solution is read out with the verdict, and its grid replaces that of t
 test.each(['single', 'multiple'] as const)(
   'if the options of a %s item name rows, the rows are the options, in their own order',
   (kind) => {
-    const item = laidOut({ ...samples[kind], grid, options });
+    const item = laidOut({ ...samples[kind], grid, options }, BEFORE_QUESTION);
     const changes = ask(item);
     expect(screen.getAllByRole('button', { pressed: false }).map((input) => input.closest('table'))).not.toContain(
       null,
