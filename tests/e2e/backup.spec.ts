@@ -6,7 +6,6 @@ import { expect, open } from './support/app-test.ts';
 import { test } from './support/devices-test.ts';
 import { counter, gradeCard, openReview } from './support/learner.ts';
 import { olderReleases } from './support/release-tags.ts';
-import { openSettings } from './support/settings.ts';
 import { stored } from './support/stored.ts';
 import { refuseSharing } from './support/sharing.ts';
 import { restoreStudiedWeeks } from './support/studied-weeks.ts';
@@ -50,7 +49,7 @@ test(
   async ({ page, newDevice, site }) => {
     const old = await newDevice(CONCEPT_CARDS_RELEASE);
     await restoreStudiedWeeks(page, site.url);
-    await openSettings(page);
+    await open(page, 'you/settings/');
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       page.getByRole('button', { name: 'Save a backup' }).click(),
@@ -74,7 +73,7 @@ test('progress can be sent to another device as a file, and the import there can
   site,
 }) => {
   await restoreStudiedWeeks(page, site.url);
-  await openSettings(page);
+  await open(page, 'you/settings/');
   await page.evaluate(refuseSharing);
   await page.getByRole('button', { name: 'Save a backup' }).click();
   const [download] = await Promise.all([

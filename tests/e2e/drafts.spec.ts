@@ -12,7 +12,6 @@ import {
   saveCard,
   side,
 } from './support/own-cards.ts';
-import { openSettings } from './support/settings.ts';
 
 test.use({ serviceWorkers: 'block' });
 
@@ -114,7 +113,7 @@ test('the picture of a draft is not unused, and the draft is gone once it is sav
   await choosePicture(page, pictureFile(1));
   await expect(side(page, 'Answer')).toHaveValue(/\(image:/);
   await page.keyboard.press('Escape');
-  await openSettings(page);
+  await open(page, 'you/settings/');
   await page.locator('details:has(button:text("Remove unused pictures")) > summary').first().tap();
   await button(page, 'Remove unused pictures').tap();
   await expect(page.getByText('Every picture is on a card.').first()).toBeVisible();

@@ -18,7 +18,6 @@ import {
   side,
   writeCardWithPicture,
 } from './support/own-cards.ts';
-import { openSettings } from './support/settings.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -189,12 +188,12 @@ test('a backup brings the pictures to another device, and undoing the restore ta
   newDevice,
 }) => {
   await writeCardWithPicture(page, 'Which log?', 'This one:', 4);
-  await openSettings(page, '#backup');
+  await open(page, 'you/settings/#backup');
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save a backup').tap()]);
   expect(download.suggestedFilename()).toBe('quorum-distributed-systems-2026-03-02.zip');
   const there = await newDevice();
   const restore = async () => {
-    await openSettings(there, '#backup');
+    await open(there, 'you/settings/#backup');
     const [chooser] = await Promise.all([there.waitForEvent('filechooser'), button(there, 'Restore a backup').tap()]);
     await chooser.setFiles({
       name: 'backup.zip',

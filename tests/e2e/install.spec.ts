@@ -2,7 +2,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, installed, open, test } from './support/app-test.ts';
 import { button } from './support/own-cards.ts';
-import { openSettings } from './support/settings.ts';
 import { restoreStudiedWeeks } from './support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
@@ -54,7 +53,7 @@ test('after a declined offer, Install names the browser’s menu, and Settings h
   await button(page, 'Dismiss the offer').press('Enter');
   await expect(line(page)).toBeHidden();
   await expect(page.locator('main :focus')).toBeVisible();
-  await openSettings(page);
+  await open(page, 'you/settings/');
   await offerToInstall(page, 'accepted');
   await page.getByText('Install Quorum').tap();
   await button(page, 'Install').tap();

@@ -8,7 +8,6 @@ import { expect, open } from './support/app-test.ts';
 import { test } from './support/devices-test.ts';
 import { startKillable } from './support/killable-browser.ts';
 import { button, expectPicture, openCard, writeCardWithPicture } from './support/own-cards.ts';
-import { openSettings } from './support/settings.ts';
 import { enterAccess, join, status, syncNow } from './support/syncing.ts';
 
 test.use({ serviceWorkers: 'block' });
@@ -19,7 +18,7 @@ async function choose(page: Page, files: Readonly<Record<string, Buffer>>): Prom
 }
 
 async function saveBackup(page: Page): Promise<Buffer> {
-  await openSettings(page);
+  await open(page, 'you/settings/');
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save a backup').tap()]);
   return readFileSync(await download.path());
 }

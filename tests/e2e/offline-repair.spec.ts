@@ -44,7 +44,7 @@ test('a visit with a network brings back every lost file, and the app works offl
 
 test('Settings says that the device is not ready for offline use while a file is missing', async ({ page }) => {
   const site = await serveReplaceable(thisVersion);
-  const part = page.getByRole('region', { name: 'On this device' });
+  const part = page.getByRole('region', { name: 'Offline use' });
   try {
     await open(page, `${site.url}you/settings/`);
     await expect(part).toContainText(READY);

@@ -6,16 +6,15 @@ import { expect, installed, open, test } from './support/app-test.ts';
 import { thisVersion } from './support/builds.ts';
 import { keptFiles } from './support/replaceable-site.ts';
 import { firstAnswer } from './support/first-question.ts';
-import { openSettings } from './support/settings.ts';
 
 const likeSafari15 = `for (const name of ['toSorted', 'toReversed', 'toSpliced', 'with']) delete Array.prototype[name];
 delete self.CompressionStream; delete self.DecompressionStream;
 {
-  const parsed = ([pattern, flags]) => {
-    if (/[(][?]<[=!]/.test(pattern)) throw new SyntaxError('Invalid regular expression');
-    return [pattern, flags];
+  const compile = (target, given) => {
+    if (/[(][?]<[=!]/.test(given[0])) throw new SyntaxError('Invalid regular expression');
+    return new target(...given);
   };
-  self.RegExp = new Proxy(RegExp, { construct: (target, given) => new target(...parsed(given)) });
+  self.RegExp = new Proxy(RegExp, { construct: compile, apply: (target, _, given) => compile(target, given) });
 }`;
 
 test('a current browser never downloads the fallbacks', async ({ page }) => {
@@ -71,7 +70,7 @@ test.describe('without a service worker', () => {
     });
     await open(page, '');
     await firstAnswer(page, true).click();
-    await openSettings(page);
+    await open(page, 'you/settings/');
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Save a backup' }).click();
     const worker = page.waitForEvent('worker');

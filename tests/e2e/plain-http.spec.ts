@@ -3,7 +3,6 @@ import { expect, morningAfter, open, test } from './support/app-test.ts';
 import { takeCheckMissingOne } from './support/check-taker.ts';
 import { fixDraws } from './support/fixed-draw.ts';
 import { answerHook, gradeCard, openReview, readSection } from './support/learner.ts';
-import { openSettings } from './support/settings.ts';
 import { stored } from './support/stored.ts';
 
 // Browsers trust localhost, so the same server gets another name.
@@ -52,7 +51,7 @@ test('without HTTPS, a learner reads, reviews and takes a check, and is told wha
   await takeCheckMissingOne(page, '5.1');
   await expect(page.getByRole('heading', { name: 'Passed: 9 of 10' })).toBeFocused();
 
-  await openSettings(page);
+  await open(page, 'you/settings/');
   await page.getByText('Install Quorum').click();
   await expect(notice).toBeVisible();
   await expect(page.getByText('Without HTTPS, the browser cannot promise')).toBeVisible();

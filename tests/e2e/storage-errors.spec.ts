@@ -7,7 +7,6 @@ import { createProfile } from './support/profile.ts';
 import { restoreStudiedWeeks, studiedMorning } from './support/studied-weeks.ts';
 import { stored } from './support/stored.ts';
 import { firstAnswer } from './support/first-question.ts';
-import { openSettings } from './support/settings.ts';
 
 /** Opens a version of the database on a page without the app, and keeps it open as a frozen tab would. */
 async function holdDatabase(page: Page, site: string, version: number): Promise<void> {
@@ -139,7 +138,7 @@ async function deleteEverything(page: Page): Promise<void> {
 
 test('a backup restores everything after the learner has deleted it', async ({ page, site }) => {
   await restoreStudiedWeeks(page, site.url);
-  await openSettings(page);
+  await open(page, 'you/settings/');
   const before = await stored(page);
   const backup = await saveBackup(page);
   await deleteEverything(page);

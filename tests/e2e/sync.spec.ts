@@ -5,7 +5,6 @@ import { type FakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { expect, installed, open } from './support/app-test.ts';
 import { test } from './support/devices-test.ts';
 import { gradeCard, openReview } from './support/learner.ts';
-import { openSettings } from './support/settings.ts';
 import { stored } from './support/stored.ts';
 import { storeStudiedWeeks, studiedBackup, studiedMorning } from './support/studied-weeks.ts';
 import { enterAccess, join, renameReview, shownCode, status, syncNow } from './support/syncing.ts';
@@ -57,7 +56,7 @@ test.describe(() => {
 
     const code = await shownCode(page);
     const [key = ''] = atob(code.split('.')[1] ?? '').split(' ');
-    await openSettings(page);
+    await open(page, 'you/settings/');
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       page.getByRole('button', { name: 'Save a backup', exact: true }).click(),

@@ -1,7 +1,6 @@
 /** The same learner has the app open in two tabs. */
 import { expect, installed, open, test } from './support/app-test.ts';
 import { counter, gradeCard, openCard, openReview, place, sectionIsOpen, turnPage } from './support/learner.ts';
-import { openSettings } from './support/settings.ts';
 import { storeStudiedWeeks } from './support/studied-weeks.ts';
 import { stored } from './support/stored.ts';
 
@@ -53,7 +52,7 @@ test('when everything is deleted in one tab, it also disappears from the other, 
   await open(other, 'learn/5.1/no-clock-to-agree-on/');
   await sectionIsOpen(other);
   await expect(place(other)).not.toHaveAccessibleName(/^Step 1 of /);
-  await openSettings(page);
+  await open(page, 'you/settings/');
   await page.getByRole('button', { name: 'Delete everything…' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete everything' }).click();
   await expect(page.getByText('Everything has been deleted from this device.').first()).toBeVisible();

@@ -7,7 +7,6 @@ import { atStep, place, sectionIsOpen, turnPage } from './support/learner.ts';
 import { findStep, goToStep } from './support/open-step.ts';
 import { playOutage } from './support/outage.ts';
 import { button } from './support/own-cards.ts';
-import { openSettings } from './support/settings.ts';
 
 const firstSection = () => moduleContent('5.1').sections[0]!;
 const visitsOn = (page: Page) =>
@@ -96,7 +95,7 @@ test('Delete everything deletes the visits', async ({ page }) => {
   await sectionIsOpen(page);
   await turnPage(page);
   await expect.poll(() => visitsOn(page)).toHaveLength(1);
-  await openSettings(page);
+  await open(page, 'you/settings/');
   await button(page, 'Delete everything…').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete everything' }).click();
   await expect.poll(() => visitsOn(page)).toEqual([]);

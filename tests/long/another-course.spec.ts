@@ -11,7 +11,6 @@ import { expect, installed, morningAfter, open, test as appTest } from '../e2e/s
 import { answerItem } from '../e2e/support/check-taker.ts';
 import { gradeCard, openReview, readSection, sectionIsOpen } from '../e2e/support/learner.ts';
 import { otherCourses } from '../e2e/support/release-tags.ts';
-import { openSettings } from '../e2e/support/settings.ts';
 import { storedRows } from '../e2e/support/stored.ts';
 
 /** Words of the real course. "Server" and "network" alone are missing, because the app also has to speak of its own. */
@@ -130,7 +129,7 @@ test('no screen offers what the course does not have', otherCourses, async ({ pa
   // The menu of concepts appears once the cards have loaded, and until then every course lacks these filters.
   await expect(page.locator('option', { hasText: 'Any concept' })).toBeAttached();
   await expect.soft(page.locator('main')).not.toContainText(/The core|Go deeper|Any tag/);
-  await openSettings(page);
+  await open(page, 'you/settings/');
   await page.getByRole('button', { name: 'Delete everything…' }).click();
   await expect(page.getByRole('dialog')).toContainText('written answers');
   await expect.soft(page.locator('main')).not.toContainText(/design reviews|puzzles/i);

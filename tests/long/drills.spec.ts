@@ -9,7 +9,6 @@ import { violationsOn } from '../e2e/support/axe.ts';
 import { itemsLeft, takeCheckMissingOne } from '../e2e/support/check-taker.ts';
 import { fixDraws } from '../e2e/support/fixed-draw.ts';
 import { counter, openCard, openReview } from '../e2e/support/learner.ts';
-import { openSettings } from '../e2e/support/settings.ts';
 import { storedRows } from '../e2e/support/stored.ts';
 import { studiedMorning } from '../e2e/support/studied-weeks.ts';
 
@@ -28,7 +27,7 @@ for (const module of sampleOf(['5.1', '5.2', '5.3'], 1)) {
     await open(page, 'practise/questions/');
     await expect(page.getByText('passed, 9 of 10')).toBeVisible();
     expect(await violationsOn(page, {})).toEqual([]);
-    await openSettings(page);
+    await open(page, 'you/settings/');
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       page.getByRole('button', { name: 'Save a backup' }).click(),

@@ -4,7 +4,6 @@ import { MOST_CARDS } from '#card-files/limits.ts';
 import { expect, open, test } from '#tests/e2e/support/app-test.ts';
 import { largeSheet } from '#tests/support/card-files.ts';
 import { largestImport } from '../e2e/support/release-tags.ts';
-import { openSettings } from '../e2e/support/settings.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const choose = (page: Page, count: number) =>
@@ -19,13 +18,13 @@ test('20,000 own cards are imported, backed up, restored and found', largestImpo
   await choose(page, MOST_CARDS);
   await button(page, 'Import 20000 cards').click();
   await expect(page.getByText('Added 20000 cards to your reviews.')).toBeFocused();
-  await openSettings(page);
+  await open(page, 'you/settings/');
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save a backup').click()]);
 
   const laptop = await browser.newContext({ baseURL: site.url });
   try {
     const there = await laptop.newPage();
-    await openSettings(there);
+    await open(there, 'you/settings/');
     const [chooser] = await Promise.all([there.waitForEvent('filechooser'), button(there, 'Restore a backup').click()]);
     await chooser.setFiles(await download.path());
     await button(there, 'Restore progress').click();

@@ -27,7 +27,7 @@ test.each<[string, string, readonly string[], RegExp | null]>([
   ['/questions/review/', 'Design review', [], /<textarea/],
   ['/search/', 'Search', ['type="search"'], null],
   ['/you/', 'You', ['The course has 1 section.', '/learn/9.1/two-harbours/'], personal],
-  ['/you/settings/', 'Settings', ['Your pace', 'Display and keyboard', 'Backup', 'On this device'], personal],
+  ['/you/settings/', 'Settings', ['Progress', 'Sync'], personal],
 ])('%s has its title and its text, but nothing that depends on the learner', async (path, name, texts, absent) => {
   const { html, title } = await render(path, fixtureContent());
   expect(title).toBe(`${name} · Quorum`);

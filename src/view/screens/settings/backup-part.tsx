@@ -23,10 +23,7 @@ interface BackupPartProps {
 /** Lets the learner save progress to a file or send it to another device, and restore it. */
 export function BackupPart({ model, keeping }: BackupPartProps) {
   const { copies, isBusy } = model.state.value;
-  useEffect(() => {
-    void model.loadCopies();
-    void model.chooseReceived();
-  }, []);
+  useEffect(() => void model.chooseReceived(), []);
   return (
     <Part title="Backup" id="backup">
       <Sheet tone="list">

@@ -1,18 +1,24 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import { countMissingImages } from '#services/images/missing-images.ts';
 import { useServices } from '#services/services.ts';
 import { useLastSync } from './use-last-sync.ts';
 import { Notice } from '#ui/layout/notice.tsx';
 
-/** Says for as long as it is so that cards lack their pictures. `isBusy` is true during a restore or a deletion. */
-export function MissingPictures({ isBusy }: { readonly isBusy: boolean }) {
+/** How many pictures the cards are missing, or `null` until they're counted. `isBusy` is true during a restore or a deletion. */
+export function useMissingPictures(isBusy: boolean): number | null {
   const services = useServices();
   const lastSync = useLastSync();
-  const [missing, setMissing] = useState(0);
-  useEffect(() => {
-    if (!isBusy) void countMissingImages(services).then(setMissing);
+  const [missing, setMissing] = useState<number | null>(null);
+  useLayoutEffect(() => {
+    // Settings has to open even if the code of the image store can't be downloaded.
+    if (!isBusy) void countMissingImages(services).then(setMissing, () => setMissing(0));
   }, [isBusy, lastSync]);
+  return missing;
+}
+
+export function MissingPictures({ missing }: { readonly missing: number }) {
+  const services = useServices();
   if (missing === 0) return null;
   return (
     <Notice tone="bad">

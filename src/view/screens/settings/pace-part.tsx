@@ -1,12 +1,12 @@
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { StudyPlan } from '#progress/outlook.ts';
+import type { Settings } from '#progress/settings.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
 import { Part } from '#features/page/you-page.tsx';
 import { dateWords } from '#features/words/date-words.ts';
 import { useServices } from '#services/services.ts';
-import { moveFocus } from '#ui/layout/focus.ts';
 import { NumberSetting } from './number-setting.tsx';
 import { ReadyBySetting } from './ready-by-setting.tsx';
 import { ReminderSetting } from './reminder-setting.tsx';
@@ -15,26 +15,24 @@ import type { SettingsModel } from './settings-model.ts';
 import { rhythmWords, WeeklySetting } from './weekly-setting.tsx';
 
 /** How much time the learner has, how much they want to remember, and by when. */
-export function PacePart({ model }: { readonly model: SettingsModel }) {
-  const { settings, plan, field } = model;
+export function PacePart({ model, settings }: { readonly model: SettingsModel; readonly settings: Settings }) {
+  const { plan, field } = model;
   return (
     <Part title="Your pace">
-      {settings.value && (
-        <Sheet tone="list">
-          <NumberSetting
-            label="Daily review limit"
-            unit="minutes"
-            least={5}
-            most={60}
-            {...field('reviewMinutesPerDay')}
-          />
-          <NumberSetting label="New cards a day" unit="cards" least={0} most={50} {...field('newCardsPerDay')} />
-          <RetentionSetting plan={plan.value} {...field('retention')} />
-          {plan.value && <Deadline plan={plan.value} model={model} />}
-          {plan.value && <Weekly plan={plan.value} model={model} />}
-          <ReminderSetting settings={settings.value} />
-        </Sheet>
-      )}
+      <Sheet tone="list">
+        <NumberSetting
+          label="Daily review limit"
+          unit="minutes"
+          least={5}
+          most={60}
+          {...field('reviewMinutesPerDay')}
+        />
+        <NumberSetting label="New cards a day" unit="cards" least={0} most={50} {...field('newCardsPerDay')} />
+        <RetentionSetting plan={plan.value} {...field('retention')} />
+        {plan.value && <Deadline plan={plan.value} model={model} />}
+        {plan.value && <Weekly plan={plan.value} model={model} />}
+        <ReminderSetting settings={settings} />
+      </Sheet>
     </Part>
   );
 }
@@ -72,13 +70,9 @@ interface LinkedFoldProps {
 /** These folds appear after the page has opened, so the router cannot unfold them for a link. */
 function LinkedFold({ id, summary, children }: LinkedFoldProps) {
   const isLinked = useServices().navigation.address().fragment === id;
-  const fields = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => moveFocus(isLinked ? fields.current : null, { scrolls: true }), [isLinked]);
   return (
     <Disclosure summary={summary} isOpen={isLinked}>
-      <div ref={fields} id={id}>
-        {children}
-      </div>
+      <div id={id}>{children}</div>
     </Disclosure>
   );
 }

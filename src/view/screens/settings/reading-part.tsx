@@ -23,38 +23,36 @@ const widths = [
 ] as const;
 
 /** How the app looks, and whether single keys work. */
-export function ReadingPart({ model }: { readonly model: SettingsModel }) {
-  return <Part title="Display and keyboard">{model.settings.value && <Fields model={model} />}</Part>;
-}
-
-function Fields({ model: { field } }: { readonly model: SettingsModel }) {
+export function ReadingPart({ model: { field } }: { readonly model: SettingsModel }) {
   const shortcuts = field('shortcuts');
   return (
-    <Sheet tone="list">
-      <div class={`stack loose ${styles.settings}`}>
-        <ChoiceSetting legend="Theme" options={themes} {...field('theme')} />
-        <ChoiceSetting legend="Text size" options={textSizes} {...field('textSize')} />
-      </div>
-      <Disclosure summary="Spacing">
-        <ChoiceSetting legend="Line spacing" options={widths} {...field('lines')} />
-        <ChoiceSetting legend="Letter spacing" options={widths} {...field('letters')} />
-        <ReadingSample />
-      </Disclosure>
-      <Disclosure summary="Keyboard">
-        <label class={styles.switch}>
-          <span>
-            Single-key shortcuts{WORD_GAP}
-            <span class={`quiet ${styles.under}`}>1 to 4 to grade, Z to undo, / to search</span>
-          </span>
-          <input
-            type="checkbox"
-            role="switch"
-            checked={shortcuts.value}
-            onChange={(event) => shortcuts.onChange(event.currentTarget.checked)}
-          />
-        </label>
-      </Disclosure>
-    </Sheet>
+    <Part title="Display and keyboard">
+      <Sheet tone="list">
+        <div class={`stack loose ${styles.settings}`}>
+          <ChoiceSetting legend="Theme" options={themes} {...field('theme')} />
+          <ChoiceSetting legend="Text size" options={textSizes} {...field('textSize')} />
+        </div>
+        <Disclosure summary="Spacing">
+          <ChoiceSetting legend="Line spacing" options={widths} {...field('lines')} />
+          <ChoiceSetting legend="Letter spacing" options={widths} {...field('letters')} />
+          <ReadingSample />
+        </Disclosure>
+        <Disclosure summary="Keyboard">
+          <label class={styles.switch}>
+            <span>
+              Single-key shortcuts{WORD_GAP}
+              <span class={`quiet ${styles.under}`}>1 to 4 to grade, Z to undo, / to search</span>
+            </span>
+            <input
+              type="checkbox"
+              role="switch"
+              checked={shortcuts.value}
+              onChange={(event) => shortcuts.onChange(event.currentTarget.checked)}
+            />
+          </label>
+        </Disclosure>
+      </Sheet>
+    </Part>
   );
 }
 

@@ -1,13 +1,16 @@
-import { useEffect, useMemo } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { createBackupModel } from '#features/backup/backup-model.ts';
 import { useServices } from '#services/services.ts';
 import { useWatched } from '#features/page/screen-model.ts';
 import type { Screen } from '#features/page/screen.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { YouPage } from '#features/page/you-page.tsx';
+import { moveFocus } from '#ui/layout/focus.ts';
 import { AboutPart } from './about-part.tsx';
 import { BackupPart } from './backup-part.tsx';
 import { createKeepingModel } from './keeping-model.ts';
+import { useMissingPictures } from './missing-pictures.tsx';
+import { OfflinePart } from './offline-part.tsx';
 import { PacePart } from './pace-part.tsx';
 import { ReadingPart } from './reading-part.tsx';
 import { createSettingsModel } from './settings-model.ts';
@@ -19,28 +22,43 @@ export const settingsScreen: Screen<null> = {
   View: SettingsView,
 };
 
-/** Everything that the learner can set or save. The prerendered page has all headings and no personal data. */
+/**
+ * Everything that the learner can set or save. The parts' heights depend on their data, so they appear together once
+ * all of it has loaded, and no button moves away from under a finger.
+ */
 function SettingsView() {
   const services = useServices();
   const model = useWatched(createSettingsModel);
   const keeping = useWatched(createKeepingModel);
   const backup = useMemo(() => createBackupModel(services), []);
-  const isLoaded = model.settings.value !== null;
-  useEffect(() => {
-    // The data has moved the section that a link led to, so we scroll to it again.
-    if (isLoaded) document.getElementById(services.navigation.address().fragment)?.scrollIntoView();
+  const [areCopiesLoaded, setCopiesLoaded] = useState(false);
+  useLayoutEffect(() => void backup.loadCopies().finally(() => setCopiesLoaded(true)), []);
+  const missingPictures = useMissingPictures(keeping.state.value.isBusy || backup.state.value.isBusy);
+  const settings = model.settings.value;
+  const isLoaded =
+    settings !== null && keeping.state.value.storage !== null && areCopiesLoaded && missingPictures !== null;
+  useLayoutEffect(() => {
+    // The target of a link didn't exist yet when the router looked for it.
+    const target = isLoaded ? document.getElementById(services.navigation.address().fragment) : null;
+    moveFocus(target);
+    target?.scrollIntoView();
   }, [isLoaded]);
   return (
     <YouPage title="Settings" notice={<StorageNotice error={model.error.value} onRetry={() => void model.retry()} />}>
-      <div class="stack">
-        <PacePart model={model} />
-        <ReadingPart model={model} />
-      </div>
-      <div class="stack">
-        <BackupPart model={backup} keeping={keeping} />
-        <StoragePart model={keeping} backup={backup} />
-        <AboutPart />
-      </div>
+      {isLoaded && (
+        <>
+          <div class="stack">
+            <PacePart model={model} settings={settings} />
+            <ReadingPart model={model} />
+          </div>
+          <div class="stack">
+            <BackupPart model={backup} keeping={keeping} />
+            <StoragePart model={keeping} backup={backup} missingPictures={missingPictures} />
+            <AboutPart />
+            <OfflinePart />
+          </div>
+        </>
+      )}
     </YouPage>
   );
 }
