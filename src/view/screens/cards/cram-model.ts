@@ -9,6 +9,7 @@ import type { Services } from '#services/services.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import { onWindowEvents } from '#ui/layout/window-event.ts';
 import { isDoubleTap } from '#features/cards/double-tap.ts';
+import { prepareCards } from '#features/cards/prepare-cards.ts';
 import { keepLoading, stateOf } from '#features/page/screen-model.ts';
 import { cardsToCram, startsWithCore, TICKED_CARDS, TICKED_QUERY } from './cram-round.ts';
 import { keepRound, keptRound, type CramRound } from './kept-rounds.ts';
@@ -76,7 +77,11 @@ export function createCramModel(services: Services) {
     if (!list.ok) return set({ error: list.error });
     const cards = new Map(list.value.cards.flatMap(({ card, isDeleted }) => (isDeleted ? [] : [[card.id, card]])));
     if (!state.value.round) query = navigation.address().query;
-    chosen = cardsToCram(list.value, query, navigation.entryState(TICKED_CARDS));
+    const ids = cardsToCram(list.value, query, navigation.entryState(TICKED_CARDS));
+    // A formatted card is blank until its parser has loaded.
+    await prepareCards([...ids, ...(keptRound(query)?.ids ?? [])].flatMap((id) => cards.get(id) ?? []));
+    if (!isOpen) return;
+    chosen = ids;
     const optional = new Set(chosen.filter((id) => 'isDeeper' in (cards.get(id) ?? {})));
     set({ queue: list.value.queue, cards, optional, error: null });
     const kept = keptRound(query);

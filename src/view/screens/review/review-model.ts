@@ -133,6 +133,9 @@ export function createReviewModel(services: Services) {
       const own = await readOwn(services, queue, FIRST_TEXTS);
       if (!own.ok) return own;
       void prepareCards(own.value.values());
+      // A formatted card is blank without its parser, but a plain card before it doesn't have to wait.
+      const first = own.value.get(queue.entries[0]?.card ?? '');
+      if (first) await prepareCards([first]);
       set(beginReview(state.value, { queue, own: own.value, drills, mostCards }, pageAgeMs()));
       const { waiting } = state.value.session;
       if (waiting.length > 0) void prepareDrills(queue);
