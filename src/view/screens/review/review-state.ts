@@ -184,10 +184,12 @@ export function ownCardsRead(state: ReviewState, own: ReviewState['own']): Revie
 /** Leaves out the cards that another tab or device has graded since this review began. `rows` are read just now. */
 export function withoutGradedElsewhere(state: ReviewState, rows: readonly CardRow[], nowMs: number): ReviewState {
   const gradedHere = firstGrades(state.session);
-  const waiting = new Set(state.session.waiting.map(({ card }) => card).filter((card) => !gradedHere.has(card)));
+  const waiting = new Set(state.session.waiting.map(({ card }) => card));
   const hasNewGrade = ({ card, lastDay, reps }: CardRow): boolean =>
     (lastDay ?? 0) >= (state.queue?.today ?? 0) && reps !== (state.rowsAtStart.get(card)?.reps ?? 0);
-  const gone = rows.filter((row) => waiting.has(row.card) && hasNewGrade(row)).map(({ card }) => card);
+  // A card that was graded here only waits for its retry, and its own Again must not count as a new grade.
+  const isDone = (row: CardRow): boolean => (gradedHere.has(row.card) ? !row.isToRetry : hasNewGrade(row));
+  const gone = rows.filter((row) => waiting.has(row.card) && isDone(row)).map(({ card }) => card);
   const next = withoutCards(state, gone);
   return gone.includes(currentCard(state.session)?.card ?? '') ? askCard(next, nowMs) : next;
 }

@@ -253,6 +253,22 @@ test('a finished review stays for its day, and then makes way for the cards that
   expect(model.state.value.undos).toEqual([]);
 });
 
+test('a retry stays when the learner returns, unless it was done in another tab', async () => {
+  const { services, model } = await reviewOf(2);
+  const [missed, other] = waiting(model);
+  await answer(model, 'again');
+  await model.catchUp();
+  expect(waiting(model)).toEqual([other, missed]);
+  const otherTab = await opened(services);
+  expect(waiting(otherTab)).toEqual([other, missed]);
+  const idleTab = await opened(services);
+  for (const _ of [other, missed]) await answer(otherTab, 'good');
+  for (const tab of [model, idleTab]) {
+    await tab.catchUp();
+    expect(waiting(tab)).toEqual([]);
+  }
+});
+
 /** A device with five own cards, on which `read` stands between the review and the text of each. */
 async function withOwnCards(read: (key: string, row: () => Promise<unknown>) => Promise<unknown>) {
   const services = fakeServices(fixtureContent(withManyCards(0)));
