@@ -20,9 +20,9 @@ export interface RoundInPlay {
 export interface CurrentAttempt {
   readonly isSolved: boolean;
   readonly play: Play;
-  /** How many of the round’s hints the player has read. */
+  /** How many of the round’s hints the player has opened on this visit. */
   readonly hints: number;
-  /** How often the player asked whether the goal is still in reach, was shown a move, or began from a shared link. */
+  /** All other help: questions to the solver, starting from a shared link, and whatever was used on earlier visits. */
   readonly otherHelp: number;
   /** How often the player has called a possible round impossible, or has named the wrong obstacle. */
   readonly wrongClaims: number;
@@ -48,16 +48,13 @@ export interface Kept {
   readonly wrongClaims: number;
 }
 
-export function beginAttempt(
-  { game, round, start }: RoundInPlay,
-  kept: Kept = { path: start, hints: 0, wrongClaims: 0 },
-) {
-  const hints = Math.min(kept.hints, round.hints.length);
+export function beginAttempt({ game, start }: RoundInPlay, kept: Kept = { path: start, hints: 0, wrongClaims: 0 }) {
   const attempt: CurrentAttempt = {
     isSolved: false,
     play: beginPlay(game.system, kept.path),
-    hints,
-    otherHelp: kept.hints - hints,
+    // The log doesn't say which kind of help was used, so a hint only opens on a tap.
+    hints: 0,
+    otherHelp: kept.hints,
     wrongClaims: kept.wrongClaims,
     isClaimed: false,
   };

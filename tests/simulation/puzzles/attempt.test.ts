@@ -122,9 +122,9 @@ test('a shared solution starts at the beginning, which is no help', async () => 
   }
 });
 
-test('an unfinished attempt continues with its moves, hints and claims', async () => {
+test('an unfinished attempt continues with its moves and claims, and its help counts without opening a hint', async () => {
   const kept = beginAttempt(await inPlay(silence), { path: [0, 0], hints: 3, wrongClaims: 1 });
-  expect(kept).toMatchObject({ isSolved: false, hints: 2, otherHelp: 1, wrongClaims: 1 });
+  expect(kept).toMatchObject({ isSolved: false, hints: 0, wrongClaims: 1 });
   expect(helpIn(kept)).toBe(3);
   expect(kept.play.replay.indexes).toEqual([0, 0]);
 });
