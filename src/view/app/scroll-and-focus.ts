@@ -3,12 +3,18 @@ import { moveFocus } from '#ui/layout/focus.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import { untilInput } from '#ui/layout/until-input.ts';
 
-/** Where the learner was on a page. The page will be drawn afresh, so the control that they used is described. */
+/** Identifies an element on a page that will be rendered again: its name, and its index among those with that name. */
+interface Locator {
+  readonly name: string;
+  readonly index: number;
+}
+
+/** Where the learner was on a page. */
 export interface Viewpoint {
   readonly scrollTop: number;
-  /** The titles of the folds that were open. */
-  readonly folds: readonly string[];
-  readonly control: { readonly name: string; readonly index: number } | null;
+  /** The folds that were open. */
+  readonly folds: readonly Locator[];
+  readonly control: Locator | null;
 }
 
 const CONTROLS = 'main :is(a[href], button)';
@@ -24,13 +30,15 @@ const foldsOnPage = (): readonly HTMLDetailsElement[] => [...document.querySelec
 /** Leaves out what stands beside a heading, because such a count can load late or change in the meantime. */
 const titleOf = ({ firstElementChild: summary }: Element): string =>
   (summary?.querySelector('h2') ?? summary)?.textContent ?? '';
+const foldsNamed = (name: string): readonly HTMLDetailsElement[] =>
+  foldsOnPage().filter((fold) => titleOf(fold) === name);
 
 export function viewpointNow(control: Element | null): Viewpoint {
   const name = control ? nameOf(control) : '';
   const index = control ? controlsNamed(name).indexOf(control) : -1;
   const folds = foldsOnPage()
     .filter(({ open }) => open)
-    .map(titleOf);
+    .map((fold) => ({ name: titleOf(fold), index: foldsNamed(titleOf(fold)).indexOf(fold) }));
   return { scrollTop: window.scrollY, folds, control: index < 0 ? null : { name, index } };
 }
 
@@ -65,7 +73,7 @@ export function arrive(fragment: string): void {
 export function returnTo({ scrollTop, folds, control }: Viewpoint): () => void {
   const find = () => (control ? (controlsNamed(control.name)[control.index] as HTMLElement | undefined) : undefined);
   const restore = (focused: HTMLElement | null | undefined): void => {
-    for (const fold of foldsOnPage()) fold.open ||= folds.includes(titleOf(fold));
+    for (const { name, index } of folds) foldsNamed(name)[index]?.toggleAttribute('open', true);
     moveFocus(focused);
     window.scrollTo(0, scrollTop);
   };
