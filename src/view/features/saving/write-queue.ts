@@ -1,9 +1,10 @@
-import type { Result } from '#base/result.ts';
+import { failed, type Result } from '#base/result.ts';
 import type { ProgressEvent } from '#progress/event.ts';
 import type { PendingEvent } from '#services/journal/pending-event.ts';
 import { moveEntryToLog, moveJournalToLog } from '#services/journal/journal-to-log.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
+import { onWindowEvents } from '#ui/layout/window-event.ts';
 
 /** A read or write of the log. */
 type Work = () => Promise<Result<unknown, StorageError>>;
@@ -30,13 +31,29 @@ export function createWriteQueue(
     return error;
   };
 
+  /**
+   * Leaving a page cancels its downloads, including the code that a first write needs. The browser reports that either
+   * before the page is frozen or after it has come back, so we try again both now and on its return.
+   */
+  const attempt = async (work: Work): ReturnType<Work> => {
+    const result = (await work().catch(nullIfCodeIsMissing)) ?? (await work().catch(nullIfCodeIsMissing));
+    if (result) return result;
+    const stop = onWindowEvents({
+      pageshow: () => {
+        stop();
+        void flush();
+      },
+    });
+    return failed({ kind: 'unknown', message: 'a part of Quorum couldn’t be downloaded' });
+  };
+
   const run = async (): Promise<void> => {
     let error: StorageError | null = null;
     try {
       // Even if these answers cannot be written, the screen can still read the log.
       const leftoverError = await writeLeftovers();
       while (error === null && waiting[0] !== undefined) {
-        const result = await waiting[0]();
+        const result = await attempt(waiting[0]);
         if (result.ok) waiting.shift();
         else error = result.error;
       }
@@ -91,4 +108,10 @@ export function createWriteQueue(
       return isWritten;
     },
   };
+}
+
+/** Every browser words a failed `import()` differently, but all of them mention the module. */
+function nullIfCodeIsMissing(error: unknown): null {
+  if (error instanceof TypeError && /module/i.test(error.message)) return null;
+  throw error;
 }

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+// @vitest-environment happy-dom
+import { expect, test, vi } from 'vitest';
 import { failed, ok } from '#base/result.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
@@ -48,6 +49,19 @@ test('an error in a request is thrown, but does not block the queue', async () =
   isMended = true;
   await keep('next');
   expect(await written(services)).toEqual(['next']);
+});
+
+test('a write whose code could not be downloaded is reported, and tried again when the page comes back', async () => {
+  const { services, keep, errors } = openQueue();
+  const append = vi
+    .spyOn(services.progress, 'append')
+    .mockRejectedValue(new TypeError('Importing a module script failed.'));
+  expect(await keep('one')).toBe(false);
+  expect(errors).toMatchObject([{ kind: 'unknown' }]);
+  append.mockRestore();
+  dispatchEvent(new Event('pageshow'));
+  await expect.poll(() => errors.at(-1)).toBeNull();
+  expect(await written(services)).toEqual(['one']);
 });
 
 test('the next screen writes what an earlier one could not, even after a reload', async () => {
