@@ -2,17 +2,18 @@
 import { expect } from '@playwright/test';
 import { test } from './engine-test.ts';
 import { logOf } from './learner.ts';
+import type { Screen } from './screen.ts';
 
-/** Keeps the app's next write from ending, as a slow disk would. It runs in the page. */
-function prolongNextWrite(): void {
-  const { add } = IDBObjectStore.prototype;
-  IDBObjectStore.prototype.add = function (...given) {
-    IDBObjectStore.prototype.add = add;
+/** Keeps the app's next write of this kind from ending, as a slow disk would. It runs in the page. */
+function prolongNext(method: 'add' | 'clear'): void {
+  const original = IDBObjectStore.prototype[method];
+  Reflect.set(IDBObjectStore.prototype, method, function (this: IDBObjectStore, ...given: unknown[]) {
+    Reflect.set(IDBObjectStore.prototype, method, original);
     const keepBusy = (): void => this.count().addEventListener('success', keepBusy);
     keepBusy();
     Reflect.set(window, 'isWriting', true);
-    return add.apply(this, given);
-  };
+    return Reflect.apply(original, this, given);
+  });
 }
 
 test(
@@ -25,7 +26,7 @@ test(
         event.kind === 'settingChanged' && 'value' in event ? [event.value] : [],
       );
     await screen.open(`${site.url}you/settings/`);
-    await screen.evaluate(`(${prolongNextWrite.toString()})()`);
+    await screen.evaluate(`(${prolongNext.toString()})('add')`);
     await screen.tap('radio', 'Dark');
     await expect.poll(() => screen.evaluate('window.isWriting')).toBe(true);
 
@@ -33,8 +34,49 @@ test(
     await screen.waitFor('button', 'Impossible');
     expect(await themes()).toEqual(['dark']);
 
-    await screen.evaluate('setTimeout(() => history.back())');
+    await goBack(screen);
     await screen.tap('radio', 'Light');
     await expect.poll(themes).toEqual(['dark', 'light']);
+  },
+);
+
+const goBack = (screen: Screen) => screen.evaluate('setTimeout(() => history.back())');
+const kindsIn = async (screen: Screen) => (await logOf(screen)).map(({ kind }) => kind);
+
+test('Back does not repeat a deletion that was interrupted', { tag: '@submission' }, async ({ site, newDevice }) => {
+  const { screen } = await newDevice();
+  await screen.open(`${site.url}you/settings/`);
+  await screen.tap('radio', 'Dark');
+  await expect.poll(() => kindsIn(screen)).toHaveLength(1);
+  await screen.evaluate(`(${prolongNext.toString()})('clear')`);
+  await screen.tap('button', 'Delete everything…');
+  await screen.tap('button', 'Delete everything');
+  await expect.poll(() => screen.evaluate('window.isWriting')).toBe(true);
+
+  await screen.open(`${site.url}you/settings/?again`);
+  await screen.tap('radio', 'Light');
+  await expect.poll(() => kindsIn(screen)).toHaveLength(2);
+  await goBack(screen);
+  // A browser that doesn't freeze the page loads it again, and then there is nothing to report.
+  await expect.poll(() => screen.evaluate('location.search')).toBe('');
+  if (await screen.evaluate('window.isWriting')) await screen.waitForText('The deletion was interrupted');
+  expect(await kindsIn(screen)).toHaveLength(2);
+});
+
+test(
+  'text that is typed just before the page is left is saved after Back',
+  { tag: '@submission' },
+  async ({ site, newDevice }) => {
+    const { screen } = await newDevice();
+    await screen.open(`${site.url}questions/review/`);
+    await expect.poll(() => screen.evaluate(`document.querySelector('main input') !== null`)).toBe(true);
+    await screen.evaluate(
+      `document.querySelector('main input').focus(), document.execCommand('insertText', false, 'Checkout')`,
+    );
+    await screen.openFile(`${site.url}version.json`);
+    await goBack(screen);
+    await screen.waitFor('heading', 'Design review');
+    await expect.poll(() => kindsIn(screen)).toEqual(['textsWritten']);
+    expect(await screen.text()).not.toContain('Saving did not work');
   },
 );

@@ -1,17 +1,18 @@
 import { onFreeze, pageIsBack } from '#storage/frozen-page.ts';
+import { isInterrupted } from '#storage/interruptible.ts';
 import { askWorker, type WorkerFor } from './ask-worker.ts';
 
 const FROZEN = Symbol('frozen');
 
 /**
  * Like `askWorker`, for a worker that opens a database. It would be frozen with its page and keep its locks, so it is
- * terminated instead, and `ask` gets a new worker if the page comes back.
+ * terminated instead, and `ask` gets a new worker if the page comes back. An interrupted action gets `null` instead.
  */
 export async function askStorageWorker<Request, Reply, Answer>(
   start: (() => WorkerFor<Request, Reply>) | null,
   ask: (worker: WorkerFor<Request, Reply>, resolve: (answer: Answer) => void) => void,
 ): Promise<Answer | null> {
-  for (;;) {
+  while (!isInterrupted()) {
     let stop = (): void => {};
     const answer = await askWorker<Request, Reply, Answer | typeof FROZEN>(start, (worker, resolve) => {
       stop = onFreeze(() => resolve(FROZEN));
@@ -20,4 +21,5 @@ export async function askStorageWorker<Request, Reply, Answer>(
     if (answer !== FROZEN) return answer;
     await pageIsBack();
   }
+  return null;
 }

@@ -8,6 +8,7 @@ import { MOST_IMAGE_BYTES, MOST_IMAGES } from '#content/card-images.ts';
 import { storageErrorOf } from './errors.ts';
 import { withoutFrozenLocks } from './frozen-page.ts';
 import type { CardImage } from './image-file.ts';
+import { throwIfInterrupted } from './interruptible.ts';
 import type { StorageError } from './progress-store.ts';
 
 /** `too-many-images` tells what the device would hold, which is beyond `MOST_IMAGES` or `MOST_IMAGE_BYTES`. */
@@ -62,6 +63,7 @@ export function openImageStore(name: string): ImageStore {
 
   const change = (put: readonly CardImage[], removed: readonly string[]): Promise<Result<void, StorageError>> =>
     run(async (database) => {
+      throwIfInterrupted();
       const transaction = database.transaction(['images', 'sizes'], 'readwrite', { durability: 'strict' });
       const [images, sizes] = [transaction.objectStore('images'), transaction.objectStore('sizes')];
       const requests = [

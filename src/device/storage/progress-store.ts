@@ -19,6 +19,8 @@ export type StorageError =
   | { readonly kind: 'denied' }
   /** The connection was lost, and opening it again failed. */
   | { readonly kind: 'lost' }
+  /** The page was frozen during an action that isn't safe to repeat. The action may or may not have taken effect. */
+  | { readonly kind: 'interrupted' }
   | { readonly kind: 'unknown'; readonly message: string };
 
 export interface MergeReport {

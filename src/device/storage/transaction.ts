@@ -1,5 +1,6 @@
 import { unwrap, type IDBPTransaction } from 'idb';
 import { abort } from './abort.ts';
+import { throwIfInterrupted } from './interruptible.ts';
 import type { Connection, ProgressSchema } from './schema.ts';
 
 type Stores = ['log', 'rows', 'meta'];
@@ -19,6 +20,7 @@ export async function inWriteTransaction<Value>(
   connection: Connection,
   work: (transaction: WriteTransaction) => Promise<Value>,
 ): Promise<Value> {
+  throwIfInterrupted();
   const stores: Stores = ['log', 'rows', 'meta'];
   const transaction = connection.transaction(stores, 'readwrite', { durability: 'strict' });
   const [result, completion] = await Promise.allSettled([abortingOnError(transaction, work), transaction.done]);

@@ -88,9 +88,13 @@ const newSeed = () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
 
 /** Also deletes the answers that are not in the log yet, and what older apps have kept outside it. */
 async function deleteAll(log: ProgressStore, journal: Journal): ReturnType<ProgressStore['deleteEverything']> {
-  const { deleteOldTexts } = await import('#services/study/old-texts.ts');
+  const [{ deleteOldTexts }, { isInterrupted }] = await Promise.all([
+    import('#services/study/old-texts.ts'),
+    import('#storage/interruptible.ts'),
+  ]);
   const deleted = await log.deleteEverything();
-  if (!deleted.ok) return deleted;
+  // After an interruption, the journal may hold answers that were given since.
+  if (!deleted.ok || isInterrupted()) return deleted;
   journal.clear();
   await deleteOldTexts();
   return deleted;

@@ -1,11 +1,14 @@
 import { IDBDatabase, IDBObjectStore } from 'fake-indexeddb';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { ok } from '#base/result.ts';
+import { failed, ok } from '#base/result.ts';
 import { askStorageWorker } from '#services/ask-storage-worker.ts';
 import { notingInterruption } from '#services/backup/interruptions.ts';
+import { storageName } from '#services/device/storage-names.ts';
 import { openImageStore } from '#storage/image-store.ts';
 import { readUnfinishedWork } from '#storage/unfinished-work.ts';
+import { deleteEverything } from '#screens/settings/deletion.ts';
 import { openKnownFiles } from '#sync/known-files.ts';
+import { fakeServices } from '#tests/support/fake-services.tsx';
 import { freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';
 
 const page = new EventTarget();
@@ -24,7 +27,7 @@ afterEach(() => {
 });
 
 /** Leaves the page during the next request of this kind, and resolves with how its transaction has ended. */
-function leaveDuring(method: 'add' | 'get' | 'getAll', persisted = true): Promise<string> {
+function leaveDuring(method: 'add' | 'clear' | 'get' | 'getAll', persisted = true): Promise<string> {
   const request = IDBObjectStore.prototype[method];
   return new Promise((resolve) => {
     vi.spyOn(IDBObjectStore.prototype, method).mockImplementationOnce(function (
@@ -94,7 +97,58 @@ test('a restore reports its result although the browser has taken its lock away'
     return Promise.reject(new DOMException('The page was frozen.', 'AbortError'));
   };
   vi.stubGlobal('navigator', { locks: { query: async () => ({}), request } });
-  const restore = vi.fn(async () => 'restored');
-  expect(await notingInterruption({ kind: 'restore', fileName: '', imageIds: [] }, restore)).toBe('restored');
+  const restore = vi.fn(async () => ok('restored'));
+  expect(await notingInterruption({ kind: 'restore', fileName: '', imageIds: [] }, restore)).toEqual(ok('restored'));
   expect(restore).toHaveBeenCalledOnce();
+});
+
+const interrupted = failed({ kind: 'interrupted' });
+const anImport = { kind: 'import', fileName: 'deck.csv', imageIds: [] } as const;
+
+test('a deletion that was interrupted says so after Back, and leaves what was saved since', async () => {
+  const progress = openStore();
+  await valueOf(write(progress));
+  const ending = leaveDuring('clear');
+  const deleting = deleteEverything({ ...fakeServices(), progress }, false);
+  expect(await ending).toBe('abort');
+  comeBack();
+  expect(await deleting).toEqual({ isGood: false, words: expect.stringContaining('interrupted') });
+  expect(await valueOf(progress.events())).toHaveLength(1);
+  await valueOf(write(progress));
+});
+
+test('a deletion that is left while it makes its last copy does not start after Back', async () => {
+  const services = fakeServices();
+  await valueOf(write(services.progress));
+  const take = async () => leave() && comeBack();
+  const outcome = await deleteEverything({ ...services, snapshots: { ...services.snapshots, take } }, false);
+  expect(outcome.words).toContain('interrupted');
+  expect(await valueOf(services.progress.events())).toHaveLength(1);
+});
+
+test('an import that was interrupted is not repeated after Back, and leaves its note', async () => {
+  const store = openStore();
+  await valueOf(store.summary());
+  const ending = leaveDuring('add');
+  const importing = notingInterruption(anImport, () => write(store));
+  expect(await ending).toBe('abort');
+  comeBack();
+  expect(await importing).toEqual(interrupted);
+  expect(await store.events()).toEqual(ok([]));
+  expect(await readUnfinishedWork(storageName('workDatabase'))).toEqual(anImport);
+});
+
+test('an import that was left between two steps starts no worker and removes no image after Back', async () => {
+  const images = openImageStore('images');
+  await valueOf(images.add([{ id: 'shared', type: 'image/png', bytes: new Uint8Array(1) }]));
+  const start = vi.fn();
+  const result = await notingInterruption(anImport, async () => {
+    leave();
+    comeBack();
+    await askStorageWorker(start, () => {});
+    return images.remove(['shared']);
+  });
+  expect(result).toEqual(interrupted);
+  expect(start).not.toHaveBeenCalled();
+  expect([...(await valueOf(images.sizes())).keys()]).toEqual(['shared']);
 });

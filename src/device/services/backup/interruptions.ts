@@ -1,7 +1,10 @@
 /** Lets the next start tell the learner that an import or a restore was cut off. */
 import { signal } from '@preact/signals';
+import type { Result } from '#base/result.ts';
 import { storageName } from '#services/device/storage-names.ts';
 import type { ImageStore } from '#services/images/image-service.ts';
+import { interruptibly, isInterrupted } from '#storage/interruptible.ts';
+import type { StorageError } from '#storage/progress-store.ts';
 import {
   forgetUnfinishedWork,
   noteUnfinishedWork,
@@ -20,15 +23,20 @@ export const interruption = signal<Interruption | null>(null);
 /** The work goes on without its note if the storage refuses that, because the work then reports the same error itself. */
 const withoutNote = (): undefined => undefined;
 
-/** Runs the work, and leaves a note if the page ends before it does. */
-export function notingInterruption<Value>(work: UnfinishedWork, run: () => Promise<Value>): Promise<Value> {
-  return withLock('shared', async () => {
-    await noteUnfinishedWork(storageName('workDatabase'), work).catch(withoutNote);
-    interruption.value = null;
-    const result = await run();
-    await forgetInterruption();
-    return result;
-  });
+/** Runs the work, and leaves a note if the page is closed or frozen before the work ends. */
+export function notingInterruption<Value, ExpectedError>(
+  work: UnfinishedWork,
+  run: () => Promise<Result<Value, ExpectedError>>,
+): Promise<Result<Value, ExpectedError | StorageError>> {
+  return interruptibly(() =>
+    withLock('shared', async () => {
+      await noteUnfinishedWork(storageName('workDatabase'), work).catch(withoutNote);
+      interruption.value = null;
+      const result = await run();
+      if (result.ok || !isInterrupted()) await forgetInterruption();
+      return result;
+    }),
+  );
 }
 
 /** Waits for work that is still running in another tab, so that it is not taken for an interrupted one. */
@@ -56,7 +64,7 @@ async function withLock<Value>(mode: LockMode, run: () => Promise<Value>): Promi
   try {
     return await locks.request(storageName('workDatabase'), { mode }, () => (running = run()));
   } catch (error) {
-    // WebKit takes the lock from a page that it freezes, but the work goes on if the page comes back.
+    // WebKit takes the lock from a page that it freezes, but the work still reports its result if the page comes back.
     if (running) return running;
     throw error;
   }

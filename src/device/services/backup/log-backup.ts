@@ -1,7 +1,8 @@
 import type { Result } from '#base/result.ts';
-import { ok } from '#base/result.ts';
+import { failed, ok } from '#base/result.ts';
 import { textOfBackup } from '#storage/backup-file.ts';
 import { describeBackup, writeBackup } from '#storage/backup-text.ts';
+import { isInterrupted } from '#storage/interruptible.ts';
 import type { ProgressStore } from '#storage/progress-store.ts';
 import type { RestoreError, RestoreReport } from '#storage/restoring.ts';
 import type { BackupService } from './backup-service.ts';
@@ -43,6 +44,8 @@ export function createBackupService({ progress, clock, content, restoreInWorker 
     restore: async (file, onProgress = () => {}) => {
       const restored = await restoreInWorker?.(file, onProgress);
       if (restored) return restored;
+      // Parsing a large backup takes seconds, only for its merge to be rejected.
+      if (isInterrupted()) return failed({ kind: 'interrupted' });
       const { restoreBackup } = await import('#storage/restoring.ts');
       return restoreBackup(progress, file, onProgress);
     },

@@ -4,6 +4,7 @@ import { imagesNamedBy } from '#progress/images-in-use.ts';
 import { isPresent } from '#progress/writing.ts';
 import { textOfDrafts } from '#services/device/drafts.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
+import { interruptibly } from '#storage/interruptible.ts';
 import type { Services } from '../services.ts';
 import type { ImageError } from './image-service.ts';
 
@@ -13,12 +14,14 @@ export async function removeUnusedImages(
   ids: readonly string[],
 ): Promise<Result<number, StorageError | ImageError>> {
   if (ids.length === 0) return ok(0);
-  // A draft that is saved in the meantime becomes a card, so the drafts are read first.
-  const inDrafts = new Set(imageIdsIn(textOfDrafts()));
-  const rows = await progress.rows('ownCard');
-  if (!rows.ok) return rows;
-  const onCards = imagesNamedBy(rows.value.filter(isPresent));
-  const unused = ids.filter((id) => !onCards.has(id) && !inDrafts.has(id));
-  const removed = await images.remove(unused);
-  return removed.ok ? ok(unused.length) : removed;
+  return interruptibly(async () => {
+    // A draft that is saved in the meantime becomes a card, so the drafts are read first.
+    const inDrafts = new Set(imageIdsIn(textOfDrafts()));
+    const rows = await progress.rows('ownCard');
+    if (!rows.ok) return rows;
+    const onCards = imagesNamedBy(rows.value.filter(isPresent));
+    const unused = ids.filter((id) => !onCards.has(id) && !inDrafts.has(id));
+    const removed = await images.remove(unused);
+    return removed.ok ? ok(unused.length) : removed;
+  });
 }

@@ -4,6 +4,7 @@ import { type AbsentImages, backupFile, describeFile, restoreFile } from '#servi
 import { countMissingImages } from '#services/images/missing-images.ts';
 import type { Services } from '#services/services.ts';
 import type { Snapshot } from '#services/snapshots/snapshot.ts';
+import { interruptibly } from '#services/study/interruptible.ts';
 import { backupErrorWords, mergeWords, restoreErrorWords, savedWords } from './backup-words.ts';
 import { otherCourseWarning } from './other-course-warning.ts';
 import type { Outcome } from './outcome-notice.tsx';
@@ -166,12 +167,15 @@ export function createBackupModel({
     undo: () => {
       const { addedIds, addedImages } = state.value;
       return inTurn(async () => {
-        const undone = await (sync.isOn() ? await sync.open() : progress).takeBack(addedIds);
+        const undone = await interruptibly(async () => {
+          const taken = await (sync.isOn() ? await sync.open() : progress).takeBack(addedIds);
+          if (taken.ok && addedImages.length > 0) await images.remove(addedImages);
+          return taken;
+        });
         if (!undone.ok)
           return undone.error.kind === 'uploaded'
             ? bad(UPLOADED)
             : { ...bad(backupErrorWords(undone.error)), addedIds, addedImages };
-        if (addedImages.length > 0) await images.remove(addedImages);
         return good('The restore is undone. Nothing else was changed.');
       });
     },

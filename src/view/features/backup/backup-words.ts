@@ -109,6 +109,7 @@ export function backupErrorWords(error: BackupError | ImageError): string {
     case 'newer':
       return 'Your progress was written by a newer version of Quorum. Reload to get that version, then try again. Nothing was changed.';
     case 'blocked':
+    case 'interrupted':
       return storageErrorWords(error);
   }
 }

@@ -13,6 +13,8 @@ export function storageErrorWords(error: StorageError): string {
       return 'This browser cannot save progress, because this is a private window or storage is off. You can read and answer, but your answers will be lost when the window closes.';
     case 'lost':
       return 'The connection to this device’s storage was lost, so the last answer is not saved yet. Try again.';
+    case 'interrupted':
+      return 'This was interrupted when you left the page, so it may not have finished. If you still want it, try again.';
     case 'unknown':
       return `Saving did not work: ${error.message}. Try again.`;
   }

@@ -9,6 +9,7 @@ import type { ImportPlan } from '#services/cards/import-plan.ts';
 import { type Chosen, openSource, type ImportSource } from '#services/cards/import-source.ts';
 import { openDraft } from '#services/device/drafts.ts';
 import type { Services } from '#services/services.ts';
+import { interruptibly } from '#services/study/interruptible.ts';
 import { type ImportError, refusalWords } from './import-words.ts';
 import { type ImportChoices, type Preview, previewOf } from './preview.ts';
 
@@ -96,7 +97,12 @@ export function createImportModel(services: Services) {
     const fileName = typeof chosen === 'string' ? '' : source.name;
     const imageIds = wanted.map(({ id }) => id);
     const images = await notingInterruption({ kind: 'import', fileName, imageIds }, () => write(source, plan, wanted));
-    if (!images.ok) return refuse(images.error);
+    if (!images.ok) {
+      // Another page may have changed the cards since the plan was made.
+      if (typeof images.error === 'object' && images.error.kind === 'interrupted')
+        await read(chosen, choices.value, preview.images);
+      return refuse(images.error);
+    }
     if (typeof chosen === 'string') paste('');
     [step.value, work.value] = [{ kind: 'imported', chosen, plan, images: images.value, pace: preview.pace }, null];
   };
@@ -115,7 +121,7 @@ export function createImportModel(services: Services) {
 
   const undo = async ({ chosen, plan, images }: ImportedStep) => {
     if (work.value) return;
-    const written = await undoImport(services, plan, begin('Undoing'));
+    const written = await interruptibly(() => undoImport(services, plan, begin('Undoing')));
     if (!written.ok) return refuse(written.error);
     await removeUnusedImages(services, images);
     if (typeof chosen === 'string') paste(chosen);

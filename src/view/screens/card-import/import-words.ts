@@ -61,6 +61,8 @@ export function refusalWords(error: ImportError): string {
     return 'Nothing was changed, because this device has no room left. Free some space, then try again.';
   if (error.kind === 'lost')
     return 'Nothing was changed, because the connection to this device’s storage was lost. Try again.';
+  if (error.kind === 'interrupted')
+    return 'This was interrupted when you left the page, so it may not have finished. Trying again won’t duplicate any cards.';
   return error.kind === 'too-many-images' ? backupErrorWords(error) : storageErrorWords(error);
 }
 

@@ -1,13 +1,16 @@
 /** The list of cards: its filter, the cards that the learner has ticked, and the changes that they make. */
 import { computed, signal } from '@preact/signals';
+import { ok } from '#base/result.ts';
 import type { EventBody } from '#progress/event.ts';
 import { type CardFilter, filterCards, noFilter } from '#services/cards/card-filter.ts';
 import { type CardList, readCardList } from '#services/cards/card-list.ts';
 import { type FirstCards, readFirstCards } from '#services/cards/first-cards.ts';
 import type { Services } from '#services/services.ts';
+import { interruptibly } from '#services/study/interruptible.ts';
 import { newVersion } from '#services/study/new-version.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
+import { storageErrorWords } from '#features/saving/storage-error-words.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import type { CardChange } from './card-changes.ts';
 
@@ -54,9 +57,12 @@ export function createCardsModel(services: Services) {
     };
     if (JSON.stringify(events).length <= MOST_JOURNAL_CHARACTERS) return queue.write(events, finish);
     return queue.add(async () => {
-      const written = await progress.append(events, clock.now());
+      const written = await interruptibly(() => progress.append(events, clock.now()));
       if (written.ok) finish();
-      return written;
+      if (written.ok || written.error.kind !== 'interrupted') return written;
+      // The change has to leave the queue, or the next write would repeat it.
+      [isWriting.value, outcome.value] = [false, { words: storageErrorWords(written.error) }];
+      return ok(null);
     });
   };
 

@@ -1,17 +1,12 @@
 import { missingPartWords } from '#features/page/missing-part.tsx';
 import type { StorageState } from '#services/device/device-service.ts';
-import { defaultSettings } from '#progress/settings.ts';
 import type { StoreSummary } from '#services/study/progress-service.ts';
-import { removeAllDrafts } from '#services/device/drafts.ts';
-import { removeAllVisits } from '#services/device/visits.ts';
-import { forgetInterruption } from '#services/backup/interruptions.ts';
-import { keepText } from '#services/device/kept-text.ts';
 import type { Services } from '#services/services.ts';
 import { backupErrorWords } from '#features/backup/backup-words.ts';
 import type { Outcome } from '#features/backup/outcome-notice.tsx';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { CardList } from '#services/cards/card-list.ts';
+import { deleteEverything } from './deletion.ts';
 import type { Export } from './export-file.ts';
 import { keepLoading, stateOf } from '#features/page/screen-model.ts';
 
@@ -33,15 +28,9 @@ export type KeepingModel = ReturnType<typeof createKeepingModel>;
 
 const NOT_HERE = 'This part of the course is not on this device yet. Go online and try again.';
 
-const DELETED = 'Everything has been deleted from this device.';
-const COPIES_REMAIN = ' Sync is off here, and whatever was synced remains in your storage and on your other devices.';
-
-const NO_COPY =
-  'Nothing was deleted, because this device could not keep a last copy. Save a backup first, or delete the earlier copies as well.';
-
 /** Where progress is stored, how other programs can get it, and how the learner can delete it. */
 export function createKeepingModel(services: Services) {
-  const { progress, images, content, device, snapshots, sync } = services;
+  const { progress, content, device } = services;
   const { state, set } = stateOf<KeepingState>({
     summary: null,
     storage: null,
@@ -103,30 +92,7 @@ export function createKeepingModel(services: Services) {
       }),
     closeCardExport: (exported: Outcome | null) => set({ toExport: null, exported }),
     forgetDeletion: () => set({ deleted: null }),
-    /** Makes a last copy before deleting, unless the learner wants the copies deleted too. */
     deleteEverything: (withCopies: boolean) =>
-      alone(async () => {
-        if (!withCopies && !(await snapshots.take('deletion'))) return { deleted: { isGood: false, words: NO_COPY } };
-        // Otherwise the next sync would bring everything back.
-        const wasSyncing = sync.isOn();
-        if (wasSyncing) await (await sync.open()).disconnect();
-        // The last copy holds no pictures, so they stay for as long as it can bring their cards back.
-        const stored = withCopies ? await images.sizes() : null;
-        const cleared = stored?.ok ? await images.remove([...stored.value.keys()]) : stored;
-        if (cleared?.ok === false) return { deleted: { isGood: false, words: backupErrorWords(cleared.error) } };
-        device.forgetLog();
-        const result = await progress.deleteEverything();
-        if (!result.ok) return { deleted: { isGood: false, words: backupErrorWords(result.error) } };
-        // The settings are deleted too, so the next first paint must use the defaults and show the page of a first
-        // visit.
-        if (withCopies) await snapshots.removeAll();
-        device.saveFirstPaint({ ...defaultSettings, isReturning: false });
-        keepText('localStorage', 'cramRounds', null);
-        removeAllDrafts();
-        removeAllVisits();
-        await forgetInterruption();
-        shortcutsEnabled.value = true;
-        return { deleted: { isGood: true, words: DELETED + (wasSyncing ? COPIES_REMAIN : '') }, exported: null };
-      }),
+      alone(async () => ({ deleted: await deleteEverything(services, withCopies), exported: null })),
   };
 }
