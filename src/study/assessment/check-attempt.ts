@@ -52,7 +52,8 @@ export const openAttempt = ([latest]: readonly CheckAttempt[]): CheckAttempt | u
 
 /**
  * Starts an attempt with items that are drawn from the bank. Items of the last attempts are only used if there are not
- * enough others. With `drillOf`, drills too are kept apart from questions that open like them.
+ * enough others. With `drillOf`, withdrawn drills are skipped, and drills too are kept apart from questions that open
+ * like them.
  */
 export function startAttempt(
   bank: CheckBank,
@@ -65,10 +66,13 @@ export function startAttempt(
   const drills = bank.drills
     .filter(({ isPracticeOnly }) => !isPracticeOnly)
     .map((family) => drillHead(family, DRILL_LEVEL, seed >>> 0));
-  const promptOf = (head: ItemHead) =>
-    wholeQuestion(bank.items.find((item) => item === head) ?? drillOf?.(head) ?? { prompt: head.id });
+  const questionOf = (head: ItemHead): Item | undefined =>
+    bank.items.find((item) => item === head) ?? drillOf?.(head, { isFresh: true });
+  const promptOf = (head: ItemHead): string => wholeQuestion(questionOf(head) ?? { prompt: head.id });
   const offered = { ...bank, items: withoutTwinsOf(stillMissed(attempts), bank.items) };
-  const items = withOpeningsApart(drawCheck(offered, seed, seen, drills), promptOf).map(({ id }) => id);
+  const items = withOpeningsApart(drawCheck(offered, seed, seen, drills), promptOf).map(
+    (head) => (questionOf(head) ?? head).id,
+  );
   const attempt = `${bank.module.id}-${startedAt.toString(36)}-${(seed >>> 0).toString(36)}`;
   return { attempt, module: bank.module.id, items, answers: [], startedAt, result: null };
 }

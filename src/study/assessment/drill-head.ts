@@ -7,12 +7,23 @@ export const levels = [1, 2, 3] as const;
 export type Level = (typeof levels)[number];
 
 /** Makes the whole drill from its id and its place in the course. */
-export type DrillOf = (head: ItemHead) => Item;
+export type DrillOf = (head: ItemHead, options?: DrillOptions) => Item;
+
+export interface DrillOptions {
+  /**
+   * Set this if you've just picked the seed, and never for a stored id. Withdrawn questions are then skipped, so the
+   * drill may get a later seed, and its own id is the one to store.
+   */
+  readonly isFresh?: boolean;
+}
 
 /** The id says everything that is needed to make the drill again. */
+export const drillId = ({ id }: Pick<FamilySummary, 'id'>, level: Level, seed: number): string =>
+  `${id}/${level}/${seed}`;
+
 export function drillHead(family: FamilySummary, level: Level, seed: number): ItemHead {
-  const { id, objective, concept, teaches, idea, cards } = family;
-  return { id: `${id}/${level}/${seed}`, objective, concept, teaches, idea, card: cards[0] };
+  const { objective, concept, teaches, idea, cards } = family;
+  return { id: drillId(family, level, seed), objective, concept, teaches, idea, card: cards[0] };
 }
 
 /** Returns `undefined` if the id does not name a drill of one of these families. */

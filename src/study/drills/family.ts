@@ -11,6 +11,8 @@ import type { Item, ItemOf } from '#content/item.ts';
 export interface Family<Situation = unknown> extends Pick<FamilySummary, 'id' | 'title'> {
   draw(random: Random, level: Level): Situation;
   ask(situation: Situation): DrillQuestion;
+  /** Whether fresh drills skip this situation. `draw` still makes it, because stored ids must keep their questions. */
+  isWithdrawn?(situation: Situation): boolean;
 }
 
 type DrillKind = 'single' | 'multiple' | 'ordering' | 'hot-spot' | 'predict';

@@ -32,6 +32,8 @@ export interface SubjectChoice {
   readonly proposal?: string;
   /** Whether it does another harm than the one that it stops, so that it must never be the right answer. */
   readonly isBadAdvice?: boolean;
+  /** Whether it's only safe from the faults that a question happens to ask about, so fresh drills never approve of it. */
+  readonly isFragile?: boolean;
 }
 
 /** A harm, and the faults that may lead to it. */
@@ -55,6 +57,9 @@ export const setUpsOfSubject = ({ settings }: DrillSubject): readonly DrillSetUp
 
 export const isClearCase = (subject: DrillSubject, setUp: DrillSetUp, threats: readonly string[]): boolean =>
   !threats.some((threat) => subject.threats[threat]?.isUnclearIn?.(setUp));
+
+export const hasFragileChoice = ({ settings }: DrillSubject, setUp: DrillSetUp): boolean =>
+  settings.some(({ id, choices }) => choices.some(({ value, isFragile }) => isFragile && value === setUp[id]));
 
 export const gridOfSetUp = ({ caption, settings }: DrillSubject, setUp: DrillSetUp) => ({
   caption,

@@ -24,7 +24,7 @@ export const retrySubject = subjectOf({
       id: 'saved',
       name: 'Saved as done',
       choices: [
-        { value: 'memory', text: 'in memory' },
+        { value: 'memory', text: 'in memory', isFragile: true },
         { value: 'after', text: 'after the charge', proposal: 'Commit the key right after the charge' },
         {
           value: 'before',

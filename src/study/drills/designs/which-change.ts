@@ -6,6 +6,7 @@ import { evenDraw, pairsAmong, type PairedCase } from './even-draw.ts';
 import { storedRun } from './stored-run.ts';
 import {
   gridOfSetUp,
+  hasFragileChoice,
   isClearCase,
   setUpsOfSubject,
   type DrillSetUp,
@@ -53,8 +54,13 @@ export function whichChange<Threat extends string>(
       options: optionsOf(subject, drawn),
       solution: { text: rulesOf(subject, drawn.demand) },
     }),
+    isWithdrawn: (drawn) => hasFragileChoice(subject, approvedSetUp(drawn)),
   };
 }
+
+/** The set-up that you end up with if you follow the right answer. */
+const approvedSetUp = ({ setUp, changes, right }: ChangeCase): DrillSetUp =>
+  changes.find(({ id }) => id === right)?.after ?? setUp;
 
 const rulesOf = ({ threats }: DrillSubject, demand: Demand): string =>
   [...new Set(demand.threats.map((threat) => threats[threat]?.rule))].join(' ');

@@ -3,7 +3,14 @@ import type { Level } from '#assessment/drill-head.ts';
 import type { Family } from '../family.ts';
 import { evenDraw, pairsAmong, type PairedCase } from './even-draw.ts';
 import { storedRun } from './stored-run.ts';
-import { gridOfSetUp, isClearCase, setUpsOfSubject, type DrillSetUp, type DrillSubject } from './subject.ts';
+import {
+  gridOfSetUp,
+  hasFragileChoice,
+  isClearCase,
+  setUpsOfSubject,
+  type DrillSetUp,
+  type DrillSubject,
+} from './subject.ts';
 
 /** A threat as a colleague would raise it in a review. */
 interface Worry<Threat extends string> {
@@ -51,5 +58,6 @@ export function whichFault<Threat extends string>(
         solution: { text: [...new Set(explained.map(({ threat }) => subject.threats[threat].rule))].join(' ') },
       };
     },
+    isWithdrawn: ({ setUp, right }) => right === null && hasFragileChoice(subject, setUp),
   };
 }

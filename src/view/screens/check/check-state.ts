@@ -17,7 +17,7 @@ import {
 } from '#assessment/check-attempt.ts';
 import type { CheckRow } from '#progress/rows.ts';
 import type { PendingEvent } from '#services/journal/pending-event.ts';
-import type { DrillOf } from '#assessment/drill-head.ts';
+import type { DrillOf, DrillOptions } from '#assessment/drill-head.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { AnswerDraft } from '#features/item/draft.ts';
 import { responseOf } from '#features/item/kinds.ts';
@@ -74,8 +74,8 @@ export const unloadedCheck = (bank: CheckBank): CheckState => ({
 /** If the drills could not be loaded, new questions are drawn from the written ones alone. */
 export const usableBank = ({ bank, drillOf }: CheckState): CheckBank => (drillOf ? bank : { ...bank, drills: [] });
 
-const itemOf = ({ bank, drillOf }: CheckState, head: ItemHead | undefined): Item | undefined =>
-  head && (bank.items.find(({ id }) => id === head.id) ?? drillOf?.(head));
+const itemOf = ({ bank, drillOf }: CheckState, head: ItemHead | undefined, options?: DrillOptions): Item | undefined =>
+  head && (bank.items.find(({ id }) => id === head.id) ?? drillOf?.(head, options));
 
 export const itemWithId = (state: CheckState, id: string): Item | undefined => itemOf(state, headOf(id, state.bank));
 
@@ -91,7 +91,8 @@ export const isFirstPassSaved = ({ attempt, passedModules, unkept }: CheckState)
 export function offeredVariant(state: CheckState): Item | null {
   const { open, attempt, variantsSeen } = state;
   if (!open || !attempt || open.given?.isRight !== false) return null;
-  return itemOf(state, variantAfter(open.item, attempt, usableBank(state), variantsSeen)) ?? null;
+  const head = variantAfter(open.item, attempt, usableBank(state), variantsSeen);
+  return itemOf(state, head, { isFresh: true }) ?? null;
 }
 
 /** What the address should name: an answered item, or a page of a finished attempt. Empty if there is neither. */

@@ -37,7 +37,7 @@ export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
     model.missed(item, bank.cardMajors[item.card] ?? 1, elapsedMs);
     const core = await content.check(bank.module.id).catch(nullIfUnavailable);
     const head = drillAfterMiss(item, core?.drills ?? [], newSeed() >>> 0);
-    const made = head && (await loadDrills())?.(head);
+    const made = head && (await loadDrills())?.(head, { isFresh: true });
     if (made && model.state.value.questions?.at === at) change({ drill: made });
   };
   const shared = {

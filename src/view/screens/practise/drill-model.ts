@@ -1,7 +1,7 @@
 import type { CheckBank, FamilySummary } from '#content/compiled.ts';
 import type { Item } from '#content/item.ts';
 import { nextLevel, type DrillAnswer } from '#drills/next-level.ts';
-import { drillHead, levels, type Level, type DrillOf } from '#assessment/drill-head.ts';
+import { drillHead, levels, parseDrillId, type Level, type DrillOf } from '#assessment/drill-head.ts';
 import { loadDrills } from '#services/content/load-drills.ts';
 import { digestOf, visitRecord } from '#services/device/visits.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
@@ -17,7 +17,7 @@ interface DrillState {
   /** `undefined` while the families are loading, and `null` if they are unavailable. */
   readonly drillOf: DrillOf | null | undefined;
   /** `null` before and after a set. `number` counts from 1 within the set. */
-  readonly open: { readonly item: Item; readonly level: Level; readonly seed: number; readonly number: number } | null;
+  readonly open: { readonly item: Item; readonly level: Level; readonly number: number } | null;
   /** What the learner has done in the open drill. */
   readonly work: QuestionWork | undefined;
   /** The last answers of earlier visits, which set the level to begin with. */
@@ -53,8 +53,11 @@ export function createDrillModel(services: Services, family: FamilySummary, bank
   const visitToResume = (drillOf: DrillOf): DrillVisit | undefined => {
     const visit = record.read();
     if (!visit?.open) return record.isReturn() ? visit : undefined;
-    const { item, level, seed } = visit.open;
-    return digestOf(drillOf(drillHead(family, level, seed))) === digestOf(item) ? visit : undefined;
+    const { item } = visit.open;
+    const drill = parseDrillId(item.id, [family]);
+    return drill && digestOf(drillOf(drillHead(family, drill.level, drill.seed))) === digestOf(item)
+      ? visit
+      : undefined;
   };
 
   /** The level of the next drill. */
@@ -84,9 +87,8 @@ export function createDrillModel(services: Services, family: FamilySummary, bank
     next: () => {
       const { drillOf, open } = state.value;
       if (!drillOf || open?.number === DRILLS_PER_SET) return set({ open: null, work: undefined });
-      const seed = services.newSeed();
-      const item = drillOf(drillHead(family, level(), seed));
-      set({ open: { item, level: level(), seed, number: (open?.number ?? 0) + 1 }, work: undefined });
+      const item = drillOf(drillHead(family, level(), services.newSeed()), { isFresh: true });
+      set({ open: { item, level: level(), number: (open?.number ?? 0) + 1 }, work: undefined });
     },
 
     keepWork: (work: QuestionWork) => set({ work }),

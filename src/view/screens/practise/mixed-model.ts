@@ -106,13 +106,17 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
       seen,
       drillOf ? drills.map(({ item }) => item) : [],
       (head) =>
-        wholeQuestion(written.find(({ item }) => item === head)?.item ?? drillOf?.(head) ?? { prompt: head.id }),
+        wholeQuestion(
+          written.find(({ item }) => item === head)?.item ?? drillOf?.(head, { isFresh: true }) ?? { prompt: head.id },
+        ),
     );
-    for (const { id } of drawn) seen.add(id);
     const questions = drawn.flatMap((head) => {
       const drill = drills.find(({ item }) => item === head);
-      return drill && drillOf ? [{ ...drill, item: drillOf(head) }] : written.filter(({ item }) => item === head);
+      return drill && drillOf
+        ? [{ ...drill, item: drillOf(head, { isFresh: true }) }]
+        : written.filter(({ item }) => item === head);
     });
+    for (const { item } of questions) seen.add(item.id);
     set({ questions, at: 0, missed: [] });
   };
 
@@ -170,7 +174,7 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
         banks.flatMap(({ drills }) => drills),
         newSeed(),
       );
-      const extra = head && drillOf ? { item: drillOf(head), isOpen: false } : null;
+      const extra = head && drillOf ? { item: drillOf(head, { isFresh: true }), isOpen: false } : null;
       set({ missed: [...state.value.missed, question], extra });
       const major = question.bank.cardMajors[card] ?? 1;
       void queue.write([

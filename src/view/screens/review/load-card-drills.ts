@@ -36,7 +36,9 @@ export async function loadCardDrills(
   if (head === undefined) return [];
   const [drillOf] = await Promise.all([loadDrills(), import('./review-drill.tsx')]);
   const module = parseDrillId(head.id, deck.drills)?.family.module ?? '';
-  return drillOf ? [{ card: head.card, items: [{ ...drillOf(head), module }], isMissed: false }] : [];
+  return drillOf
+    ? [{ card: head.card, items: [{ ...drillOf(head, { isFresh: true }), module }], isMissed: false }]
+    : [];
 }
 
 /** The questions that the learner missed on an earlier day, grouped by their cards. */

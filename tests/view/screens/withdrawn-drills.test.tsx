@@ -1,0 +1,128 @@
+// @vitest-environment happy-dom
+/** Every screen that picks a seed skips the drills that approve of an idempotency key in memory. */
+import { fireEvent, screen } from '@testing-library/preact';
+import { beforeEach, expect, test } from 'vitest';
+import { headOf, startAttempt, variantAfter } from '#assessment/check-attempt.ts';
+import { drillHead, type Level } from '#assessment/drill-head.ts';
+import type { CheckBank } from '#content/compiled.ts';
+import type { Item } from '#content/item.ts';
+import { drillOf } from '#drills/drill-of.ts';
+import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
+import { draftOf } from '#features/item/draft.ts';
+import { createCheckModel } from '#screens/check/check-model.ts';
+import { createLessonModel } from '#screens/lesson/lesson-model.ts';
+import { SectionQuestions } from '#screens/lesson/section-questions.tsx';
+import { createDrillModel } from '#screens/practise/drill-model.ts';
+import { createMixedModel } from '#screens/practise/mixed-model.ts';
+import { mixedScreen } from '#screens/practise/mixed-screen.tsx';
+import { loadCardDrills } from '#screens/review/load-card-drills.ts';
+import { loadQuestion } from '#services/study/load-question.ts';
+import { todaysQueue } from '#services/study/todays-queue.ts';
+import { soundFamily } from '#tests/authoring/fixture.ts';
+import { approvesKeyInMemory } from '#tests/study/drills/key-in-memory.ts';
+import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
+import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { responseTo } from '#tests/support/responses.ts';
+import { valueOf } from '#tests/support/stores.ts';
+import { append, grade } from '#tests/support/studying.ts';
+
+const family = {
+  ...soundFamily(),
+  id: 'fix-the-retry',
+  concept: 'bridge',
+  cards: ['reply-is-lost', 'ferry-needs-two', 'water-is-between'],
+} as const;
+const seeds = Array.from({ length: 2000 }, (_, seed) => seed);
+const isWithdrawn = (level: Level, seed: number): boolean =>
+  approvesKeyInMemory(drillOf(drillHead(family, level, seed)));
+const SEED = seeds.find((seed) => isWithdrawn(1, seed) && isWithdrawn(2, seed))!;
+const isDrill = ({ id }: Pick<Item, 'id'>): boolean => id.startsWith(`${family.id}/`);
+
+let services: FakeServices;
+let bank: CheckBank;
+
+beforeEach(async () => {
+  const content = fixtureContent((fixture) => {
+    fixture.drills.push(family);
+    fixture.items = fixture.items.filter(({ kind }) => kind === 'single');
+  });
+  services = { ...fakeServices(content), newSeed: () => SEED };
+  bank = (await content.check('9.1'))!;
+  await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+});
+
+function expectSoundDrill(drill: Item | null | undefined): void {
+  expect(drill?.id).toMatch(/^fix-the-retry\//);
+  expect(approvesKeyInMemory(drill!), drill?.id).toBe(false);
+}
+
+test('a new check stores the id of another drill', () => {
+  const { items } = startAttempt(bank, [], SEED, 0, drillOf);
+  expectSoundDrill(drillOf(items.map((id) => headOf(id, bank)!).find(isDrill)!));
+});
+
+test('an open check and a missed question keep the drill that they stored', async () => {
+  const { id } = drillHead(family, 2, SEED);
+  await append(services, { kind: 'checkStarted', attempt: 'open', module: '9.1', items: [id] });
+  const model = createCheckModel(services, bank);
+  await model.load('');
+  model.resume();
+  for (const drill of [model.state.value.open?.item, await loadQuestion(services.content, '9.1', id)]) {
+    expect(drill?.id).toBe(id);
+    expect(approvesKeyInMemory(drill!)).toBe(true);
+  }
+});
+
+test('a miss in a check offers another drill', async () => {
+  const missed = drillOf(drillHead(family, 2, 0));
+  const open = { module: '9.1', items: [missed.id], answers: [], startedAt: 0, result: null };
+  // The seed of the extra question comes from the attempt's id.
+  const attempt = seeds
+    .map(String)
+    .find((id) => approvesKeyInMemory(drillOf(variantAfter(missed, { ...open, attempt: id }, bank, new Set())!)))!;
+  await append(services, { kind: 'checkStarted', attempt, module: '9.1', items: open.items });
+  const model = createCheckModel(services, bank);
+  await model.load('');
+  model.resume();
+  model.change(draftOf(responseTo(missed, false)));
+  model.answer('sure');
+  expectSoundDrill(model.variant());
+});
+
+test('the mixed quiz asks another drill, and offers another after a miss', async () => {
+  const model = createMixedModel(services, (await services.content.track()).modules);
+  await model.load();
+  const question = model.state.value.questions?.find(({ item }) => isDrill(item));
+  expectSoundDrill(question?.item);
+  model.missed(question!, 0);
+  expectSoundDrill(model.state.value.extra?.item);
+});
+
+test('the page of a family asks another drill, and resumes it after a reload', async () => {
+  const model = createDrillModel(services, family, bank);
+  await model.load();
+  model.next();
+  expectSoundDrill(model.state.value.open?.item);
+  const reloaded = createDrillModel(services, family, bank);
+  await reloaded.load();
+  expect(reloaded.state.value.open).toEqual(model.state.value.open);
+});
+
+test('a review asks another drill', async () => {
+  for (const card of family.cards) await grade(services, card, 'good');
+  services.pass({ days: 4 });
+  const [drill] = await loadCardDrills(services, await valueOf(todaysQueue(services)));
+  expectSoundDrill(drill?.items[0]);
+});
+
+test('a miss at the end of a deeper section offers another drill', async () => {
+  const content = (await services.content.module('9.1'))!;
+  const model = { ...createLessonModel(services, content, content.sections[0]!), items: bank.items.slice(0, 2) };
+  const View = () => <SectionQuestions bank={{ ...bank, drills: [] }} model={model} />;
+  await renderScreen({ ...mixedScreen, View }, {}, services);
+  fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));
+  services.pass({ ms: SHORTEST_READING_MS });
+  fireEvent.click(await screen.findByRole('button', { name: 'Check' }));
+  await screen.findByRole('button', { name: 'Try a similar question' });
+  expectSoundDrill(model.state.value.questions?.drill);
+});
