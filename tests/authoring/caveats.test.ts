@@ -30,11 +30,18 @@ test.each([
   ['safe-twice-not-late', 'leader, access, change'],
   ['number-each-lock', 'receiver, token'],
   ['efficiency-or-correctness', 'row, FOR UPDATE, transaction'],
+  ['valid-token-second-refund', 'token, new holder, repeating', 'key, every holder, remembers', 'token, late write'],
   ['nobody-broke-a-rule', 'etcd, lock, write'],
   ['expired-but-highest', 'compare, token, disk'],
   ['gap-needs-a-running-leader', 'client-go, leader'],
   ['two-leaders-two-terms', 'write, lost'],
-  ['one-database-decides', 'all, writes, database', 'failover, confirmed, old database'],
+  [
+    'one-database-decides',
+    'all, writes, database',
+    'failover, acknowledged, old database',
+    'retry, your own',
+    'wait, replica',
+  ],
   ['back-to-nats', 'majority, flush'],
   ['show-or-decide', 'cache, expire'],
   ['two-hold-one-dies', 'failover, logs, follower', 'epoch, log'],
@@ -43,11 +50,12 @@ test.each([
   ['why-they-meet', 'R + W > N, N copies, write', 'timestamp, clock'],
   ['scanner-is-writing', 'linearizable', 'R + W > N', 'write back'],
   ['price-of-linearizable', 'region, causal consistency', 'writes, data'],
-  ['compare-the-version', 'UPDATE, edit'],
+  ['compare-the-version', 'UPDATE, edit', 'timeout, your own, key'],
+  ['four-features', 'key, retry'],
   ['blue-loses-to-red', 'clocks, conflict'],
   ['question-for-a-crdt', 'merge, invariant', 'withdrawals, account'],
   ['a-number-each', 'entry, restart'],
-  ['keep-siblings', 'save, Ben’s read'],
+  ['keep-siblings', 'save, Ben’s read, reject, again'],
 ])('the main step %s tells its conditions to a reader who answers rightly', (id, ...caveats) => {
   const steps = course.modules.flatMap(({ sections }) => sections).flatMap(({ value }) => mainStepsOf(value));
   const step = stepNamed(steps, id);
@@ -61,11 +69,16 @@ test.each([
   ['paxos-in-two-phases', 'disk, answer'],
   ['raft-copies-a-log', 'applies, committed'],
   ['locks-that-expire', 'token, disk, same step'],
-  ['when-agreement-is-worth-it', 'failover, confirmed'],
-  ['leaders-and-their-followers', 'timeout, logs, furthest ahead'],
-  ['counting-instead-of-clocks', 'save, check, read'],
+  ['locks-that-expire', 'next holder, repeat, key, remembers'],
+  ['when-agreement-is-worth-it', 'failover, acknowledged'],
+  ['when-agreement-is-worth-it', 'each write, waits, replica'],
+  ['when-agreement-is-worth-it', 'retry, your own'],
+  ['when-writes-collide', 'retry, first attempt'],
+  ['leaders-and-their-followers', 'follower, timeout, wait'],
+  ['leaders-and-their-followers', 'all followers, logs, furthest ahead'],
+  ['counting-instead-of-clocks', 'save, read, reject, again'],
   ['data-that-merges', 'own, restart'],
-  ['six-questions-for-a-checkout', 'decline, answer, still, key'],
+  ['six-questions-for-a-checkout', 'key, never changes, decline, closes'],
   ['leaders-and-leases', 'old leader, check'],
   ['locks-that-expire', 'lock, read, transaction'],
   ['quorums-that-overlap', 'read, write back'],
@@ -76,11 +89,17 @@ test.each([
 
 test.each([
   ['partial-failure', 'later, overwrite'],
-  ['raft', 'own term, majority', 'log, later term'],
-  ['leader-election', 'receivers, token, version'],
-  ['distributed-lock', 'token, read', 'highest, restart, same step', 'no token'],
+  ['raft', 'leader, orders, writes', 'own term, majority', 'log, later term'],
+  ['leader-election', 'receivers, reject, version', 'successor, repeat, idempotent'],
+  [
+    'distributed-lock',
+    'token, read',
+    'highest, restart, same step',
+    'services, ignore tokens',
+    'next holder, repeat, key',
+  ],
   ['eventual-consistency', 'one rule, order of arrival', 'writes stop'],
-  ['version-vectors', 'ahead, combine', 'other save, read'],
+  ['version-vectors', 'ahead, combine', 'two saves, conflict, reject, read'],
   ['crdts', 'states, order, twice'],
 ])('the concept card %s keeps the conditions of its recipe', (id, ...conditions) => {
   const summary = course.concepts.find(({ value }) => value.id === id)?.value.summary;
@@ -89,21 +108,43 @@ test.each([
 
 test.each([
   ['what-if-this-call-fails', 'late, key, remember'],
-  ['do-we-need-consensus', 'twice, late', 'one database, all writes', 'failover, confirmed', 'token, same step'],
+  [
+    'do-we-need-consensus',
+    'twice, key, elected successor',
+    'also safe, late',
+    'elect, receiver, reject',
+    'one database, all writes',
+    'retry, your own',
+    'failover, acknowledged, wait, replica',
+    'token, same step',
+    'token, next holder, key',
+  ],
+  ['how-do-we-handle-conflicts', 'retry, earlier attempt'],
 ])('the row %s of the table of questions keeps the conditions of its advice', (id, ...conditions) => {
   const { examples = [], traps = [] } = course.questions.find(({ value }) => value.id === id)?.value ?? {};
   expectCaveats([...examples, ...traps].join(' '), conditions);
 });
 
 test.each([
-  ['lock-for-each-order', 'answer, row, still, key'],
+  ['lock-for-each-order', 'key, never changes, decline, closes'],
   ['replica-in-the-same-zone', 'queue, confirm, zones'],
 ])('the step %s says what keeps the checkout from charging twice or losing an order', (id, condition) => {
   const section = allSections(course).find(({ value }) => value.id === 'six-questions-for-a-checkout');
   expectCaveats(stepNamed(section?.value.steps ?? [], id)?.why ?? '', [condition]);
 });
 
+test('the checkout says how to guard against a late decline if an order may get a second key', () => {
+  const section = allSections(course).find(({ value }) => value.id === 'six-questions-for-a-checkout');
+  const text = section?.value.atWork?.flatMap(proseOf).join(' ') ?? '';
+  expectCaveats(text, ['new key, declined, conditional write', 'answer, row, still, key']);
+});
+
 test.each([
+  ['token-does-not-replace-a-key', 'key, remembers'],
+  ['one-database-needs-consensus-for-failover', 'wait, replica'],
+  ['one-database-needs-consensus-for-failover', 'retry, your own'],
+  ['version-check-changes-no-row', 'changed, your own first attempt'],
+  ['stale-put-409', 'redo, earlier attempt'],
   ['conditional-write-instead-of-a-lock', 'decline, answer, still, key'],
   ['row-lock-replaces-the-service', 'FOR UPDATE'],
   ['row-lock-replaces-the-service', 'lock, before, read'],

@@ -54,8 +54,8 @@ describe('what this course promises beyond the content format', () => {
 
   test.each([
     { id: '5.1', minutes: 34, deeper: 3, cards: 60 },
-    { id: '5.2', minutes: 44, deeper: 8, cards: 90 },
-    { id: '5.3', minutes: 38, deeper: 3, cards: 70 },
+    { id: '5.2', minutes: 45, deeper: 8, cards: 90 },
+    { id: '5.3', minutes: 39, deeper: 3, cards: 70 },
   ])('module $id warns above $minutes minutes, and has enough deeper sections, cards and questions', (planned) => {
     const { module, deeper, cards, items } = course.modules.find((each) => each.module.value.id === planned.id)!;
     expect(module.value.amounts?.minutesWithExercises?.most).toBe(planned.minutes);

@@ -54,22 +54,36 @@ const addedCards = [
   'same-id-after-a-takeover',
 ];
 
-test.each(keyConcepts)('whoever knew every card of $name in 1.2.0 is not set back by the added ones', ({ id }) => {
-  const cards = main.filter(({ keyConcept }) => keyConcept === id);
+const addedAfter140 = ['token-does-not-replace-a-key'];
+
+function expectNoSetback(cards: typeof main, added: readonly string[]): void {
   const row = {
     memory: { stability: 60, difficulty: 5 },
     lastDay: 0,
     firstOfDay: [true, true, true],
     isSuspended: false,
   };
-  const rows = cards.filter((card) => !addedCards.includes(card.id)).map(() => row);
+  const rows = cards.filter((card) => !added.includes(card.id)).map(() => row);
   expect(conceptMemory(rows, 0, 0.9, cards.length)).toMatchObject({ stage: 'durable', days: expect.closeTo(60) });
+}
+
+test.each(keyConcepts)(
+  'whoever knew every card of $name in 1.2.0 is not set back by those added up to 1.4.0',
+  ({ id }) => {
+    const cards = main.filter((card) => card.keyConcept === id && !addedAfter140.includes(card.id));
+    expectNoSetback(cards, addedCards);
+  },
+);
+
+test.each(keyConcepts)('whoever knew every card of $name in 1.4.0 is not set back by the added ones', ({ id }) => {
+  const cards = main.filter(({ keyConcept }) => keyConcept === id);
+  expectNoSetback(cards, addedAfter140);
 });
 
-test('the checkout allows a key after a decline, needs consensus for its failover, and has two unsafe calls', async () => {
+test('the checkout says what a decline does, needs consensus for its failover, and has two unsafe calls', async () => {
   const { steps } = (await content.deeper('5.3'))!.sections.find(({ id }) => id === 'six-questions-for-a-checkout')!;
   expect(steps.map(({ question }) => question)).toEqual((await content.questions()).questions.map(({ id }) => id));
-  expect(steps[2]?.why).toMatch(/declined.*consensus.*leader/);
+  expect(steps[2]?.why).toMatch(/decline closes the order.*consensus.*leader/);
   expect(steps[5]?.why).toMatch(/failover.*fence.*consensus/);
   const { ask } = steps[0]!;
   expect(ask?.kind === 'point' && ask.targets.filter(({ isRight }) => isRight)).toHaveLength(2);
@@ -80,10 +94,40 @@ test('each key concept has a section of its own that ends with its card', async 
   expect(new Set(links.map(({ section }) => section)).size).toBe(10);
   expect(Object.fromEntries(links.map(({ id, section }) => [id, section]))).toMatchObject({
     'cap-theorem': 'when-the-network-splits',
-    'partial-failure': 'slow-or-dead',
+    'partial-failure': 'doing-it-twice-safely',
     raft: 'what-counts-as-committed',
     'eventual-consistency': 'when-writes-collide',
   });
+});
+
+/** Each concept card, with the section that it ends and all the core sections up to that one. */
+async function cardsInPlace() {
+  const files = await Promise.all(modules.map(({ id }) => content.module(id)));
+  const sections = files.flatMap((file) => file!.sections);
+  return files
+    .flatMap((file) => file!.conceptCards)
+    .map(({ id, summary, section }) => {
+      const read = sections.slice(0, sections.findIndex((each) => each.id === section) + 1);
+      return { id, text: Object.values(summary).join(' ').toLowerCase(), read, ended: read.at(-1)! };
+    });
+}
+
+test.each(['backoff', 'token', 'idempotent', 'idempotency key', 'replica'])(
+  'no concept card says “%s” before a main step has',
+  async (term) => {
+    const early = (await cardsInPlace()).filter(({ text, read }) => {
+      const steps = read.flatMap((section) => section.steps.slice(0, section.mainSteps));
+      return text.includes(term) && !steps.some((step) => `${step.text} ${step.why}`.toLowerCase().includes(term));
+    });
+    expect(early.map(({ id }) => id)).toEqual([]);
+  },
+);
+
+test('no concept card repeats the headline of the section that it ends', async () => {
+  const repeating = (await cardsInPlace()).filter(({ text, ended }) =>
+    text.includes(ended.takeaway!.toLowerCase().replace(/\.$/, '')),
+  );
+  expect(repeating.map(({ id }) => id)).toEqual([]);
 });
 
 test('the result of a check names no key concept that a later module teaches', async () => {

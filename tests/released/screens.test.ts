@@ -165,6 +165,37 @@ describe.each(['ac334263', '25a6339a', '46c97dbb', 'ca97bc10', '5a639497'])('of 
   });
 });
 
+describe('in the section on locks, which has gained a last main step since 5a639497,', () => {
+  const section = sectionAt('5.2/locks-that-expire');
+  const released = [
+    ['why-it-must-end', 0],
+    ['nobody-broke-a-rule', 2],
+    ['number-each-lock', 3],
+    ['expired-but-highest', 3],
+    ['token-with-the-read', 3],
+    ['efficiency-or-correctness', 4],
+  ] as const;
+  const cardsScreen = 5;
+
+  test.each(released)('a learner at %s resumes there, with the new step still ahead', (step, screen) => {
+    const stepIndex = released.findIndex(([id]) => id === step);
+    const at = resumed(section, [rowOf(section, { screen, step, stepIndex })]);
+    const ahead = section.steps.slice(Number(at), section.mainSteps).map(({ id }) => id);
+    expect(ahead).toEqual([...released.slice(stepIndex).map(([id]) => id), 'valid-token-second-refund']);
+  });
+
+  test('a learner at the cards stays there, and is asked nothing that only the new step teaches', () => {
+    expect(resumed(section, [rowOf(section, { screen: cardsScreen })])).toBe('cards');
+    expect(section.recall).not.toContain('token-does-not-replace-a-key');
+  });
+
+  test('a learner who has finished it stays finished', () => {
+    const sections = [{ ...rowOf(section, { screen: cardsScreen }), isRead: true }];
+    const [opened] = openSection(unloadedLesson(section), '', { sections, prompts: [] });
+    expect(opened).toMatchObject({ isRead: true, savedAt: null });
+  });
+});
+
 test.each(allLinks.filter((link) => /^\/learn\/.*#(?!one-page$|summary$|extra-steps$)/.test(link)))(
   'the link %s leads to a step of its section, or to exactly one other section',
   async (link) => {
