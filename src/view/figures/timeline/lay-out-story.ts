@@ -29,6 +29,7 @@ export function layOutStory(story: Story, width: number, overhang = 0): Canvas {
       return y;
     }
     if (event.kind === 'fact') return drawFact(sheet, event, events[index - 1]);
+    if (event.kind === 'lapse') return drawFact(sheet, { ...event, kind: 'fact', hasCrown: false }, events[index - 1]);
     if (event.kind === 'note') return drawNote(sheet, event);
     return 'other' in event ? drawLink(sheet, event, story) : drawAction(sheet, event);
   });

@@ -18,6 +18,7 @@ function effectWords(event: StoryEvent, names: readonly string[]): string | unde
   if (event.kind === 'note') return event.label;
   const name = names[event.node];
   if (event.kind === 'fact') return `${name}: ${event.label}${event.tone ? MARK_WORDS[event.tone] : ''}`;
+  if (event.kind === 'lapse') return `${name}: ${event.label}`;
   if (event.kind === 'erasure') return `${name} ${event.label}`;
   if (event.kind !== 'sending' || event.waiting.length === 0) return undefined;
   return event.waiting.map(({ noun, to }) => `${noun} has not reached ${names[to]}`).join('; ');

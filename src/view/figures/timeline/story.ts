@@ -9,6 +9,7 @@ import type { Game } from '#puzzles/game.ts';
 import type { BoardMessage, BoardNode, BoardState, Handle } from '#simulator/board.ts';
 import type { Replay } from '#simulator/replay.ts';
 import { decidingFacts, isBlank, isRole, type DecidingFact, type Telling } from './deciding-facts.ts';
+import { erasures, lapses, newFacts, type Snapshot } from './fact-changes.ts';
 import { labelOf } from './phrases.ts';
 
 export interface Story {
@@ -30,6 +31,8 @@ export type StoryEvent = { readonly move: number; readonly label: string } & (
       readonly hasCrown: boolean;
       readonly tone?: 'good' | 'bad' | 'strong';
     }
+  /** A fact or a crown has ended without a crash. */
+  | { readonly kind: 'lapse'; readonly node: number }
   /** Equal messages leave together, and `waiting` are those of them that are still on their way. */
   | { readonly kind: 'sending'; readonly node: number; readonly id: string; readonly waiting: readonly BoardMessage[] }
   | { readonly kind: 'arrival' | 'loss'; readonly node: number; readonly from: number; readonly sending: string }
@@ -115,32 +118,23 @@ function eventsOfMove(
   const cause = causeOf(boards, move, handles);
   if (!cause) return [];
   const { node, kind, label: happened } = cause;
-  const machine = after.nodes[node] as BoardNode;
-  const was = decidingFacts(before.nodes[node] as BoardNode, telling);
-  const is = kind === 'loss' ? was : decidingFacts(machine, telling, { happened });
-  const erased = kind === 'crash' ? without(was, is).filter((fact) => !isRole(fact) && !isBlank(fact)) : [];
+  const [earlier, machine] = [before.nodes[node], after.nodes[node]] as [BoardNode, BoardNode];
+  const was: Snapshot = { machine: earlier, facts: decidingFacts(earlier, telling) };
+  const is: Snapshot = kind === 'loss' ? was : { machine, facts: decidingFacts(machine, telling, { happened }) };
+  const ended =
+    kind === 'crash'
+      ? erasures(was, is).map((label): StoryEvent => ({ kind: 'erasure', move, node, label }))
+      : lapses(was, is).map((label): StoryEvent => ({ kind: 'lapse', move, node, label }));
   // A note that has only gained a detail is no new moment.
   const notes = (after.notes ?? []).filter((note) => !before.notes?.some((old) => note.startsWith(old)));
   return [
     cause,
-    ...erased.map(({ label }): StoryEvent => ({ kind: 'erasure', move, node, label: `forgets “${label}”` })),
-    ...newsAmong(is, was).map((fact) => factEvent(fact, machine, node, move)),
+    ...ended,
+    ...newFacts(was, is).map((fact) => factEvent(fact, machine, node, move)),
     ...sendingsOf(boards, move),
     ...notes.map((label): StoryEvent => ({ kind: 'note', move, label })),
   ];
 }
-
-function newsAmong(is: readonly DecidingFact[], was: readonly DecidingFact[]): readonly DecidingFact[] {
-  const changed = without(is, was);
-  const repeated = without(is, changed).filter(({ isCalledFor }) => isCalledFor);
-  return [
-    ...new Map(changed.map((fact) => [fact.label, fact])).values(),
-    ...repeated.map((fact) => ({ ...fact, label: `${fact.label}, as before` })),
-  ];
-}
-
-const without = (facts: readonly DecidingFact[], others: readonly DecidingFact[]): readonly DecidingFact[] =>
-  facts.filter(({ label }) => others.every((other) => other.label !== label));
 
 function causeOf(
   boards: readonly BoardState[],
