@@ -41,6 +41,8 @@ export interface CellRow {
   readonly legend?: string;
   /** What a tag is, if it is a bare number, such as "term". */
   readonly tagName?: string;
+  /** Whether each cell is an event that has happened on the node. A timeline then draws each cell once, at its own time. */
+  readonly isHistory?: boolean;
   readonly isOnDisk?: boolean;
 }
 

@@ -129,6 +129,7 @@ export function clocks({
           facts: [{ name: 'last timestamp', value, isOnDisk: value === timestampText(kind, saved) }],
           row: {
             name: 'events',
+            isHistory: true,
             cells: events.map(({ name, stamp }) => ({ text: name, tag: timestampText(kind, stamp) })),
             isOnDisk: true,
           },

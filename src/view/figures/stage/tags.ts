@@ -1,7 +1,7 @@
 /** Chooses the facts that stand beside a node. */
 import { factPhrase, isMarked, rowPhrase, type Marks } from '#figures/play/marks.ts';
 import type { BoardNode } from '#simulator/board.ts';
-import type { CellRow } from '#simulator/node-summary.ts';
+import type { Cell, CellRow } from '#simulator/node-summary.ts';
 import { nodeView, type RowView } from './node-view.ts';
 
 export interface Tag {
@@ -52,12 +52,10 @@ export function tagPhrase({ name = '', value, row }: Tag): string {
 export const cellPrefix = (tag: string, tagName: string | undefined): string =>
   tagName ? `${tagName} ${tag}: ` : `${tag}:`;
 
-export function listWords({ name, cells }: CellRow): string {
-  const entries = cells.map(({ tag, text, mark }) =>
-    [text, tag === undefined ? [] : `(${tag})`, mark ?? []].flat().join(' '),
-  );
-  return `${name} ${entries.join(', ') || 'empty'}`;
-}
+export const listWords = ({ name, cells }: CellRow): string => `${name} ${cells.map(cellWords).join(', ') || 'empty'}`;
+
+export const cellWords = ({ tag, text, mark }: Cell): string =>
+  [text, tag === undefined ? [] : `(${tag})`, mark ?? []].flat().join(' ');
 
 /** The first tag stands nearest to the node. What `hides` names is left out, unless one of the `marks` points at it. */
 export function tagsOf(node: BoardNode, before: BoardNode | undefined, hides: Hidden, marks: Marks): readonly Tag[] {

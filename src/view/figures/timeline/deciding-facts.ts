@@ -1,7 +1,7 @@
 /** Chooses what a timeline says about the state of one machine. */
 import type { ComposedFact, RunTimeline } from '#content/run-timeline.ts';
 import type { Marks } from '#figures/play/marks.ts';
-import { tagPhrase, tagsOf, type Hidden, type Tag } from '#figures/stage/tags.ts';
+import { cellWords, tagPhrase, tagsOf, type Hidden, type Tag } from '#figures/stage/tags.ts';
 import type { BoardNode } from '#simulator/board.ts';
 import { filledIn, valuesIn, type Values } from './phrases.ts';
 
@@ -53,6 +53,12 @@ function factAmong(all: readonly Tag[], { when, says, after }: ComposedFact, kno
     Object.assign(values, valuesIn(tagPhrase(tag), phrase, values));
   }
   return { label: filledIn(says, values), tags, isCalledFor: after !== undefined };
+}
+
+/** The label without the earlier entries of a history, because those are already drawn further up the lane. */
+export function drawnLabel({ label, tags }: DecidingFact): string {
+  const entries = tags.find(({ row }) => row?.isHistory)?.row?.cells.map(cellWords) ?? [];
+  return label.replace(entries.join(', '), () => entries.at(-1) ?? '');
 }
 
 export const isRole = ({ tags }: DecidingFact): boolean => tags.some(({ kind }) => kind === 'role');

@@ -3,7 +3,7 @@ import { listed } from '#base/listed.ts';
 import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
 import { isCutBetween } from '#figures/stage/message-words.ts';
 import type { BoardState } from '#simulator/board.ts';
-import { decidingFacts, type Telling } from './deciding-facts.ts';
+import { decidingFacts, drawnLabel, type Telling } from './deciding-facts.ts';
 import { valuesIn } from './phrases.ts';
 import { factEvent, type EventOf, type Story, type StoryEvent } from './story.ts';
 
@@ -22,7 +22,7 @@ export function withEnding(story: Story, { state, marks }: Ending, telling: Tell
     for (const fact of decidingFacts(node, telling, { marks: marksOn(self, marks) })) {
       if (!fact.tags.some(({ isMarked }) => isMarked)) continue;
       const drawn = events.findLastIndex(
-        (event) => event.kind === 'fact' && event.node === self && event.label === fact.label,
+        (event) => event.kind === 'fact' && event.node === self && event.label === drawnLabel(fact),
       );
       const place = drawn < 0 ? whereItMatters(events, self) : drawn;
       const move = events[place]?.move ?? story.moves.length;

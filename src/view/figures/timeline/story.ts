@@ -8,7 +8,7 @@ import { withoutSubject } from '#figures/stage/choices.ts';
 import type { Game } from '#puzzles/game.ts';
 import type { BoardMessage, BoardNode, BoardState, Handle } from '#simulator/board.ts';
 import type { Replay } from '#simulator/replay.ts';
-import { decidingFacts, isBlank, isRole, type DecidingFact, type Telling } from './deciding-facts.ts';
+import { decidingFacts, drawnLabel, isBlank, isRole, type DecidingFact, type Telling } from './deciding-facts.ts';
 import { erasures, lapses, newFacts, type Snapshot } from './fact-changes.ts';
 import { labelOf } from './phrases.ts';
 
@@ -91,7 +91,7 @@ export const factEvent = (fact: DecidingFact, { summary }: BoardNode, node: numb
   kind: 'fact',
   move,
   node,
-  label: fact.label,
+  label: drawnLabel(fact),
   hasCrown: summary.isInCharge === true && isRole(fact),
 });
 
