@@ -1,8 +1,9 @@
 /** Finds the parts of a scene that leave its canvas or cover each other. */
 import type { DrawnNode } from '#content/drawing.ts';
 import type { Scene, SceneBar, SceneLog, SceneNote } from '#content/scene.ts';
-import { nodeBox, pillWidth } from '#ui/drawing/geometry.ts';
+import { nodeBox } from '#ui/drawing/geometry.ts';
 import { CELL_GAP, CELL_HEIGHT, CELL_WIDTH } from './cell-size.ts';
+import { pillSize } from './pill-size.ts';
 import { type Area, widthOf } from './sketch.ts';
 
 /** The height of letters without the room between lines. */
@@ -65,9 +66,9 @@ function shapesOfNode(node: DrawnNode): readonly Shape[] {
 }
 
 function shapeOfNote({ at: [x, y], text, align, isPill }: SceneNote): Shape {
-  const width = isPill ? pillWidth(text) : widthOf(text);
+  const [width, height] = isPill ? pillSize(text) : [widthOf(text), LETTERS];
   const middle = x + { start: width / 2, end: -width / 2, middle: 0 }[align ?? 'middle'];
-  return { name: `“${text}”`, at: [middle, y], size: [width, isPill ? 20 : LETTERS] };
+  return { name: `“${text}”`, at: [middle, y], size: [width, height] };
 }
 
 const shapeOfBar = ({ at: [x, y], size, label }: SceneBar): Shape => ({

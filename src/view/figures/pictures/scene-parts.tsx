@@ -1,24 +1,26 @@
 /** The parts that only the pictures of steps have. They belong inside an `svg` with the class `canvas`. */
 import type { SceneBar, SceneChart, SceneLog, SceneNote } from '#content/scene.ts';
-import { pillWidth } from '#ui/drawing/geometry.ts';
 import { CELL_GAP, CELL_HEIGHT, CELL_WIDTH } from './cell-size.ts';
+import { PILL_LINE, pillSize } from './pill-size.ts';
 import css from './scene.module.css';
 
 export function Words({ at: [x, y], text, tone, align, isPill }: SceneNote) {
-  const width = pillWidth(text);
   if (!isPill)
     return (
       <text class={css.words} x={x} y={y} data-tone={tone} data-align={align}>
         {text}
       </text>
     );
+  const [width, height] = pillSize(text);
   const middle = x + { start: width / 2, end: -width / 2, middle: 0 }[align ?? 'middle'];
   return (
     <g class={css.pill} data-tone={tone}>
-      <rect x={middle - width / 2} y={y - 10} width={width} height={20} rx={10} />
-      <text x={middle} y={y}>
-        {text}
-      </text>
+      <rect x={middle - width / 2} y={y - height / 2} width={width} height={height} rx={10} />
+      {text.split('\n').map((line, index, { length }) => (
+        <text key={index} x={middle} y={y + (index - (length - 1) / 2) * PILL_LINE}>
+          {line}
+        </text>
+      ))}
     </g>
   );
 }

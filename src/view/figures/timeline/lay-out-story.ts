@@ -3,9 +3,9 @@
  * a step, so an event gets no row of its own, but moves up as far as its order allows.
  */
 import type { Canvas } from '#figures/pictures/lay-out.ts';
-import { linesOf, onCanvas, REACH } from '#figures/pictures/sketch.ts';
-import { pillWidth } from '#ui/drawing/geometry.ts';
-import { boxBetween, emptySheet, labelOn, type Sheet } from './sheet.ts';
+import { REACH } from '#figures/pictures/sketch.ts';
+import { fullSpan, labelBeside, labelOn, pillOn, spanOf } from './labels.ts';
+import { boxBetween, emptySheet, type Sheet } from './sheet.ts';
 import { drawPassage, drawStub, isDelayed, type Delay, type Passage } from './story-messages.ts';
 import type { EventOf, Story, StoryEvent } from './story.ts';
 
@@ -53,28 +53,25 @@ function drawSending(sheet: Sheet, sending: EventOf<'sending'>, events: readonly
   return y;
 }
 
+const CROWN = { halfWidth: 9, height: 14 };
+
 function drawFact(sheet: Sheet, fact: EventOf<'fact'>, previous: StoryEvent | undefined): number {
-  const { sketch, width } = sheet;
   const { node, label, tone, hasCrown, move } = fact;
   const isSimultaneous = previous?.kind === 'fact' && previous.move === move;
-  let y = 0;
-  for (const text of linesOf(label, width * 0.75)) {
-    const half = pillWidth(text) / 2;
-    const x = onCanvas(sheet.xOf(node), 2 * half + 4, width);
-    const crownX = x + (x > width / 2 ? -1 : 1) * (half + 12);
-    const crown = hasCrown ? [boxBetween(crownX - 9, crownX + 9, 8)] : [];
-    y = sheet.place([boxBetween(x - half, x + half, 11.5), ...crown], isSimultaneous ? 0 : undefined);
-    sketch.notes.push({ at: [x, y], text, tone, isPill: true });
-    // Only a node wears a crown, so a faint dot stands below it, which the timeline does not paint.
-    if (hasCrown)
-      sketch.nodes.push({ id: `crown ${x} ${y}`, at: [crownX, y + 13], size: 'dot', state: 'faint', hasCrown });
-  }
+  const x = sheet.xOf(node);
+  const pill = pillOn(sheet, label, node);
+  const crown = { left: x - CROWN.halfWidth, right: x + CROWN.halfWidth, up: pill.up + CROWN.height, down: 0 };
+  const y = sheet.place(hasCrown ? [pill, crown] : [pill], isSimultaneous ? 0 : undefined);
+  pill.writeAt(y, tone);
+  // Only a node wears a crown, so a faint dot stands below it, which the timeline does not paint.
+  if (hasCrown)
+    sheet.sketch.nodes.push({ id: `crown ${x} ${y}`, at: [x, y - pill.up + 8], size: 'dot', state: 'faint', hasCrown });
   return y;
 }
 
 function drawNote(sheet: Sheet, { label }: EventOf<'note'>): number {
   const { sketch, width } = sheet;
-  const words = labelOn(sheet, label, { x: width / 2, room: width - 20 });
+  const words = labelOn(sheet, label, { x: width / 2, span: fullSpan(sheet), room: width - 20 });
   const y = sheet.place([boxBetween(0, width, words.up + 3)]);
   words.writeAt(y, 'strong');
   sketch.wires.push(
@@ -89,10 +86,15 @@ function drawAction(sheet: Sheet, { kind, node, label }: Exclude<StoryEvent, { k
   const x = sheet.xOf(node);
   const isFault = kind === 'crash' || kind === 'pause' || kind === 'erasure';
   const side = x > width / 2 + 1 ? -1 : 1;
+  const isAtBar = kind === 'crash' || kind === 'pause' || kind === 'recovery';
   const words =
-    isFault || kind === 'recovery'
-      ? labelOn(sheet, label, { x: x + side * 13, room: Math.max(x, width - x) - 16, side })
-      : labelOn(sheet, label, { x, room: Math.max(100, Math.min(1.6 * pitch, 2 * Math.min(x, width - x) + 16)) });
+    (isAtBar ? labelBeside(sheet, label, node, side * 11) : undefined) ??
+    labelOn(sheet, label, {
+      x,
+      span: spanOf(sheet, node),
+      room: Math.max(100, 1.6 * pitch),
+      isAbove: kind === 'crash' || kind === 'pause',
+    });
   const y = sheet.place([words, boxBetween(x - 6, x + 6, 7)]);
   words.writeAt(y, isFault ? 'bad' : undefined);
   if (kind === 'crash') sketch.crosses.push({ at: [x, y] });
@@ -107,8 +109,9 @@ function drawLink(sheet: Sheet, link: EventOf<'cut' | 'heal'>, story: Story): nu
   const x = (sheet.xOf(node) + sheet.xOf(other)) / 2;
   const hasWall = areNeighbours(link, story);
   const text = hasWall ? label : `${label} between ${story.names[node]} and ${story.names[other]}`;
+  const span = hasWall ? spanOf(sheet, node, other) : fullSpan(sheet);
   const hasCross = hasWall && kind === 'cut';
-  const words = labelOn(sheet, text, { x, room: sheet.width, isAbove: hasCross });
+  const words = labelOn(sheet, text, { x, span, isAbove: hasCross });
   const y = sheet.place([words, boxBetween(x - 6, x + 6, 9)]);
   words.writeAt(y, kind === 'cut' ? 'bad' : undefined);
   if (hasCross) sheet.sketch.crosses.push({ at: [x, y + 3] });

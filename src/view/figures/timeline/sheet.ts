@@ -1,6 +1,5 @@
 /** The canvas of a timeline while it is filled from the top. */
-import type { Tone } from '#content/picture.ts';
-import { emptySketch, linesOf, most, onCanvas, widthOf, write, type Sketch } from '#figures/pictures/sketch.ts';
+import { emptySketch, most, type Sketch } from '#figures/pictures/sketch.ts';
 
 /** The room that a part needs: where it begins and ends, and how far it reaches above and below its event. */
 export interface Box {
@@ -24,7 +23,6 @@ export interface Sheet {
 /** Enough to see which of two events came first, even across the whole canvas. */
 const STEP = 12;
 const TOP = 6;
-const LINE = 13;
 
 export function emptySheet(lanes: readonly number[], width: number): Sheet {
   const pitch = width / lanes.length;
@@ -52,37 +50,3 @@ export const boxBetween = (one: number, other: number, half: number): Box => ({
   up: half,
   down: half,
 });
-
-export interface Label extends Box {
-  readonly writeAt: (y: number, tone?: Tone) => void;
-}
-
-interface LabelPlace {
-  readonly x: number;
-  readonly room: number;
-  /** With 1 the words begin at `x`, and with -1 they end there. They are centred by default. */
-  readonly side?: number;
-  /** Whether they stand on a line. */
-  readonly isAbove?: boolean;
-}
-
-export function labelOn({ sketch, width }: Sheet, text: string, { x, room, side = 0, isAbove }: LabelPlace): Label {
-  // A number stays with its noun, as in "token 2".
-  const lines = linesOf(text.replaceAll(/ (?=\d)/g, '\u00A0'), Math.min(room, width - 8)).map((line) =>
-    line.replaceAll('\u00A0', ' '),
-  );
-  const [across, high] = [widthOf(...lines), lines.length * LINE + 1];
-  const centre = onCanvas(x + (side * across) / 2, across + 2, width);
-  const up = isAbove ? high + 3 : high / 2;
-  const align = ({ 1: 'start', [-1]: 'end' } as const)[side];
-  return {
-    left: centre - across / 2,
-    right: centre + across / 2,
-    up,
-    down: high - up,
-    writeAt: (y, tone) => {
-      for (const [index, line] of lines.entries())
-        write(sketch, [line], [centre - (side * across) / 2, y - up + index * LINE], tone, align);
-    },
-  };
-}

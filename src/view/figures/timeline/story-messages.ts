@@ -1,5 +1,7 @@
 /** Draws the messages of a story. Only one that has arrived touches the lane of its receiver. */
-import { boxBetween, labelOn, type Sheet } from './sheet.ts';
+import { sum } from '#figures/pictures/sketch.ts';
+import { labelBeside, labelOn, spanOf, type Label } from './labels.ts';
+import { boxBetween, type Sheet } from './sheet.ts';
 import type { EventOf, StoryEvent } from './story.ts';
 
 export type Passage = EventOf<'arrival' | 'loss'>;
@@ -21,18 +23,15 @@ export function isDelayed(passage: Passage, events: readonly StoryEvent[]): bool
 
 /** A waiting message is a stub at its sender. Returns its height. */
 export function drawStub(sheet: Sheet, { node, label, waiting }: EventOf<'sending'>): number {
-  const { sketch, xOf, pitch, width } = sheet;
+  const { sketch, xOf, pitch } = sheet;
   const x = xOf(node);
   const ways = [...new Set(waiting.map(({ to }) => Math.sign(xOf(to) - x)))];
   const length = Math.min(26, pitch * 0.34);
-  const roomTo = (way: number): number => (way > 0 ? width - x : x) - length - 10;
-  const [side = 1] = ways.toSorted((one, other) => roomTo(other) - roomTo(one));
-  const isAbove = roomTo(side) < 80;
-  const words = isAbove
-    ? labelOn(sheet, label, { x, room: 150, isAbove })
-    : labelOn(sheet, label, { x: x + side * (length + 8), room: roomTo(side), side });
+  const words =
+    ways.map((way) => labelBeside(sheet, label, node, way * (length + 8))).find(Boolean) ??
+    labelAtSender(sheet, label, node, sum(ways));
   const y = sheet.place([words, ...ways.map((way) => boxBetween(x, x + way * (length + 4), 7))]);
-  words.writeAt(y);
+  words.writeAt(y, 'strong');
   for (const way of ways) {
     sketch.wires.push({ from: [x, y], to: [x + way * length, y], state: 'dashed' });
     sketch.nodes.push({ id: `stub ${y} ${way}`, at: [x + way * length, y], size: 'dot' });
@@ -51,7 +50,11 @@ export function drawPassage(sheet: Sheet, passage: Passage, sentY: number | unde
   let x = sentY === undefined ? laneX : laneX + way * FIRST_TRACK;
   while (taken.has(x)) x += way * NEXT_TRACK;
   const text = kind === 'loss' ? `${label} (lost)` : label;
-  const words = labelOn(sheet, text, { x: (x + toX) / 2, room: Math.max(Math.abs(toX - x) + 16, 104), isAbove: true });
+  const crossesLanes = Math.abs(toX - laneX) > 1.5 * sheet.pitch;
+  const room = Math.max(Math.abs(toX - x) + 16, 104);
+  const words = crossesLanes
+    ? labelAtSender(sheet, text, from, way)
+    : labelOn(sheet, text, { x: (x + toX) / 2, span: spanOf(sheet, from, node), room, isAbove: true });
   const y = sheet.place([words, boxBetween(laneX, toX, kind === 'loss' ? 7 : 4)]);
   words.writeAt(y, kind === 'loss' ? 'bad' : 'strong');
   if (sentY !== undefined) {
@@ -63,4 +66,10 @@ export function drawPassage(sheet: Sheet, passage: Passage, sentY: number | unde
     sketch.crosses.push({ at: [toX - way * 14, y] });
   } else sketch.wires.push({ from: [x, y], to: [toX - way * 2, y], hasArrow: true });
   return y;
+}
+
+/** Stands above the start of a message and leans the `way` that it goes, but stays nearest to its sender. */
+function labelAtSender(sheet: Sheet, text: string, sender: number, way: number): Label {
+  const x = sheet.xOf(sender) + way * sheet.pitch * 0.3;
+  return labelOn(sheet, text, { x, span: spanOf(sheet, sender), isAbove: true });
 }
