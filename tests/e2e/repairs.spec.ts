@@ -77,3 +77,21 @@ test('the last round of gossip can be played to its end, and then one may say th
   await claimRightly(page, roundOf('all-eight', 'two-rounds'));
   await expect(page.getByRole('heading', { name: 'Right: it cannot be done' })).toBeFocused();
 });
+
+test('the line above the past names what a crash has erased only once that has scrolled away', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openAt(page, 'a-write-too-late', 'Repair');
+  await page.getByRole('switch', { name: /^The store rejects a token/ }).check();
+  await button(page, 'Let the search attack it').tap();
+  const past = page.getByRole('group', { name: 'The moves so far' });
+  const [erasure, line] = [past.locator('text', { hasText: 'forgets' }), page.getByText(/^↑/)];
+  await past.scrollIntoViewIfNeeded();
+  await expect(erasure).toBeInViewport();
+  await expect(line).toHaveText('↑ scroll for earlier moves');
+  await past.evaluate((element) => element.style.setProperty('flex', '0 0 3rem'));
+  await expect(line).toHaveText(/^↑ Store: forgets/);
+  // The erasure is out of view again, but this time below the visible part.
+  await past.evaluate((element) => element.scrollBy(0, -element.scrollHeight / 2));
+  await expect(erasure).not.toBeInViewport();
+  await expect(line).toHaveText('↑ scroll for earlier moves');
+});

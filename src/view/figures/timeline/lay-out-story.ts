@@ -9,11 +9,16 @@ import { boxBetween, emptySheet, type Sheet } from './sheet.ts';
 import { drawPassage, drawStub, isDelayed, type Delay, type Passage } from './story-messages.ts';
 import type { EventOf, Story, StoryEvent } from './story.ts';
 
+export interface StoryCanvas extends Canvas {
+  /** The height at which each event of the story is drawn. It is 0 for a sending. */
+  readonly heights: readonly number[];
+}
+
 /**
  * The canvas has neither the lanes nor their names, because these stay in place while it scrolls. An outage that is not
  * over reaches beyond its end by the `overhang`.
  */
-export function layOutStory(story: Story, width: number, overhang = 0): Canvas {
+export function layOutStory(story: Story, width: number, overhang = 0): StoryCanvas {
   const { events, lanes, names } = story;
   const sheet = emptySheet(lanes, width);
   const sentAt = new Map<string, number | undefined>();
@@ -37,7 +42,7 @@ export function layOutStory(story: Story, width: number, overhang = 0): Canvas {
   drawOutages(sheet, story, heights, height + overhang);
   const { areas: _none, ...parts } = sheet.sketch;
   const meaning = `A timeline with lanes for ${lanes.map((node) => names[node]).join(', ')}.`;
-  return { scene: { ...parts, meaning }, width, height, reach: REACH, areaOf: () => undefined };
+  return { scene: { ...parts, meaning }, width, height, heights, reach: REACH, areaOf: () => undefined };
 }
 
 const isPassage = (event: StoryEvent): event is Passage => event.kind === 'arrival' || event.kind === 'loss';

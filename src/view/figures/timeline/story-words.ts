@@ -24,8 +24,16 @@ function effectWords(event: StoryEvent, names: readonly string[]): string | unde
   return event.waiting.map(({ noun, to }) => `${noun} has not reached ${names[to]}`).join('; ');
 }
 
-/** The latest thing before the last move that no machine shows, and that would therefore scroll away with the past. */
-export function turningPointOf({ events, names, moves }: Story): string | undefined {
-  const event = events.findLast(({ kind, move }) => move < moves.length && (kind === 'note' || kind === 'erasure'));
-  return event?.kind === 'erasure' ? `${names[event.node]}: ${event.label}` : event?.label;
+export interface TurningPoint {
+  readonly words: string;
+  /** Its height on the canvas. */
+  readonly y: number;
 }
+
+/** The events that no machine's state shows, so a reader would lose them once they scroll away. Oldest first. */
+export const turningPointsOf = ({ events, names }: Story, heights: readonly number[]): readonly TurningPoint[] =>
+  events.flatMap((event, index) => {
+    const y = heights[index] ?? 0;
+    if (event.kind === 'erasure') return { words: `${names[event.node]}: ${event.label}`, y };
+    return event.kind === 'note' ? { words: event.label, y } : [];
+  });

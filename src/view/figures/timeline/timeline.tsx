@@ -1,12 +1,13 @@
 /** Shows a story with a lane for each machine, and with time running down. */
-import type { ComponentChildren, RefObject } from 'preact';
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import scene from '#figures/pictures/scene.module.css';
 import { SceneCanvas } from '#figures/pictures/scene.tsx';
 import { useRoom, type Room } from '#figures/pictures/use-room.ts';
 import { classNames } from '#ui/styles/class-names.ts';
 import { layOutStory } from './lay-out-story.ts';
-import { storySentences, turningPointOf } from './story-words.ts';
+import { Markers, MoreAbove } from './more-above.tsx';
+import { storySentences, turningPointsOf } from './story-words.ts';
 import type { Story } from './story.ts';
 import css from './timeline.module.css';
 
@@ -23,12 +24,13 @@ export interface TimelineProps {
 export function Timeline({ story, title, scrolls = false, children }: TimelineProps) {
   const { lanes, names } = story;
   const past = useRef<HTMLDivElement>(null);
-  const beginning = useRef<HTMLElement>(null);
+  const markers = useRef<HTMLElement>(null);
   const room = useRoom(past, 'timeline');
   const width = canvasWidth(room, lanes.length);
   const canvas = useMemo(() => layOutStory(story, width, OVERHANG), [story, width]);
   const opening = useMemo(() => canvas.scene, [width]);
   const sentences = useMemo(() => storySentences(story), [story]);
+  const turningPoints = useMemo(() => turningPointsOf(story, canvas.heights), [canvas]);
   const hasScrolled = useRef(false);
   // The past is a reversed column, so 0 is its end. It stays there by itself, and setting it would force a layout.
   useLayoutEffect(() => {
@@ -46,7 +48,7 @@ export function Timeline({ story, title, scrolls = false, children }: TimelinePr
           <b key={node}>{names[node]}</b>
         ))}
       </div>
-      {scrolls && <MoreAbove beginning={beginning} turningPoint={turningPointOf(story)} />}
+      {scrolls && <MoreAbove {...{ markers, turningPoints }} />}
       <div
         class={css.past}
         ref={past}
@@ -61,37 +63,10 @@ export function Timeline({ story, title, scrolls = false, children }: TimelinePr
             <li key={index}>{sentence}</li>
           ))}
         </ol>
-        <span ref={beginning} />
+        {scrolls && <Markers {...{ markers, turningPoints }} />}
       </div>
       {children}
     </div>
-  );
-}
-
-interface MoreAboveProps {
-  readonly beginning: RefObject<HTMLElement | null>;
-  readonly turningPoint: string | undefined;
-}
-
-/** Covers the upper edge of the past for as long as its beginning is out of view. */
-function MoreAbove({ beginning, turningPoint }: MoreAboveProps) {
-  const [isCutOff, setCutOff] = useState(false);
-  useEffect(() => {
-    const element = beginning.current;
-    if (!element) return undefined;
-    const observer = new IntersectionObserver((entries) => setCutOff(!entries.at(-1)?.isIntersecting), {
-      root: element.parentElement,
-      rootMargin: '4px',
-    });
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, []);
-  return (
-    isCutOff && (
-      <small class={css.more} aria-hidden="true">
-        ↑ {turningPoint === undefined ? 'scroll for earlier moves' : <b>{turningPoint}</b>}
-      </small>
-    )
   );
 }
 

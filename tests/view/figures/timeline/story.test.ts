@@ -1,41 +1,11 @@
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { gameFor } from '#authoring/loaded-protocols.ts';
-import { compiledContent } from '#build/compiled-content.ts';
-import type { PuzzlePages } from '#content/compiled.ts';
 import { collisionsIn } from '#figures/pictures/collisions.ts';
-import { finalBoard } from '#figures/play/final-board.ts';
-import { withEnding } from '#figures/timeline/ending.ts';
 import { layOutStory } from '#figures/timeline/lay-out-story.ts';
-import { storySentences, turningPointOf } from '#figures/timeline/story-words.ts';
-import { hasTimeline, storyOf, type Story } from '#figures/timeline/story.ts';
-import { nearMissOf } from '#puzzles/start.ts';
-import { endingMarks } from '#screens/puzzles/ending-marks.ts';
-import { tellingOf } from '#screens/puzzles/telling.ts';
-import { replayAll } from '#simulator/replay.ts';
+import { storySentences, turningPointsOf } from '#figures/timeline/story-words.ts';
+import type { Story } from '#figures/timeline/story.ts';
+import { endingRun, rounds } from './course-runs.ts';
 
-const rounds = compiledContent(join(import.meta.dirname, '../../../..'))
-  .files.flatMap(({ name, json }) => (/^puzzles-\d/.test(name) ? (JSON.parse(json) as PuzzlePages).puzzles : []))
-  .flatMap((puzzle) =>
-    puzzle.rounds.flatMap((round) => {
-      const game = gameFor(round.system);
-      if (!game.ok) throw new Error(game.error.reason);
-      return hasTimeline(game.value) ? { id: `${puzzle.id}/${round.id}`, puzzle, round, game: game.value } : [];
-    }),
-  );
-
-/** Without its edits, a puzzle is like one from the course of an earlier release. */
-function endingOf(id: string, isEdited = true): Story {
-  const { puzzle, round, game } = rounds.find((each) => each.id === id)!;
-  const telling = isEdited ? tellingOf(puzzle) : { hides: puzzle.hides };
-  const { replay } = replayAll(
-    game.system,
-    round.truth.kind === 'possible' ? round.truth.path : nearMissOf(game, round),
-  );
-  const board = finalBoard(game, replay, round.evidence);
-  const marks = endingMarks(round, board, puzzle.hides);
-  return withEnding(storyOf(game, replay, telling), { state: board.state, marks }, telling);
-}
+const endingOf = (id: string, isEdited = true): Story => endingRun(id, isEdited).story;
 
 const wordsFromTheTop = (story: Story): string =>
   layOutStory(story, 600)
@@ -98,9 +68,17 @@ test('a listener hears each move with its effect, what has not arrived, and what
   ]);
 });
 
-test('what a crash has erased stays in view when the past scrolls', () => {
-  expect(turningPointOf(endingOf('two-values-chosen/promises-forgotten'))).toBe('B: forgets “promised 3”');
-  expect(turningPointOf(endingOf('charged-twice/without-a-key'))).toBeUndefined();
+test('what a crash has erased is a turning point, at the height where it is drawn', () => {
+  const [forgotten, charged] = ['two-values-chosen/promises-forgotten', 'charged-twice/without-a-key'].map((id) => {
+    const story = endingOf(id);
+    const { heights, scene } = layOutStory(story, 600);
+    return turningPointsOf(story, heights).map(({ words, y }) => [
+      words,
+      scene.notes!.find(({ at }) => at[1] === y)?.text,
+    ]);
+  });
+  expect(forgotten).toContainEqual(['B: forgets “promised 3”', 'forgets “promised 3”']);
+  expect(charged).toEqual([]);
 });
 
 test('no two rounds of a puzzle look the same above the board', () => {
