@@ -3,8 +3,30 @@ import { readCards } from '#card-files/cards.ts';
 import { guessColumns, samplesOf } from '#card-files/columns.ts';
 import { type MarkdownReading, readMarkdown } from '#card-files/markdown/markdown-cards.ts';
 import { readTable } from '#card-files/table.ts';
+import { openSource } from '#services/cards/import-source.ts';
+import { readTextCards, type TextChoices } from '#workers/import/text-cards.ts';
 
 const noPause = async () => {};
+
+/** Reads a file as the import does, which first decides what kind of file it is. Without a name, the text is pasted. */
+export async function readChosen(text: string, name = '', choices: TextChoices = {}) {
+  const source = await openSource(name === '' ? text : [new File([text], name)]);
+  if (!source.ok) return source;
+  assert(source.value.kind !== 'package', 'the text is no package');
+  const reading = { ...source.value, choices, knownImages: [], now: { at: 0, offset: 0 } };
+  return readTextCards(reading, source.value.medium, noPause);
+}
+
+/** Each card as "question → answer #tag", and each remark as its kind and row. */
+export async function summaryOf(text: string, name = '', choices: TextChoices = {}) {
+  const read = await readChosen(text, name, choices);
+  if (!read.ok) return { error: read.error };
+  const { cards, remarks } = read.value;
+  return {
+    cards: cards.map(({ text: { prompt, answer, tags } }) => [`${prompt} → ${answer}`, ...tags].join(' #')),
+    remarks: remarks.map(({ kind, row }) => `${kind} ${row.number}`),
+  };
+}
 
 /** Reads a text with all of the reader's own guesses. */
 export async function cardsIn(text: string) {

@@ -32,8 +32,10 @@ export interface Draft {
   readonly question: string;
   /** What an earlier release took for the question, if that was something else. */
   readonly formerQuestion?: string;
+  /** The question that its identity comes from, if it must keep the key that an earlier release gave it. */
+  readonly keyQuestion?: string;
   readonly answer: string;
-  /** What an earlier release took for the answer, if it ran on into the next cards. */
+  /** What an earlier release took for the answer, if that had a label or ran on into the next cards. */
   readonly formerAnswer?: string;
   readonly isReversed?: boolean;
   /** Whether its row has more cells than the head of its table, so that the last ones were joined. */

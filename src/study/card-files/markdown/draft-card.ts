@@ -63,7 +63,7 @@ export async function cardOfDraft(given: Draft, row: Row, reading: DraftReading)
 }
 
 async function formerTextOf(
-  { question, formerQuestion = question, formerAnswer }: Draft,
+  { question, keyQuestion = question, formerQuestion = keyQuestion, formerAnswer }: Draft,
   { findImage, isVault }: DraftReading,
 ): Promise<FileCard['formerText']> {
   if (formerAnswer === undefined) return undefined;
@@ -80,7 +80,8 @@ function beginsWithinLine(side: string, { blocks }: Draft): boolean {
 
 function identitiesOf({
   topic = '',
-  question,
+  question: shown,
+  keyQuestion: question = shown,
   formerQuestion,
 }: Draft): Pick<FileCard, 'identity' | 'formerIdentities'> {
   // Release 37c2a1b7 cut a question off at a comment that is not closed.

@@ -36,7 +36,7 @@ export function* remarksOnFile(name: string, file: OpenFile, drafts: readonly Dr
 function isProse(block: Block): boolean {
   if (block.kind === 'heading') return isQuestion(block.words);
   if (block.kind === 'head' || isTagLine(block) || isProperty(block)) return false;
-  return /[\p{L}\p{N}]/u.test(block.source.replaceAll(/<\/?(?:details|div|p|br|hr)\b[^<>]*>/g, ''));
+  return /[\p{L}\p{N}]/u.test(block.source.replaceAll(/<\/?(?:details|summary|div|p|br|hr)\b[^<>]*>/g, ''));
 }
 
 /** A browser does not tell the folder of a chosen file, so two pictures with one name cannot be told apart. */

@@ -1,5 +1,6 @@
 /** Finds GitHub's folds, whose summary is the question. If all of them only say "Answer", they are no cards by themselves. */
 import { type Block, type Draft, partsOf } from './block.ts';
+import { splitLabel } from './side-label.ts';
 import { textOf, withoutCommonIndent } from './side-text.ts';
 
 export function foldedCards(blocks: readonly Block[]): readonly Draft[] {
@@ -12,7 +13,22 @@ export function foldedCards(blocks: readonly Block[]): readonly Draft[] {
   });
   const areDifferent = new Set(drafts.map(({ question }) => question)).size > drafts.length / 2;
   const hasLabel = drafts.some(({ question }) => /^\W*(?:show |view )?(?:answer|solution)\W*$/i.test(question));
-  return areDifferent && !hasLabel ? drafts : [];
+  return areDifferent && !hasLabel ? drafts.map(withoutLabels) : [];
+}
+
+/** Releases up to 5a639497 left the labels on the card, so its key still comes from the labelled question. */
+function withoutLabels(draft: Draft): Draft {
+  const question = splitLabel(draft.question, 'question');
+  const answer = splitLabel(draft.answer, 'answer', question.label !== '');
+  if (question.label === '' && answer.label === '') return draft;
+  return {
+    ...draft,
+    labels: [question.label, answer.label],
+    question: question.text,
+    answer: answer.text,
+    keyQuestion: draft.question,
+    formerAnswer: draft.answer,
+  };
 }
 
 /** Some decks set every answer in bold type, which then means nothing. */

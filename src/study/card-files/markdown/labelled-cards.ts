@@ -31,9 +31,19 @@ export function labelledCards(blocks: readonly Block[]): readonly Draft[] {
     // Releases up to 25a6339a ended every card at "C: ", also among the options of a question.
     const formerEnd = card.findIndex((block) => isLetterC(block));
     const isCut = formerEnd > 0 && (card.slice(0, formerEnd).some(isAnswerLabel) || !card.some(isAnswerLabel));
-    const draft = labelledCard(card, areTagsUsual);
+    const draft = withinFold(labelledCard(card, areTagsUsual), areTagsUsual);
     return isCut ? { ...draft, formerQuestion: labelledCard(card.slice(0, formerEnd), true).question } : draft;
   });
+}
+
+/** A card that begins inside a `<details>` element ends with it. Releases up to 5a639497 went on into the next one. */
+function withinFold(draft: Draft, areTagsUsual: boolean): Draft {
+  const { blocks, question, answer } = draft;
+  const end = blocks.findIndex(({ bare }) => /<\/?details\b/i.test(bare));
+  const closesFold = end >= 0 && !/<details\b/i.test(blocks[end]?.bare ?? '');
+  const own = blocks.slice(0, end + 1);
+  if (!closesFold || own.length === blocks.length || !own.some(isAnswerLabel)) return draft;
+  return { ...labelledCard(own, areTagsUsual), keyQuestion: question, formerAnswer: answer };
 }
 
 const isLetterC = ({ bare }: Block): boolean => bare.startsWith('C: ');

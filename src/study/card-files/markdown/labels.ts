@@ -34,7 +34,7 @@ export function labelOf({ words, level }: Pick<Block, 'words' | 'level'>, side: 
 export const hasOptions = (text: string): boolean => /^[\s>*_-]{0,40}B[*_]{0,2}[:.)]/m.test(text);
 
 /** In "A: Atomicity" above "C: Consistency", the letter is a part of the answer. */
-const isLettered = (text: string): boolean => hasOptions(text) || /^[*_]{0,2}[C-PR-Z][*_]{0,2}:\W/m.test(text);
+export const isLettered = (text: string): boolean => hasOptions(text) || /^[*_]{0,2}[C-PR-Z][*_]{0,2}:\W/m.test(text);
 
 export function withoutAnswerLabel(answer: string): string {
   const [line = ''] = answer.split('\n', 1);
