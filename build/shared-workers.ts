@@ -10,7 +10,7 @@ const programs = /^(design-search|search-worker)\.ts$/;
  * app, so it gets copies of them, whose ids end with `WORKER_COPY`.
  */
 const COPYING_PROGRAM = 'import-worker.ts';
-const sharedImports = /^(#base\/|markdown-it$|htmlparser2$|@noble\/hashes\/)/;
+const sharedImports = /^(#base\/|markdown-it$|htmlparser2$|jsonc-parser$|@noble\/hashes\/)/;
 export const WORKER_COPY = '?worker-copy';
 
 const workerUrl = /new URL\('(\.\.?\/[\w./-]*workers\/([\w-]+\.ts))', import\.meta\.url\)/g;

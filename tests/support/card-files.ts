@@ -21,10 +21,11 @@ export async function readChosen(text: string, name = '', choices: TextChoices =
 export async function summaryOf(text: string, name = '', choices: TextChoices = {}) {
   const read = await readChosen(text, name, choices);
   if (!read.ok) return { error: read.error };
-  const { cards, remarks } = read.value;
+  const { cards, remarks, guesses } = read.value;
   return {
     cards: cards.map(({ text: { prompt, answer, tags } }) => [`${prompt} → ${answer}`, ...tags].join(' #')),
     remarks: remarks.map(({ kind, row }) => `${kind} ${row.number}`),
+    separators: guesses?.table.separators,
   };
 }
 

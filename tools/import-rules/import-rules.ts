@@ -221,7 +221,7 @@ export const packages: Readonly<Record<string, readonly string[]>> = {
   fflate: ['fallbacks'],
   idb: ['storage', 'sync'],
   zod: ['content', 'storage', 'sync', 'authoring'],
-  'jsonc-parser': ['authoring'],
+  'jsonc-parser': ['authoring', 'card-files'],
   'ts-fsrs': ['scheduling'],
   'workbox-precaching': ['service-worker'],
   qr: ['screens'],

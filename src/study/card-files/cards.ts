@@ -13,6 +13,7 @@ import { MOST_CARDS, type Pause } from './limits.ts';
 import { markdownSide } from './markdown/side-markdown.ts';
 import { condensed, mediaRemark, type Remark } from './remark.ts';
 import { filledCells, hasGap, type Row } from './rows.ts';
+import { isCustomSeparator } from './separator.ts';
 import { readSharedTags } from './shared-file.ts';
 import { remarksOnSides } from './side-remarks.ts';
 import {
@@ -75,9 +76,8 @@ export async function readCards(
 
 /** Quizlet does not quote an answer of several lines. Spreadsheets and Anki put a tab into every row. */
 const continuesAnswer = ({ separator, headers, hasNames }: CardTable, { cells }: Row): boolean =>
-  separator === '\t' &&
+  (separator === '\t' ? !hasNames : isCustomSeparator(separator)) &&
   !headers.isAnki &&
-  !hasNames &&
   cells.length === 1 &&
   !/^#|[?？]\s*$|\{\{c\d/.test(cells[0] ?? '');
 

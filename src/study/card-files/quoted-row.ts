@@ -111,7 +111,7 @@ function scanPadded(lines: readonly string[], first: number, separator: string, 
 
 /** Unquotes only the cells that are quoted from end to end, so that `"Exactly once" means?` keeps its marks. */
 function cellsAsTyped(line: string, separator: string): readonly string[] {
-  const end = `(?=${separator.replace('|', '\\|')}|$)`;
+  const end = `(?=${separator.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')}|$)`;
   const cell = new RegExp(`"([^"]*(?:""[^"]*)*)"${end}|[^]*?${end}`, 'y');
   const cells: string[] = [];
   for (let at = 0; at <= line.length; at = cell.lastIndex + separator.length) {

@@ -12,6 +12,8 @@ export type LeftOutKind =
   | 'noGap'
   | 'noTemplate'
   | 'noCard'
+  | 'notCard'
+  | 'otherList'
   | 'unknownFile'
   | 'onlyMedia'
   | 'occlusion'
@@ -39,6 +41,8 @@ export type ChangeKind =
   | 'script'
   | 'emptyCard'
   | 'formula'
+  | 'readAsQuestion'
+  | 'readAsAnswer'
   | 'continued'
   | 'joined'
   | 'cut';

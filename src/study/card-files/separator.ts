@@ -12,6 +12,11 @@ export const separators: ReadonlyMap<string, string> = new Map([
   ['space', ' '],
 ]);
 
+/** Whether the file's author made the separator up. JSON has no separator at all. */
+export const isCustomSeparator = (separator: string): boolean => separator !== '' && !standard.has(separator);
+
+const standard: ReadonlySet<string> = new Set(separators.values());
+
 /** How much each counts as evidence. Sentences contain commas, dashes and colons, but they do not contain tabs. */
 const weights = [
   ['\t', 2],
@@ -25,9 +30,12 @@ const weights = [
 const SAMPLE_LINES = 300;
 const SAMPLE_LINE_CHARACTERS = 5000;
 
-/** Chooses the separator that gives the most regular table, and a tab if none gives a table at all. */
+export const sampleOf = (lines: readonly string[], from: number): readonly string[] =>
+  lines.slice(from, from + SAMPLE_LINES).map((line) => line.slice(0, SAMPLE_LINE_CHARACTERS));
+
+/** Chooses the standard separator that gives the most regular table, and a tab if none gives a table at all. */
 export function guessSeparator(lines: readonly string[], from: number): string {
-  const sample = lines.slice(from, from + SAMPLE_LINES).map((line) => line.slice(0, SAMPLE_LINE_CHARACTERS));
+  const sample = sampleOf(lines, from);
   const isClozeList = fractionWhere(filledCells(sample), hasGap) > 0.5;
   const scores = weights
     .filter(([separator]) => !isClozeList || separator !== ':')

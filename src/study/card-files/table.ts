@@ -4,6 +4,7 @@
  */
 import { failed, ok, type Result } from '#base/result.ts';
 import { holdsNames, looksLikeNames, namesBothSides } from './column-names.ts';
+import { fittingSeparators } from './custom-separator.ts';
 import { columnOf, headerOf, type Headers, readHeaders, separatorOf } from './headers.ts';
 import { looksLikeHtml } from './html-text.ts';
 import { LONGEST_HEADER_CHARACTERS, MOST_COLUMNS, MOST_ROWS, type Pause } from './limits.ts';
@@ -20,6 +21,10 @@ export interface TableChoices {
 
 export interface CardTable extends Required<TableChoices> {
   readonly headers: Headers;
+  /** The separators that fit the file, whichever the learner has chosen. JSON has none, and its `separator` is empty. */
+  readonly separators: readonly string[];
+  /** Whether the names of its columns are the keys of JSON objects. */
+  readonly hasKeys: boolean;
   /** Whether it is a table of Markdown, whose cells are Markdown too. */
   readonly isMarkdown: boolean;
   /** Whether it looks like HTML without declaring it, whatever the learner has chosen. */
@@ -53,26 +58,48 @@ export async function readTable(
   const headers = readHeaders(lines);
   for (const [key, value] of headers.values)
     if (key !== 'columns' && value.length > LONGEST_HEADER_CHARACTERS) return failed('longHeader');
-  const separator = choices.separator ?? separatorIn(lines, headers);
+  const standard = separatorIn(lines, headers);
+  const isDeclared = headers.lines > 0 || isMarkdownTable(lines, standard, headers);
+  const separators = isDeclared ? [standard] : fittingSeparators(lines, headers.lines, standard);
+  const separator = choices.separator ?? separators[0] ?? standard;
   const isMarkdown = isMarkdownTable(lines, separator, headers);
   const found = await filledRows(lines, separator, headers, pause);
   if (found === null) return failed('tooManyRows');
-  const { all, remarks } = found;
-  const declared = headers.values.get('columns')?.split(separator);
-  const { first, hasNames } = startOf(all, headers, choices.hasNames);
-  const nameRow = hasNames ? all[first] : undefined;
-  for (const row of all.slice(0, first)) remarks.push({ row, kind: 'title' });
-  const rows = all.slice(hasNames ? first + 1 : first);
+  return ok(tableOf({ ...found, headers, separator, separators, isMarkdown }, choices));
+}
+
+/** The separator at which releases up to 5a639497 split this text. */
+export function standardSeparatorOf(text: string): string {
+  const lines = linesOf(text);
+  return separatorIn(lines, readHeaders(lines));
+}
+
+interface FileRows extends Pick<CardTable, 'headers' | 'separator' | 'separators' | 'isMarkdown' | 'remarks'> {
+  /** Including any title and the names of the columns. */
+  readonly all: readonly Row[];
+  /** The names of the columns, if the rows are JSON objects. */
+  readonly keys?: readonly string[];
+}
+
+export function tableOf(file: FileRows, choices: TableChoices): CardTable {
+  const { all, keys, headers, separator, separators, isMarkdown } = file;
+  const declared = keys ?? headers.values.get('columns')?.split(separator);
+  const { first, hasNames } = keys ? { first: 0, hasNames: true } : startOf(all, headers, choices.hasNames);
+  const nameRow = hasNames && !keys ? all[first] : undefined;
+  const remarks = [...file.remarks, ...all.slice(0, first).map((row): Remark => ({ row, kind: 'title' }))];
+  const rows = all.slice(nameRow ? first + 1 : first);
   const named = nameRow?.cells ?? declared ?? [];
   const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), named.length);
   const widths = rows.map(({ cells }) => cells.length).filter((length) => length > 1);
   const html = headerOf(headers, 'html').toLowerCase();
   const isHtmlGuessed =
     html !== 'true' && html !== 'false' && guessHtml(rows, headers, separator === '\t' && !hasNames);
-  return ok({
+  return {
     headers,
+    separators,
+    hasKeys: keys !== undefined,
     isMarkdown: isMarkdown && choices.isHtml !== true,
-    doubtfulRow: isMarkdown ? undefined : doubtfulRowOf(all, first, headers),
+    doubtfulRow: isMarkdown || keys ? undefined : doubtfulRowOf(all, first, headers),
     separator,
     hasNames,
     isHtml: choices.isHtml ?? (html === 'true' || isHtmlGuessed),
@@ -82,7 +109,7 @@ export async function readTable(
     rows,
     remarks,
     hasMoreColumns: width > MOST_COLUMNS && rows.some(({ cells }) => filledCells(cells.slice(MOST_COLUMNS)).length > 0),
-  });
+  };
 }
 
 /** The rows that hold something, and a remark on each comment that looks like one. `null` if there are too many. */

@@ -3,7 +3,15 @@ import { failed, ok, type Result } from '#base/result.ts';
 import { LARGEST_FILE_BYTES } from '#card-files/limits.ts';
 
 /** An `archive` is a ZIP file that may well be one of Anki's packages. */
-export type FileError = 'archive' | 'workbook' | 'backup' | 'textAsPackage' | 'notTable' | 'tooLarge' | 'unreadable';
+export type FileError =
+  | 'archive'
+  | 'workbook'
+  | 'backup'
+  | 'syncFile'
+  | 'textAsPackage'
+  | 'notTable'
+  | 'tooLarge'
+  | 'unreadable';
 
 export interface FileText {
   readonly text: string;
@@ -60,13 +68,14 @@ function errorOf(name: string, start: string): FileError | null {
   if (isBinary && (hasPackageName || /^PK.*collection\.anki2/s.test(start))) return 'archive';
   if (isBinary && (/\.(?:xls\w?|ods|numbers)$/i.test(name) || /xl\/|\.spreadsheet/.test(start))) return 'workbook';
   if (isBinary && start.startsWith('PK')) return 'archive';
-  if (start.startsWith('{"format":"quorum')) return 'backup';
+  if (/^\s*\{\s*"format"\s*:\s*"quorum/.test(start)) return 'backup';
+  if (['QSYN\x01', 'QIMG\x01'].some((mark) => start.startsWith(mark))) return 'syncFile';
   // A download that fails often leaves the server's message under the name of the deck.
   if (!isBinary && start !== '' && (hasPackageName || /\.zip$/i.test(name))) return 'textAsPackage';
   return isBinary || isOtherFormat(start.trimStart()) ? 'notTable' : null;
 }
 
-const FORMAT_MARK = /^(?:%PDF|\{\\rtf|<\?xml|<!doctype html>\s*<|<html|\[?\s*\{\s*")/i;
+const FORMAT_MARK = /^(?:%PDF|\{\\rtf|<\?xml|<!doctype html>\s*<|<html)/i;
 const CELL_BEFORE_TAB = /^[^\t\r\n]{1,80}\t *[^\s<]/;
 const TAG_BEFORE_SEPARATOR = /^<[^<>]*>[^<\r\n]*(?:[,;|]|::| - )(?!.*<\/html>)/i;
 

@@ -1,5 +1,6 @@
 /** Tells what kind of source the learner has chosen for an import, and reads its text. */
 import { failed, ok, type Result } from '#base/result.ts';
+import { isJson } from '#card-files/json/is-json.ts';
 import { LARGEST_FILE_BYTES } from '#card-files/limits.ts';
 import { hasMarkdownName, isMarkdown, type TextFile } from '#card-files/markdown/is-markdown.ts';
 import { PASTED } from '#progress/imports.ts';
@@ -13,7 +14,7 @@ export type Chosen = string | readonly File[];
 export type ImportSource =
   | { readonly kind: 'package'; readonly name: string; readonly file: File }
   | {
-      readonly kind: 'table' | 'markdown';
+      readonly kind: 'table' | 'json' | 'markdown';
       readonly name: string;
       /** Only Markdown comes in several files. */
       readonly files: readonly TextFile[];
@@ -87,6 +88,12 @@ function refusalOf(error: ArchiveError): SourceError | null {
   return isBackup ? 'backup' : null;
 }
 
+function kindOf(files: readonly TextFile[]): 'table' | 'json' | 'markdown' {
+  if (files.length > 1) return 'markdown';
+  if (files.some(isJson)) return 'json';
+  return files.some(isMarkdown) ? 'markdown' : 'table';
+}
+
 function textSource(
   name: string,
   files: readonly TextFile[],
@@ -103,7 +110,7 @@ function textSource(
     return file && (file.size <= mostBytes ? new Uint8Array(await file.arrayBuffer()) : null);
   };
   return ok({
-    kind: files.length > 1 || files.some(isMarkdown) ? 'markdown' : 'table',
+    kind: kindOf(files),
     name,
     files,
     legacyEncoding,

@@ -1,15 +1,25 @@
-/** Reads the cards of a table or of Markdown files, with the learner's choices. */
+/** Reads the cards of a table, of JSON or of Markdown files, with the learner's choices. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { readCards } from '#card-files/cards.ts';
 import { type Columns, guessColumns, samplesOf, unusedColumns } from '#card-files/columns.ts';
 import type { FileCards } from '#card-files/file-card.ts';
+import { withFormerCards } from '#card-files/former-reading.ts';
+import { type JsonError, readJsonTable } from '#card-files/json/json-table.ts';
 import type { Pause } from '#card-files/limits.ts';
-import type { TextFile } from '#card-files/markdown/is-markdown.ts';
+import { isOnlyPlainQuiz, type TextFile } from '#card-files/markdown/is-markdown.ts';
 import { readMarkdown, type StyleGuess } from '#card-files/markdown/markdown-cards.ts';
+import type { DoubtfulLines } from '#card-files/markdown/plain-cards.ts';
 import type { MarkdownStyle } from '#card-files/markdown/styles.ts';
 import type { Row } from '#card-files/rows.ts';
+import { isCustomSeparator } from '#card-files/separator.ts';
 import type { FindImage } from '#card-files/sides.ts';
-import { type CardTable, readTable, type TableChoices, type TableError } from '#card-files/table.ts';
+import {
+  type CardTable,
+  readTable,
+  standardSeparatorOf,
+  type TableChoices,
+  type TableError,
+} from '#card-files/table.ts';
 import type { Instant } from '#scheduling/study-day.ts';
 import { imageFinder, type NamedImage, type ReadMedium } from '#storage/named-images.ts';
 
@@ -18,6 +28,8 @@ export interface TextChoices extends TableChoices {
   readonly columns?: ReadonlyMap<string, Columns>;
   /** For Markdown. Without it, each file is read in the style that we guess. */
   readonly style?: MarkdownStyle | undefined;
+  /** For Markdown. Without it, we decide line by line. */
+  readonly doubtfulLines?: DoubtfulLines | undefined;
 }
 
 /** Our guesses about a table, which the learner may correct. */
@@ -31,7 +43,7 @@ export interface TableGuesses {
 }
 
 export interface TextReading {
-  readonly kind: 'table' | 'markdown';
+  readonly kind: 'table' | 'json' | 'markdown';
   readonly files: readonly TextFile[];
   readonly choices: TextChoices;
   /** The pictures that an earlier reading of these files has found. */
@@ -47,24 +59,48 @@ export interface TextCards extends FileCards {
   readonly styles?: StyleGuess;
 }
 
-export type TextError = TableError | 'tooMany' | 'unknownMarkdown';
+export type TextError = TableError | JsonError | 'tooMany' | 'unknownMarkdown';
 
 export async function readTextCards(
-  { kind, files, choices, knownImages, now }: TextReading,
+  reading: TextReading,
   medium: ReadMedium,
   pause: Pause,
 ): Promise<Result<TextCards, TextError>> {
+  const { kind, files, choices, knownImages, now } = reading;
   const { find, found, tooLarge } = imageFinder(medium, knownImages);
-  const read = await (kind === 'table'
-    ? tableCards(files[0]?.text ?? '', choices, find, pause)
-    : readMarkdown(files, { style: choices.style, findImage: find, now, pause }));
-  return read.ok ? ok({ ...read.value, images: found(), largeImages: tooLarge() }) : read;
+  const { style, doubtfulLines } = choices;
+  const text = files[0]?.text ?? '';
+  const read: Awaited<Read> = await (kind === 'markdown'
+    ? readMarkdown(files, { style, doubtfulLines, findImage: find, now, pause })
+    : tableCards(kind === 'json' ? readJsonTable : readTable, text, choices, find, pause));
+  if (!read.ok) return read;
+  let { cards } = read.value;
+  if (wasSplitWrongly(reading, read.value.guesses)) {
+    const former = await tableCards(readTable, text, { separator: standardSeparatorOf(text) }, find, () => pause(1));
+    if (former.ok) cards = withFormerCards(cards, former.value, kind === 'table' && !choices.columns?.size);
+  }
+  return ok({ ...read.value, cards, images: found(), largeImages: tooLarge() });
+}
+
+/** Whether releases up to 5a639497 split this text at a standard separator that isn't its own. */
+function wasSplitWrongly({ kind, files: [file] }: TextReading, guesses: TableGuesses | undefined): boolean {
+  if (file === undefined) return false;
+  if (kind === 'table') return isCustomSeparator(guesses?.table.separator ?? '');
+  // They rejected a file of JSON objects, but not the same text when it was pasted.
+  if (kind === 'json') return file.name === '' || !/^\s*\[?\s*\{\s*"/.test(file.text.slice(0, 1000));
+  return isOnlyPlainQuiz(file);
 }
 
 type Read = Promise<Result<Omit<TextCards, 'images' | 'largeImages'>, TextError>>;
 
-async function tableCards(text: string, choices: TextChoices, findImage: FindImage, pause: Pause): Read {
-  const read = await readTable(text, choices, (fraction) => pause(fraction / 2));
+async function tableCards(
+  parse: typeof readTable | typeof readJsonTable,
+  text: string,
+  choices: TextChoices,
+  findImage: FindImage,
+  pause: Pause,
+): Read {
+  const read = await parse(text, choices, (fraction) => pause(fraction / 2));
   if (!read.ok) return read;
   const table = read.value;
   const samples = samplesOf(table);

@@ -37,6 +37,8 @@ export interface Draft {
   readonly answer: string;
   /** What an earlier release took for the answer, if that had a label or ran on into the next cards. */
   readonly formerAnswer?: string;
+  /** Those of its lines that could be either a question or part of an answer. */
+  readonly doubtfulLines?: readonly Block[];
   readonly isReversed?: boolean;
   /** Whether its row has more cells than the head of its table, so that the last ones were joined. */
   readonly isJoined?: boolean;

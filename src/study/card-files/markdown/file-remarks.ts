@@ -9,16 +9,20 @@ import { isProperty } from './tagged-cards.ts';
 
 export function rowOf(blocks: readonly Block[], file: string): Row {
   const shown = blocks.filter((block) => !isRule(block)).slice(0, 3);
-  return { number: shown[0]?.number ?? 1, line: 0, cells: shown.map(({ source }) => source.slice(0, 500)), file };
+  const number = shown[0]?.number ?? 1;
+  return { number, line: number - 1, cells: shown.map(({ source }) => source.slice(0, 500)), file };
 }
 
-/** Names the marks that are not closed, the comments, and every passage that is on no card. */
+/** Names the marks that are not closed, the doubtful lines, the comments, and every passage that is on no card. */
 export function* remarksOnFile(name: string, file: OpenFile, drafts: readonly Draft[]): Generator<Remark> {
   const { blocks, comments, openMarks } = file;
-  const rowAt = (number: number, text: string): Row => ({ number, line: 0, cells: [text], file: name });
+  const rowAt = (number: number, text: string): Row => ({ number, line: number - 1, cells: [text], file: name });
   for (const { number, text, mark } of openMarks)
     yield { row: rowAt(number, text), ...(mark === '```' ? { kind: 'openCode' } : { kind: 'openMark', detail: mark }) };
   if (drafts.length === 0) return yield { row: rowAt(0, ''), kind: 'unknownFile' };
+  for (const { blocks: own, doubtfulLines = [] } of drafts)
+    for (const line of doubtfulLines)
+      yield { row: rowOf([line], name), kind: line === own[0] ? 'readAsQuestion' : 'readAsAnswer' };
   const used = new Set(drafts.flatMap((draft) => draft.blocks).map(({ number }) => number));
   const isLoose = (block: Block | undefined): boolean =>
     block !== undefined && !used.has(block.number) && isProse(block);

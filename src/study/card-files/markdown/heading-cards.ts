@@ -11,10 +11,10 @@ export const headingCards = (blocks: readonly Block[]): readonly Draft[] =>
 /** A line that asks is a heading of one more level, below all the others. */
 const LEVEL_OF_LINES = 7;
 
-export function lineCards(blocks: readonly Block[]): readonly Draft[] {
-  const lines = questionLines(blocks);
-  return lines.size === 0 ? [] : cardsBelow(blocks, LEVEL_OF_LINES, lines);
-}
+export const lineCards = (blocks: readonly Block[]): readonly Draft[] => cardsBelowLines(blocks, questionLines(blocks));
+
+export const cardsBelowLines = (blocks: readonly Block[], lines: ReadonlySet<Block>): readonly Draft[] =>
+  lines.size === 0 ? [] : cardsBelow(blocks, LEVEL_OF_LINES, lines);
 
 function cardsBelow(blocks: readonly Block[], level: number, lines: ReadonlySet<Block>): readonly Draft[] {
   const levelOf = (block: Block): number => (lines.has(block) ? LEVEL_OF_LINES : block.level);

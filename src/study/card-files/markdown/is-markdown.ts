@@ -4,6 +4,7 @@ import { fractionWhere, hasGap } from '../rows.ts';
 import type { Block, Draft } from './block.ts';
 import { isDivider, namesDeck } from './obsidian-cards.ts';
 import { openFile } from './open-file.ts';
+import { isPlainQuiz } from './plain-cards.ts';
 import { isQuestion } from './question-lines.ts';
 import { readers } from './styles.ts';
 
@@ -18,16 +19,22 @@ const SAMPLE_CHARACTERS = 50_000;
 export const hasMarkdownName = (name: string): boolean => /\.(?:md|markdown|mdx)$/i.test(name);
 
 /** Whether a text is Markdown and not rows. A single table in Markdown is rows, and so is a block of them from a chat. */
-export function isMarkdown({ name, text }: TextFile): boolean {
+export const isMarkdown = (file: TextFile): boolean => kindOf(file) !== 'rows';
+
+/** Whether only its layout tells a text from rows, which is why releases up to 5a639497 read it as a table. */
+export const isOnlyPlainQuiz = (file: TextFile): boolean => !hasMarkdownName(file.name) && kindOf(file) === 'plainQuiz';
+
+function kindOf({ name, text }: TextFile): 'rows' | 'markdown' | 'plainQuiz' {
   const { blocks, readOn } = openFile(text.slice(0, SAMPLE_CHARACTERS));
   while (readOn() < 1);
   const isAnki = readHeaders(blocks.slice(0, 20).map(({ source }) => source)).isAnki;
-  if (isAnki || blocks.every(({ kind }) => kind === 'code')) return false;
+  if (isAnki || blocks.every(({ kind }) => kind === 'code')) return 'rows';
   const headings = blocks.filter(({ level }) => level > 0);
-  if (headings.length < 2 && fractionWhere(blocks, ({ source }) => source.startsWith('|')) > 0.6) return false;
-  if (hasMarkdownName(name)) return true;
-  if (/\.[ct]sv$/i.test(name) || fractionWhere(blocks, ({ bare }) => /\S\t/.test(bare)) > 0.3) return false;
-  return blocks.some(isSignOfMarkdown) || hasCards(blocks);
+  if (headings.length < 2 && fractionWhere(blocks, ({ source }) => source.startsWith('|')) > 0.6) return 'rows';
+  if (hasMarkdownName(name)) return 'markdown';
+  if (/\.[ct]sv$/i.test(name) || fractionWhere(blocks, ({ bare }) => /\S\t/.test(bare)) > 0.3) return 'rows';
+  if (blocks.some(isSignOfMarkdown) || hasCards(blocks)) return 'markdown';
+  return isPlainQuiz(readers.lines(blocks, ''), blocks) ? 'plainQuiz' : 'rows';
 }
 
 function isSignOfMarkdown(block: Block): boolean {

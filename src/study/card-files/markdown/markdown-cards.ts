@@ -11,6 +11,7 @@ import { cardOfDraft } from './draft-card.ts';
 import { remarksOnFile, rowOf, sameNames } from './file-remarks.ts';
 import type { TextFile } from './is-markdown.ts';
 import { type OpenFile, openFile } from './open-file.ts';
+import { type DoubtfulLines, isPlainQuiz, withUnmarkedCards } from './plain-cards.ts';
 import { isQuestion } from './question-lines.ts';
 import {
   countOf,
@@ -26,6 +27,7 @@ import { headingsAbove, tagOfHeadings } from './topics.ts';
 
 export interface MarkdownReading {
   readonly style?: MarkdownStyle | undefined;
+  readonly doubtfulLines?: DoubtfulLines | undefined;
   readonly findImage: FindImage;
   readonly now: Instant;
   readonly pause: Pause;
@@ -60,9 +62,13 @@ export async function readMarkdown(
     const pause: Pause = (fraction) => reading.pause((index + fraction) / files.length / 2);
     const file = openFile(text);
     if (!(await readsWithin(room, name, file, { ...reading, pause }))) return failed('tooMany');
-    const byStyle = await draftsByStyle(name, file, () => pause(1));
-    const guess = guessStyle(name, file, byStyle);
+    const marked = await draftsByStyle(name, file, () => pause(1));
+    // Questions without a question mark are weak evidence, so they only decide the style if nothing else does.
+    const guess = guessStyle(name, file, marked) ?? (isPlainQuiz(marked.lines, file.blocks) ? 'lines' : null);
     const style = reading.style ?? guess;
+    const mayBeLines = guess === null || guess === 'lines' || style === 'lines';
+    const lines = mayBeLines ? withUnmarkedCards(marked.lines, file.blocks, reading.doubtfulLines) : marked.lines;
+    const byStyle = { ...marked, lines };
     const drafts = style === null ? [] : byStyle[style];
     room -= countOf(drafts);
     if (room < 0) return failed('tooMany');

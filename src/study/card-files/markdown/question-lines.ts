@@ -17,7 +17,7 @@ export function titleOf({ words }: Block): readonly [question: string, rest: str
 }
 
 const asks = (block: Block): boolean => isQuestion(titleOf(block)[0]);
-const isOuterText = ({ kind, isQuoted, depth, marker }: Block): boolean =>
+export const isOuterText = ({ kind, isQuoted, depth, marker }: Block): boolean =>
   kind === 'text' && !isQuoted && depth === Number(marker !== '');
 
 /** Each way of writing a question picks its lines. Not every question has a question mark, as in "Name three logs". */

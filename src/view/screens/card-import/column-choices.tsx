@@ -3,13 +3,14 @@ import { listed } from '#base/listed.ts';
 import { ALL_OTHERS, type Columns } from '#card-files/columns.ts';
 import { readField } from '#card-files/html-text.ts';
 import { MOST_COLUMNS } from '#card-files/limits.ts';
-import { separators } from '#card-files/separator.ts';
+import { isCustomSeparator } from '#card-files/separator.ts';
 import type { TableGuesses } from '#services/cards/source-preview.ts';
 import forms from '#features/cards/card-forms.module.css';
 import { ChoiceField } from '#features/cards/choice-field.tsx';
 import type { ImportModel } from './import-model.ts';
 import { shortened } from './import-words.ts';
 import type { ImportChoices } from './preview.ts';
+import { SeparatorFields } from './separator-choices.tsx';
 
 const roles = [
   ['question', 'Question'],
@@ -62,13 +63,8 @@ export function ColumnChoices({ model, guesses }: { readonly model: ImportModel;
             onChange={(column) => assign(current, role, Number(column))}
           />
         ))}
-      <ChoiceField
-        label="Cells are separated by a"
-        value={chosen.separator}
-        options={Array.from(separators, ([name, separator]) => [separator, name])}
-        onChange={(separator) => choose({ separator, columns: new Map() })}
-      />
-      {!table.doubtfulRow && (
+      {table.separators.length > 0 && <SeparatorFields model={model} table={table} />}
+      {!table.doubtfulRow && !table.hasKeys && (
         <Tick
           label="The first row names the columns"
           isOn={chosen.hasNames}
@@ -105,12 +101,20 @@ export function Tick({ label, isOn, onChange }: TickProps) {
   );
 }
 
-/** Says whether a row was taken for the names of the columns, and names the columns whose text is on no card. */
-export function tableWords({ table, unused }: TableGuesses): string {
+/** Says how the table was split and where its names came from, and names the columns whose text is on no card. */
+export function tableWords({ table, columns, unused }: TableGuesses): string {
   const quoted = (name: string): string => `“${shortened(name, 30)}”`;
   const names = unused.map((column) => (table.names[column] ? quoted(table.names[column]) : `${column + 1}`));
+  const { question = -1, answer = -1, remark = -1 } = columns.get('') ?? {};
+  const [questionKey, answerKey, remarkKey] = [question, answer, remark].map((column) => table.names[column]);
   const sentences = [
-    table.hasNames && !table.doubtfulRow && 'The first row of the table names its columns.',
+    isCustomSeparator(table.separator) && `Each line is split at ${quoted(table.separator.trim())}.`,
+    table.hasKeys &&
+      questionKey &&
+      answerKey &&
+      `Questions come from ${quoted(questionKey)} and answers from ${quoted(answerKey)}.`,
+    table.hasKeys && remarkKey && `${quoted(remarkKey)} goes below the answer.`,
+    table.hasNames && !table.hasKeys && !table.doubtfulRow && 'The first row of the table names its columns.',
     names.length === 1 && `Column ${names[0]} is not imported.`,
     names.length > 1 && `Columns ${listed(names)} are not imported.`,
     table.hasMoreColumns && `Only the first ${MOST_COLUMNS} columns are read.`,

@@ -18,7 +18,11 @@ const sources = [
     'amber',
     'Questions as headings, Q: and A:, or Obsidian’s ::, ? and ==gaps==. Choose several files at once, together with their pictures.',
   ],
-  ['Sheets', 'teal', 'A sheet that was saved as CSV or TSV, with a question and its answer in each row.'],
+  [
+    'Sheets',
+    'teal',
+    'CSV or TSV with a question and its answer in each row, lines with a separator such as ---, or a JSON list of cards.',
+  ],
 ] as const;
 
 const drawing: Drawing = {
@@ -60,7 +64,7 @@ export function ImportStart({ model }: { readonly model: ImportModel }) {
         </FoldRow>
         <FoldRow title="Paste text instead" isOpen={hadText}>
           <label class="field">
-            <span>Paste rows, each with a question and its answer, or Markdown</span>
+            <span>Paste rows, each with a question and its answer, or JSON or Markdown</span>
             <textarea
               rows={6}
               wrap="off"

@@ -24,7 +24,7 @@ const number = (count: number): string => count.toLocaleString('en');
 
 export const TOO_MANY_IN_DECKS = `This has more than the ${number(MOST_CARDS)} cards that one import can take, so choose some of its decks now and the others afterwards. If one deck is too large, split it in Anki.`;
 
-const refusals: Readonly<Record<Exclude<ImportError, ImageError>, string>> = {
+const refusals: Readonly<Record<Extract<ImportError, string>, string>> = {
   notPackage: 'This is a ZIP file, but not an Anki package. Unpack it, and choose the files that are in it.',
   textAsPackage:
     'This file is named like a package but holds only text, which is usually a server’s error message from a failed download. Download it again. If it does hold cards as text, change the end of its name to “.txt”.',
@@ -48,7 +48,10 @@ const refusals: Readonly<Record<Exclude<ImportError, ImageError>, string>> = {
   workbook:
     'This is a spreadsheet’s own format, so save or download the sheet as CSV, or copy its rows and paste them here.',
   backup: 'This is a backup of Quorum, which you can restore under You, Settings.',
-  notTable: 'This file does not hold rows of text. Choose a deck from Anki, a CSV or TSV file, or Markdown.',
+  syncFile: 'This is one of Quorum’s encrypted sync files. To get the cards in it, set up sync in Settings.',
+  notTable: 'This file does not hold rows of text. Choose a deck from Anki, a CSV or TSV file, JSON or Markdown.',
+  noJsonCards:
+    'This JSON doesn’t contain a list of cards. Quorum expects a list such as [{"question": "…", "answer": "…"}].',
   tooLarge: `This is more than the ${LARGEST_FILE_MEGABYTES} MB that one import can take. Split it, and import the parts one after the other.`,
   tooMany: `This has more than the ${number(MOST_CARDS)} cards that one import can take. Split it, and import the parts one after the other.`,
   unreadable: 'The file could not be read. Save a copy on this device, and choose that.',
@@ -57,6 +60,10 @@ const refusals: Readonly<Record<Exclude<ImportError, ImageError>, string>> = {
 
 export function refusalWords(error: ImportError): string {
   if (typeof error === 'string') return refusals[error];
+  if (error.kind === 'invalidJson')
+    return error.isCutOff
+      ? 'This JSON ends too early, so it may have been cut off. Download or copy it again.'
+      : `This JSON has a syntax error at line ${number(error.line)}, column ${number(error.column)}. Look for a missing comma, bracket or double quote there.`;
   if (error.kind === 'quota')
     return 'Nothing was changed, because this device has no room left. Free some space, then try again.';
   if (error.kind === 'lost')
@@ -76,6 +83,8 @@ const leftOut: Readonly<Record<LeftOutKind, string>> = {
   noGap: 'has no gap, although its note type asks for gaps',
   noTemplate: 'has a note type that is missing from the package',
   noCard: 'starts text that belongs to no card',
+  notCard: 'doesn’t have the same structure as the cards',
+  otherList: 'doesn’t seem to contain cards',
   unknownFile: 'gives no cards',
   onlyMedia: 'has a side with nothing but a sound or a missing picture',
   occlusion: 'hides parts of a picture, which Quorum cannot do',
@@ -103,15 +112,17 @@ const changes: Readonly<Record<ChangeKind, string>> = {
   script: 'comes without the scripts of its template, so it may look different',
   emptyCard: 'has a card in Anki for a gap that is not in its text, and comes without that card',
   formula: 'has a formula, which is shown as it was typed',
-  continued: 'has no tab, so it continues the answer above it',
+  readAsQuestion: 'has no question mark, but was read as a question',
+  readAsAnswer: 'could be a question, but was read as part of the answer above it',
+  continued: 'has no separator, so it continues the answer above it',
   joined: 'has more cells than the other rows, so its last cells were joined',
   cut: 'has more cells than the other rows, and comes without the rest',
 };
 
 export const isLeftOut = ({ kind }: Remark): boolean => kind in leftOut;
 
-const places = { table: 'Row', package: 'Note', markdown: 'Line' } as const;
-const units = { table: 'row', package: 'note', markdown: 'passage' } as const;
+const places = { table: 'Row', json: 'Item', package: 'Note', markdown: 'Line' } as const;
+const units = { table: 'row', json: 'item', package: 'note', markdown: 'passage' } as const;
 
 const LARGE = `larger than ${LARGEST_IMAGE_BYTES / 1e6} MB`;
 const lossWordsByKind = {
@@ -136,6 +147,7 @@ const ranks: Partial<Record<Remark['kind'], number>> = {
   field: 0,
   media: 1,
   sameName: 1,
+  readAsAnswer: 1,
   missing: 2,
   cut: 2,
   hidden: 5,
@@ -157,6 +169,8 @@ export function remarkWords(
   large: ReadonlySet<string>,
 ): string {
   const file = source.kind !== 'package' && source.files.length > 1 ? ` of ${row.file}` : '';
+  if (kind === 'otherList')
+    return `${detail ? `The list “${shortened(detail, 60)}”` : 'Another list'} ${leftOut[kind]}.`;
   const unit = units[source.kind];
   const place = kind === 'unknownFile' ? row.file || 'The text' : `${places[source.kind]} ${row.number}${file}`;
   const words = { ...leftOut, ...changes }[kind].replace(/ row$/, ` ${unit}`);

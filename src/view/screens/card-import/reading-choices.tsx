@@ -10,10 +10,11 @@ import { HtmlChoice, Tick } from './column-choices.tsx';
 import type { ImportModel } from './import-model.ts';
 import { shortened } from './import-words.ts';
 import type { Preview } from './preview.ts';
+import { SeparatorChoice } from './separator-choices.tsx';
 
 const styleNames: Readonly<Record<MarkdownStyle, string>> = {
   headings: 'Headings',
-  lines: 'List items or bold lines',
+  lines: 'Lines or list items',
   labels: 'Q: and A:',
   obsidian: 'Obsidian’s ::, ? and ==',
   tagged: 'Lines with #card',
@@ -29,6 +30,8 @@ export function ReadingChoices({ model, preview }: { readonly model: ImportModel
   return (
     <>
       {styles && <StyleChoice model={model} styles={styles} />}
+      <DoubtfulLinesChoice model={model} remarks={preview.remarks} />
+      {guesses && <SeparatorChoice model={model} table={guesses.table} />}
       {guesses && <FirstRowChoice model={model} table={guesses.table} />}
       {guesses?.table.isHtmlGuessed && <HtmlChoice model={model} table={guesses.table} />}
       {unanswered > 0 && (
@@ -64,6 +67,32 @@ function StyleChoice({ model, styles }: { readonly model: ImportModel; readonly 
         onChange={(value) => void model.choose({ style: markdownStyles.find((style) => style === value) })}
       />
     </>
+  );
+}
+
+function DoubtfulLinesChoice({
+  model,
+  remarks,
+}: {
+  readonly model: ImportModel;
+  readonly remarks: Preview['remarks'];
+}) {
+  const doubtful = remarks.filter(({ kind }) => kind === 'readAsQuestion' || kind === 'readAsAnswer');
+  const { doubtfulLines } = model.choices.value;
+  if (doubtful.length === 0 && doubtfulLines === undefined) return null;
+  const example = `“${shortened(doubtful[0]?.row.cells[0] ?? '', 60)}”`;
+  const lines = doubtful.length === 1 ? example : `${counted(doubtful.length, 'line')}, such as ${example},`;
+  return (
+    <OptionList
+      legend={`${doubtful.length > 0 ? `${lines} could start a card or continue an answer. ` : ''}How should such lines be read?`}
+      options={[
+        { id: '', text: 'As listed under “Worth checking”' },
+        { id: 'questions', text: 'Always as a question' },
+        { id: 'answers', text: 'Always as part of an answer' },
+      ]}
+      chosen={doubtfulLines ?? ''}
+      onChoose={(id) => void model.choose({ doubtfulLines: id === 'questions' || id === 'answers' ? id : undefined })}
+    />
   );
 }
 

@@ -26,9 +26,10 @@ test.each([
   ['cards.tsv', '<html>\n\t<head>\t<title>Sign in, please</title>', 'notTable'],
   ['cards.csv', '<html>Sorry, not found</html>', 'notTable'],
   ['cards.xml', '<?xml version="1.0"?>\t<cards>a, b</cards>', 'notTable'],
-  ['cards.txt', '{"front": "a"}, {"front": "b"}', 'notTable'],
   ['cards.pdf', '%PDF-1.7', 'notTable'],
-  ['cards.json', '[\n  {"front": "a"}]', 'notTable'],
+  ['quorum.json', '{\n  "format": "quorum-backup"\n}', 'backup'],
+  ['1a2b3c4d-phone-1.bin', 'QSYN\x01random bytes', 'syncFile'],
+  ['1a2b3c4d-0123456789abcdef.img', 'QIMG\x01random bytes', 'syncFile'],
 ])('%s is recognised', async (name, start, error) => {
   expect(await read(start, name)).toEqual({ ok: false, error });
 });

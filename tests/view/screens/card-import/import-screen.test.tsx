@@ -199,3 +199,37 @@ test('a pair that differs on both sides only takes the old card’s place if the
   fireEvent.click(tick);
   await headline('Found 2 cards: 1 changed and 1 unchanged.');
 });
+
+test('the preview asks about a line that could be a question', async () => {
+  await paste('Lease?\n\nA lock\n\nThe capital of France\n\nParis\n\nQuorum?\n\nMost');
+  await screen.findByText(/“The capital of France” could start a card or continue an answer/);
+  fireEvent.click(screen.getByRole('radio', { name: 'Always as a question' }));
+  await press('Import 3 cards');
+  await screen.findByText('Added 3 cards to your reviews.');
+  expect(await mine()).toContain('The capital of France → Paris');
+});
+
+test('the preview offers both separators if two fit', async () => {
+  await paste('Lease => a lock,timed\nQuorum => most,always');
+  await screen.findByRole('radio', { name: 'The comma', checked: true });
+  fireEvent.click(screen.getByRole('radio', { name: 'The “=>”' }));
+  await screen.findByText(/Each line is split at “=>”/);
+  await press('Import 2 cards');
+  await screen.findByText('Added 2 cards to your reviews.');
+  expect(await mine()).toEqual(['Lease → a lock,timed', 'Quorum → most,always']);
+});
+
+test('the learner can type a separator', async () => {
+  await paste('Lease means a lock\nQuorum means most');
+  fireEvent.change(await screen.findByLabelText('Or type another separator'), { target: { value: ' means ' } });
+  await press('Import 2 cards');
+  await screen.findByText('Added 2 cards to your reviews.');
+  expect(await mine()).toEqual(['Lease → a lock', 'Quorum → most']);
+});
+
+test('the preview of JSON names the keys that it uses and leaves out, and a syntax error names its place', async () => {
+  await paste('[{"id": 1, "front": "Lease?", "back": "A lock"}]');
+  await screen.findByText(/Questions come from “front” and answers from “back”\. Column “id” is not imported\./);
+  await paste('[{"front": "Lease?"\n"back": "A lock"}]');
+  await screen.findAllByText(/This JSON has a syntax error at line 2, column 1\./);
+});

@@ -1,0 +1,44 @@
+/**
+ * Releases up to 5a639497 split every text that wasn't Markdown at a standard separator, even if it had a custom one, or
+ * was JSON or a plain quiz. This links each card to the card that they made from its lines, so that a new import updates it.
+ */
+import type { FileCard, FileCards } from './file-card.ts';
+
+/**
+ * With `keepsKeys`, a card takes the identity of the former card from its first line, so that a device on such a release
+ * gives it the same key.
+ */
+export function withFormerCards(
+  cards: readonly FileCard[],
+  former: FileCards,
+  keepsKeys: boolean,
+): readonly FileCard[] {
+  const unanswered = former.remarks.flatMap(({ row, card }) => (card ? { ...card, row } : []));
+  const byLine = new Map<number, FileCard>([...unanswered, ...former.cards].map((card) => [card.row.line, card]));
+  const lastLine = [...byLine.keys()].reduce((last, line) => Math.max(last, line), 0);
+  const answered = new Set(former.cards);
+  return cards.map((card, at) => {
+    const { line } = card.row;
+    // JSON can have many cards in one line, of which those releases only read the start.
+    if (cards[at - 1]?.row.line === line) return card;
+    const length = Math.max(1, (cards[at + 1]?.row.line ?? lastLine + 1) - line);
+    const within = Array.from({ length }, (_, offset) => byLine.get(line + offset) ?? []).flat();
+    const match = keepsKeys ? (byLine.get(line) ?? within[0]) : likeliestOf(within, card, answered);
+    if (!match || card.hasId) return card;
+    const takesKey = keepsKeys && answered.has(match) && match.row.line === line;
+    const identity = takesKey ? match.identity : card.identity;
+    const all = [card.identity, match.identity, ...(card.formerIdentities ?? [])];
+    const formerIdentities = [...new Set(all)].filter((each) => each !== identity);
+    return { ...card, identity, formerIdentities, formerText: match.text };
+  });
+}
+
+/** Several lines of one card may each have become a card, and those without an answer were only imported on request. */
+function likeliestOf(
+  candidates: readonly FileCard[],
+  { text: { prompt } }: FileCard,
+  answered: ReadonlySet<FileCard>,
+): FileCard | undefined {
+  const imported = candidates.filter((card) => answered.has(card));
+  return imported.find(({ row }) => row.cells.join('').includes(prompt)) ?? imported[0] ?? candidates[0];
+}

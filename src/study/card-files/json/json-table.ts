@@ -1,0 +1,87 @@
+/** Turns the cards of a JSON file into a table, so that they go the same way as the rows of a sheet. */
+import { failed, ok, type Result } from '#base/result.ts';
+import { roleOf } from '../column-names.ts';
+import { readHeaders } from '../headers.ts';
+import { MOST_COLUMNS, MOST_ROWS, type Pause } from '../limits.ts';
+import type { Remark } from '../remark.ts';
+import { filledCells, type Row } from '../rows.ts';
+import { type CardTable, type TableChoices, tableOf } from '../table.ts';
+import { type CardList, cardListsIn } from './card-lists.ts';
+import { type Field, fieldsIn } from './json-fields.ts';
+import { isContainer, type JsonParseError, type JsonValue, parseJson, textsIn, valueAt } from './json-values.ts';
+
+export type JsonError = JsonParseError | 'backup';
+
+export async function readJsonTable(
+  text: string,
+  choices: TableChoices,
+  pause: Pause,
+): Promise<Result<CardTable, JsonError>> {
+  const parsed = parseJson(text);
+  if (!parsed.ok) return parsed;
+  const [first] = parsed.value.values;
+  if (isBackupLine(first) || (isContainer(first) && isBackupLine(first.values[0]))) return failed('backup');
+  const { cards, others } = cardListsIn(parsed.value);
+  const items = cards.flatMap((list) => list.items.map((item) => ({ item, list })));
+  if (items.length === 0) return failed('noJsonCards');
+  if (items.length > MOST_ROWS) return failed('tooManyRows');
+  const hasKeys = items.some(({ item }) => isContainer(item) && item.keys);
+  const hasDecks = hasKeys && cards.length > 1;
+  const names: string[] = [];
+  const [all, remarks]: [Row[], Remark[]] = [[], others.map(otherListRemark)];
+  for (const [at, { item, list }] of items.entries()) {
+    if (at % 100 === 0) await pause(at / items.length);
+    const fields = isContainer(item) ? fieldsIn(item) : [['1', item] as const];
+    const row = { number: at + 1, line: isContainer(item) ? item.line : list.line };
+    const texts = fields.map(([, cell]) => cell);
+    if (filledCells(texts).length === 0) continue;
+    if (!isContainer(item) || hasKeys !== (item.keys !== null))
+      remarks.push({ row: { ...row, cells: texts }, kind: 'notCard' });
+    else all.push({ ...row, cells: cellsOf(hasDecks ? withDeck(fields, list) : fields, names) });
+  }
+  const source = { all, remarks, headers: readHeaders([]), separator: '', separators: [], isMarkdown: false };
+  if (!hasKeys) return ok(tableOf({ ...source, all: all.map((row) => padded(row, names.length)) }, choices));
+  return ok(tableOf({ ...source, keys: names }, choices));
+}
+
+/** The header or an event of a backup, which an editor may have reformatted. */
+function isBackupLine(value: JsonValue | undefined): boolean {
+  if (!isContainer(value)) return false;
+  const isEvent = ['device', 'seq', 'kind'].every((key) => value.keys?.includes(key));
+  return isEvent || valueAt(value, 'format') === 'quorum-backup';
+}
+
+const otherListRemark = ({ name, items, line }: CardList): Remark => ({
+  row: { number: 0, line, cells: items.slice(0, 3).flatMap(textsIn).slice(0, 10) },
+  kind: 'otherList',
+  detail: name,
+});
+
+const withDeck = (fields: readonly Field[], list: CardList): readonly Field[] =>
+  fields.some(([name]) => name === 'deck') ? fields : [...fields, ['deck', list.name]];
+
+/** Adds the names that it meets for the first time to `names`. */
+function cellsOf(fields: readonly Field[], names: string[]): readonly string[] {
+  const cells: (string | undefined)[] = [];
+  for (const [name, text] of fields) {
+    const column = columnOf(name, fields, names);
+    cells[column] = cells[column] ? `${cells[column]}\n${text}` : text;
+  }
+  return Array.from(cells, (cell) => cell ?? '');
+}
+
+/** One card may call its side "front" and the next one "question". All names beyond the limit share one unread column. */
+function columnOf(name: string, fields: readonly Field[], names: string[]): number {
+  const known = names.indexOf(name);
+  if (known >= 0) return known;
+  if (names.length > MOST_COLUMNS) return MOST_COLUMNS;
+  const role = roleOf(name);
+  const isSynonym = (other: string): boolean => roleOf(other) === role && !fields.some(([own]) => own === other);
+  const synonym = role === 'question' || role === 'answer' ? names.findIndex(isSynonym) : -1;
+  return synonym >= 0 ? synonym : names.push(name) - 1;
+}
+
+const padded = (row: Row, width: number): Row => ({
+  ...row,
+  cells: Array.from({ length: width }, (_, column) => row.cells[column] ?? ''),
+});

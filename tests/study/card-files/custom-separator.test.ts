@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import { summaryOf } from '#tests/support/card-files.ts';
+
+const ROWS = [
+  ['Lease', 'a lock that ends, unless it is renewed'],
+  ['C++', 'a language'],
+  ['In Raft, who votes?', 'every server; only once'],
+  ['Read-only', 'no writes, ever'],
+  ['"Once" means?', 'no retries'],
+] as const;
+
+const runs = ['---', '--', '::', '|', '||', '=>', '->', '=', ';;', '–', '—', '→', '###', '~'];
+
+test.each([...runs, ...runs.map((run) => ` ${run} `), ' - ', ' / '])('%j separates the sides', async (separator) => {
+  const text = `\uFEFF${ROWS.map((sides) => sides.join(separator)).join('\r\n')}\r\n`;
+  expect((await summaryOf(text, 'terms.txt')).cards).toEqual(ROWS.map((sides) => sides.join(' → ')));
+});
+
+test('an answer can have more lines and contain the separator, which is pointed out', async () => {
+  expect(
+    await summaryOf('Term---Definition\nLease---a lock\nthat ends, soon\nRule---three dashes: ---, typed'),
+  ).toMatchObject({
+    cards: ['Lease → a lock\nthat ends, soon', 'Rule → three dashes: ---, typed'],
+    remarks: ['continued 3', 'joined 4'],
+  });
+});
+
+test.each([
+  ['a => b\tan arrow\nc => d\tanother', '\t'],
+  ['Question,Answer\na => b,an arrow\nc => d,another', ','],
+  ['force - git push --force\nall - git add --all', ' - '],
+  ['Sum: 1 + 1 = 2\nMore: 2 + 2 = 4', ':'],
+  ['etcd - https://etcd.io\nRaft - https://raft.github.io', ' - '],
+  ['a;;tag\nb;hint;tag\nc;;tag', ';'],
+  ['{{c1::Raft}} elects\n{{c1::Paxos}} proposes', '\t'],
+])('punctuation within the cells of %j is no separator', async (text, separator) => {
+  expect((await summaryOf(text, 'cards.csv')).separators).toEqual([separator]);
+});
+
+test.each([
+  ['a => b,an arrow\nc => d,another', [',', ' => ']],
+  ['Lease => a lock, timed\nQuorum => most, always', [' => ', ',']],
+  ['Lease, a lock — timed\nQuorum, most — always', [',', ' — ']],
+])('%j is ambiguous, so both separators are offered', async (text, separators) => {
+  expect(await summaryOf(text)).toMatchObject({ separators });
+});
+
+test('a separator that the learner types is taken literally', async () => {
+  const { cards } = await summaryOf('"Once means (*) no retries', '', { separator: '(*)' });
+  expect(cards).toEqual(['"Once means → no retries']);
+});
