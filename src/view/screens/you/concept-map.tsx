@@ -25,11 +25,11 @@ export function ConceptMap({ index, track, state: { memories, begun }, children 
   const concepts = index.modules.flatMap(({ id, hue }) =>
     index.keyConcepts.filter(({ module }) => module === id).map((each) => ({ ...each, hue })),
   );
-  const { places, wires, rows } = mapLayout(concepts, track.conceptMap);
+  const { places, wires, rows, extraLines } = mapLayout(concepts, track.conceptMap);
   const placeOf = (concept: string): readonly string[] => (places.get(concept)?.at ?? []).map((share) => `${share}%`);
   return (
     <div class={css.sheet}>
-      <div class={css.map} style={{ '--rows': rows }}>
+      <div class={css.map} style={{ '--rows': rows, '--extra-lines': extraLines }}>
         <svg aria-hidden>
           {wires.map(([from, to]) => {
             const [[x1, y1], [x2, y2]] = [placeOf(from), placeOf(to)];

@@ -1,4 +1,5 @@
 /** Where the key concepts stand on their map, and which of them are joined. */
+import { linesOf, MAP_COLUMNS, overlappingPairs, rowsFor, type MapNode } from '#content/concept-map.ts';
 import type { Point } from '#content/drawing.ts';
 import type { Track } from '#content/track.ts';
 
@@ -8,32 +9,41 @@ interface Named {
 }
 
 export interface MapLayout {
-  /** By concept. `at` is across and down, each from 0 to 100. */
-  readonly places: ReadonlyMap<string, { readonly at: Point; readonly label: string }>;
+  /** By concept. */
+  readonly places: ReadonlyMap<string, MapNode>;
   readonly wires: readonly (readonly [string, string])[];
   /** How many nodes fit below each other. */
   readonly rows: number;
+  /** How many more lines each row needs for names that wrap. */
+  readonly extraLines: number;
 }
 
-const COLUMNS = 3;
-
-/** A course without a map of all its key concepts gets one wire that winds through them in their order. */
+/** Uses the course's own map if that has room for every key concept, and otherwise lays them out in rows. */
 export function mapLayout(concepts: readonly Named[], map: Track['conceptMap']): MapLayout {
-  const rows = Math.ceil(concepts.length / COLUMNS);
-  const drawn = concepts.flatMap(({ id, name }) => {
-    const node = map?.places.find(({ concept }) => concept === id);
-    return node ? [[id, { at: node.at, label: node.label ?? name }] as const] : [];
+  const nodes = concepts.map(({ id, name }) => {
+    const place = map?.places.find(({ concept }) => concept === id);
+    return { id, at: place?.at, label: place?.label ?? name };
   });
-  if (map && drawn.length === concepts.length) return { places: new Map(drawn), wires: map.links, rows };
-  const columns = Math.min(COLUMNS, concepts.length);
+  const placed = nodes.flatMap(({ id, at, label }) => (at ? { id, at, label } : []));
+  if (!map || placed.length < nodes.length || overlappingPairs(placed).length > 0) return layoutInRows(nodes);
+  const places = new Map(placed.map(({ id, ...node }) => [id, node]));
+  const wires = map.links.filter((ends) => ends.every((id) => places.has(id)));
+  return { places, wires, rows: rowsFor(nodes.length), extraLines: 0 };
+}
+
+/** One wire winds through the concepts in their order. */
+function layoutInRows(nodes: readonly { readonly id: string; readonly label: string }[]): MapLayout {
+  const rows = rowsFor(nodes.length);
+  const columns = Math.min(MAP_COLUMNS, nodes.length);
   const placeOf = (index: number): Point => {
-    const row = Math.floor(index / COLUMNS);
-    const column = row % 2 === 0 ? index % COLUMNS : COLUMNS - 1 - (index % COLUMNS);
+    const row = Math.floor(index / MAP_COLUMNS);
+    const column = row % 2 === 0 ? index % MAP_COLUMNS : MAP_COLUMNS - 1 - (index % MAP_COLUMNS);
     return [columns > 1 ? (100 * column) / (columns - 1) : 50, rows > 1 ? (100 * row) / (rows - 1) : 50];
   };
   return {
-    places: new Map(concepts.map(({ id, name }, index) => [id, { at: placeOf(index), label: name }])),
-    wires: concepts.slice(1).map(({ id }, index) => [concepts[index]?.id ?? id, id]),
+    places: new Map(nodes.map(({ id, label }, index) => [id, { at: placeOf(index), label }])),
+    wires: nodes.slice(1).map(({ id }, index) => [nodes[index]?.id ?? id, id]),
     rows,
+    extraLines: Math.max(1, ...nodes.map(({ label }) => linesOf(label))) - 1,
   };
 }
