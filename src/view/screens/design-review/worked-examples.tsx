@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { QuestionPages } from '#content/compiled.ts';
-import type { Question } from '#content/track.ts';
 import type { WorkedExample } from '#content/worked-example.ts';
 import { Prose } from '#figures/prose.tsx';
 import { useServices } from '#services/services.ts';
@@ -48,18 +47,21 @@ function Example({ example: { system, answers }, pages: { questions, sources, me
   return (
     <References sources={cited} meanings={meanings}>
       <Prose as="p" class="read" text={system} />
-      {answers.map(({ question, text }, index) => (
-        <div key={question}>
-          <h3>
-            {index + 1}. {textOf(question, questions)}
-          </h3>
-          <Prose as="p" class="read" text={text} />
-        </div>
-      ))}
+      {questions.map(({ id, text }, index) => {
+        // An example may skip a question, and the others keep the numbers that they have in the table.
+        const answer = answers.find(({ question }) => question === id);
+        return (
+          answer && (
+            <div key={id}>
+              <h3>
+                {index + 1}. {text}
+              </h3>
+              <Prose as="p" class="read" text={answer.text} />
+            </div>
+          )
+        );
+      })}
       {cited.length > 0 && <SourceList sources={cited} />}
     </References>
   );
 }
-
-const textOf = (id: string, questions: readonly Question[]): string =>
-  questions.find((question) => question.id === id)?.text ?? id;

@@ -45,7 +45,7 @@ test('a question without traps or examples has no fold for them', async () => {
   expect(screen.getAllByText('Examples')).toHaveLength(1);
 });
 
-const withExamples = () => {
+const withExamples = (skipped = 0) => {
   const content = fixtureContent();
   const questions = async () => {
     const pages = await content.questions();
@@ -53,7 +53,12 @@ const withExamples = () => {
       question: id,
       text: `Answer ${index + 1} [@harbour-1999].`,
     }));
-    const example = { id: 'harbour-desk', title: 'A harbour desk', system: 'It sells places.', answers };
+    const example = {
+      id: 'harbour-desk',
+      title: 'A harbour desk',
+      system: 'It sells places.',
+      answers: answers.slice(skipped),
+    };
     return { ...pages, workedExamples: [example], sources: (await content.front()).sources };
   };
   return fakeServices({ ...content, questions });
@@ -68,6 +73,11 @@ test('a worked example can be read before answering, with each answer below its 
   expect(answer?.textContent).toMatch(/^Answer 2/);
   expect(within(example).getByText('The Harbour Book!')).toBeTruthy();
   expect(await system()).toBeTruthy();
+});
+
+test('a worked example that skips a question keeps the numbers of the others', async () => {
+  const { container } = await renderScreen(designReviewScreen, {}, withExamples(1));
+  expect(container.querySelector('#harbour-desk h3')?.textContent).toBe('2. what-if-night?');
 });
 
 test('a link can open a certain worked example', async () => {
