@@ -65,7 +65,7 @@ export default defineConfig(({ command }) => {
     worker: {
       format: 'es',
       plugins: () => [sqliteAlone(), browserCheck(root)],
-      rolldownOptions: { output: { codeSplitting: false } },
+      rolldownOptions: { checks: { bundlerTimings: false }, output: { codeSplitting: false } },
     },
   };
 });

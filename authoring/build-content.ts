@@ -12,13 +12,15 @@ import { compile } from './compile/compile.ts';
 import { allSections, issuesThatApply, type Course } from './course.ts';
 import { certainIssues, despiteGaps } from './gaps.ts';
 import { hueRules } from './hues.ts';
-import type { ContentIssue } from './issue.ts';
+import { withSeverity, type ContentIssue } from './issue.ts';
 import { lintCourse } from './lint/lint-course.ts';
+import { typoWarnings } from './lint/warnings.ts';
 import { parse, type Draft, type Parsed } from './parse/parse.ts';
 import type { ContentFile } from './parse/parse-json.ts';
 import { readContent } from './parse/read-content.ts';
 import { runSimulation } from './parse/run-simulation.ts';
 import { puzzleIssues } from './prove/puzzle-issues.ts';
+import { verdictOn, type Findings } from './verdict.ts';
 
 export interface CompiledCourse {
   readonly files: readonly CompiledFile[];
@@ -26,12 +28,9 @@ export interface CompiledCourse {
   readonly styles: string;
 }
 
-export interface BuiltContent extends CompiledCourse {
+export interface BuiltContent extends CompiledCourse, Findings {
   /** Absent if the files cannot even be parsed. */
   readonly course?: Course;
-  readonly issues: readonly ContentIssue[];
-  /** What the course is built without, although its author has written it. */
-  readonly ignored: readonly ContentIssue[];
   /** Whether the course needs any of the code about distributed systems: protocols, puzzles, drills or recorded runs. */
   readonly usesLab: boolean;
 }
@@ -46,13 +45,18 @@ export interface CompiledFile {
   readonly json: string;
 }
 
+export const NOT_COMPILED: CompiledCourse = { files: [], styles: '' };
+
 /** Compiles even a course with issues, as far as that is possible, so that an author can look at a draft. */
 export function buildContent(root: string, written: readonly ContentFile[] = readContent(root)): BuiltContent {
   const parsed = parsedContent(written);
-  const [issues, ignored] = [issuesOf(parsed), ignoredIn(parsed)];
-  if (!parsed.ok) return { files: [], issues, ignored, usesLab: true, styles: '' };
+  const findings = findingsOf(parsed);
+  if (!parsed.ok) return { ...findings, ...NOT_COMPILED, usesLab: true };
   const course = parsed.value;
-  return { course, issues, ignored, ...compiledCourse(course), usesLab: usesLab(course) };
+  // The compiler may throw on broken content, and then the issues explain the problem better than its stack trace.
+  const isBroken = verdictOn(findings, 'serve').mustStop;
+  const compiled = isBroken ? despiteGaps(() => compiledCourse(course)) : compiledCourse(course);
+  return { course, ...findings, ...(compiled ?? NOT_COMPILED), usesLab: usesLab(course) };
 }
 
 export const parsedContent = (written: readonly ContentFile[]): Parsed => parse(written, runSimulation, families);
@@ -64,15 +68,17 @@ export function issuesOf(parsed: Parsed): readonly ContentIssue[] {
   return [...error, ...((draft && despiteGaps(() => issuesIn(draft))) ?? [])];
 }
 
-/** A strict course has these among its issues. Any other still builds, so whoever checks or builds it must warn of them. */
-export function ignoredIn(parsed: Parsed): readonly ContentIssue[] {
+export function findingsOf(parsed: Parsed): Findings {
   const course = parsed.ok ? parsed.value : parsed.draft?.course;
-  return course === undefined || course.track.value.isStrict ? [] : course.ignored;
+  return { issues: issuesOf(parsed), warnings: (course && despiteGaps(() => typoWarnings(course))) ?? [] };
 }
 
 const issuesIn = ({ course, gaps }: Draft): readonly ContentIssue[] => [
   ...issuesThatApply(course, lintCourse(course, gaps)),
-  ...certainIssues(() => puzzleIssues(course), 'entry', gaps),
+  ...withSeverity(
+    'broken',
+    certainIssues(() => puzzleIssues(course), 'entry', gaps),
+  ),
 ];
 
 export const compiledCourse = (course: Course): CompiledCourse => ({

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { AuthorError } from './author-error.ts';
 
 /** The course that is built if `content/` holds several and `COURSE` names none. */
 const DEFAULT_COURSE = 'distributed-systems';
@@ -15,7 +16,7 @@ export function courseFolder(root: string): string {
     const places = [...new Set([resolve(root, chosen), resolve(content, chosen)])];
     const folder = places.find(hasTrack);
     if (folder !== undefined) return folder;
-    throw new Error(`COURSE must name a folder with a track.json, and there is none in ${places.join(' or ')}.`);
+    throw new AuthorError(`COURSE must name a folder with a track.json, and there is none in ${places.join(' or ')}.`);
   }
   if (hasTrack(content)) return content;
   const folders = readdirSync(content).filter(
@@ -23,8 +24,8 @@ export function courseFolder(root: string): string {
   );
   const name = folders.length === 1 ? folders[0] : folders.find((each) => each === DEFAULT_COURSE);
   if (name !== undefined) return join(content, name);
-  if (folders.length === 0) throw new Error(`There is no course in ${content}.`);
-  throw new Error(`There are several courses (${folders.join(', ')}), so choose one with COURSE=<folder>.`);
+  if (folders.length === 0) throw new AuthorError(`There is no course in ${content}.`);
+  throw new AuthorError(`There are several courses (${folders.join(', ')}), so choose one with COURSE=<folder>.`);
 }
 
 const hasTrack = (folder: string): boolean => existsSync(join(folder, 'track.json'));

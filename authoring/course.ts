@@ -70,6 +70,6 @@ export const allSections = (course: Course): readonly Located<Section>[] => cour
 export const allCards = (course: Course): readonly Located<Card>[] => course.modules.flatMap((each) => each.cards);
 export const allItems = (course: Course): readonly Located<Item>[] => course.modules.flatMap(itemsOf);
 
-/** Leaves out the matters of taste, unless the course has asked for them. */
+/** Leaves out the house style, unless the course has opted in to it. */
 export const issuesThatApply = ({ track }: Course, issues: readonly ContentIssue[]): readonly ContentIssue[] =>
-  track.value.isStrict ? issues : issues.filter(({ isTaste }) => !isTaste);
+  track.value.isStrict ? issues : issues.filter(({ severity }) => severity !== 'style');

@@ -1,4 +1,3 @@
-import { counted } from '#base/counted.ts';
 import { joinedPath } from './json-path.ts';
 
 /** A value together with the place where it was written, so that authors can find what is wrong with it. */
@@ -9,14 +8,23 @@ export interface Located<Value> {
   readonly path: string;
 }
 
+/**
+ * What an issue does to the app. `verdict.ts` decides from this which commands stop.
+ * - `broken`: the app can't show the content, or can't mark an answer.
+ * - `progress`: the app works, but publishing the change could damage learners' progress.
+ * - `flaw`: the app works, but something is missing, misleading or badly laid out.
+ * - `style`: it breaks our house style, which only applies to a course with `isStrict`.
+ */
+export type Severity = 'broken' | 'progress' | 'flaw' | 'style';
+
 /** Something wrong with the content, with enough detail for its author to find and fix it. */
 export interface ContentIssue {
   readonly file: string;
   /** The JSON path in the file, or empty for the file as a whole. */
   readonly path: string;
   readonly reason: string;
-  /** The app works in spite of it, so only a course with `isStrict` is told. */
-  readonly isTaste?: true;
+  /** Absent for parse errors, which count as `broken`. */
+  readonly severity?: Severity;
 }
 
 type FileLocation = Omit<Located<unknown>, 'value'>;
@@ -42,22 +50,13 @@ export const issueIf = (
   reason: string,
 ): readonly ContentIssue[] => (isWrong ? [issueAt(location, path, reason)] : []);
 
-export const ofTaste = (issues: readonly ContentIssue[]): readonly ContentIssue[] =>
-  issues.map((issue) => ({ ...issue, isTaste: true }));
+/** Sets the severity of the issues that have none yet, so the most specific part of a rule decides. */
+export const withSeverity = (severity: Severity, issues: readonly ContentIssue[]): readonly ContentIssue[] =>
+  issues.map((issue) => ({ severity, ...issue }));
+
+export const asFlaw = (issues: readonly ContentIssue[]): readonly ContentIssue[] => withSeverity('flaw', issues);
+export const asStyle = (issues: readonly ContentIssue[]): readonly ContentIssue[] => withSeverity('style', issues);
 
 export function issueLine(issue: ContentIssue): string {
   return [issue.file, issue.path, issue.reason].filter((part) => part !== '').join(': ');
-}
-
-export function issueReport(issues: readonly ContentIssue[]): string {
-  return [`The content has ${counted(issues.length, 'issue')}:`, ...issues.map(issueLine)].join('\n');
-}
-
-export const ignoredReport = (ignored: readonly ContentIssue[]): string =>
-  ['Warning: some of what you wrote is missing from the course:', ...ignored.map(issueLine)].join('\n');
-
-/** What a check ends with, or `null` if it has found nothing. */
-export function checkReport(issues: readonly ContentIssue[], ignored: readonly ContentIssue[]): string | null {
-  const parts = [issues.length > 0 && issueReport(issues), ignored.length > 0 && ignoredReport(ignored)];
-  return parts.filter(Boolean).join('\n') || null;
 }

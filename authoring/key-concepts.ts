@@ -1,11 +1,12 @@
 import type { Concept } from '#content/concept.ts';
 import type { Course } from './course.ts';
 
-/** The key concepts module by module, and within a module as the map of concepts lists them. */
+/** The key concepts module by module, and within a module as the map of concepts lists them, followed by any it leaves out. */
 export function keyConceptsInOrder({ track, concepts }: Course): readonly Concept[] {
   const { path, conceptMap } = track.value;
   const moduleOf = ({ module }: Concept): number => path.modules.indexOf(module);
-  const placeOf = ({ id }: Concept): number => conceptMap?.places.findIndex(({ concept }) => concept === id) ?? 0;
+  const placed = conceptMap?.places.map(({ concept }) => concept) ?? [];
+  const placeOf = ({ id }: Concept): number => (placed.includes(id) ? placed.indexOf(id) : placed.length);
   return concepts
     .map(({ value }) => value)
     .filter(({ isKey }) => isKey)

@@ -1,14 +1,17 @@
 /**
  * Checking and compiling the course takes longer than bundling the app, so the result is kept on disk, under a hash of
  * the content and of all the code that makes it. Builds and tests therefore compile the same content only once.
+ * The result includes every issue, so each command still decides for itself whether to stop.
  */
+import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { buildContent, type BuiltContent } from '#authoring/build-content.ts';
 import type { Course } from '#authoring/course.ts';
-import { issueReport } from '#authoring/issue.ts';
+import { courseFolder } from '#authoring/course-folder.ts';
 import { assertDrillRunsAreFresh } from '#authoring/prove/drill-runs.ts';
+import { issueReport } from '#authoring/verdict.ts';
 import { hashWithCourse } from './build-id.ts';
 import { filesLoadedWith } from './import-graph.ts';
 
@@ -42,7 +45,13 @@ interface CacheFiles {
 
 function cacheFilesOf(root: string): CacheFiles {
   const code = new Set([compiler, drillSearch].flatMap((entry) => filesLoadedWith(root, entry)));
-  const name = join(root, 'node_modules/.cache/quorum-content', hashWithCourse(root, ['package-lock.json', ...code]));
+  // Issues name their files by path, so a copy of the course in another folder needs its own entry.
+  const inputs = [hashWithCourse(root, ['package-lock.json', ...code]), relative(root, courseFolder(root))];
+  const name = join(
+    root,
+    'node_modules/.cache/quorum-content',
+    createHash('sha256').update(inputs.join()).digest('hex'),
+  );
   // A newer Node may write a format that an older one cannot read.
   return { compiled: `${name}.json`, parsed: `${name}.${process.versions.v8}` };
 }
@@ -51,8 +60,7 @@ function buildAndCache(root: string, files: CacheFiles): BuiltContent {
   assertDrillRunsAreFresh(root);
   const built = buildContent(root);
   const { course, ...compiled } = built;
-  // Issues name the paths of files, which the hash does not cover.
-  if (compiled.issues.length + compiled.ignored.length > 0) return built;
+  if (course === undefined) return built;
   writeWhole(files.parsed, serialize(course));
   writeWhole(files.compiled, JSON.stringify(compiled));
   return built;

@@ -1,6 +1,6 @@
 import { namedContent, type ContentService } from '#services/content/content-service.ts';
 import type { CompiledFile } from '#authoring/build-content.ts';
-import { issueReport } from '#authoring/issue.ts';
+import { issueReport } from '#authoring/verdict.ts';
 import { compiledContent } from './compiled-content.ts';
 
 /** The compiled course for code that renders pages in Node, where nothing can be fetched. */

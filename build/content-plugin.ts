@@ -2,8 +2,7 @@ import { resolve, sep } from 'node:path';
 import type { Plugin, ViteDevServer } from 'vite';
 import { courseFolder } from '#authoring/course-folder.ts';
 import type { CompiledCourse } from '#authoring/build-content.ts';
-import { ignoredReport, issueReport } from '#authoring/issue.ts';
-import { compiledContent, type CompiledContent } from './compiled-content.ts';
+import { contentForBuild, type ContentForBuild } from './content-for-build.ts';
 import { CONTENT_CHANGED, listenerCode } from './dev/content-changed.ts';
 import { liveContent, type Listeners, type LiveContent } from './dev/live-content.ts';
 
@@ -15,21 +14,22 @@ const tokensFile = /\/src\/view\/ui\/styles\/tokens\.css$/;
 /**
  * Checks and compiles the course, and serves the files. In the build they are assets under `content/` with a hash in
  * their names, and the development server answers the same paths. The module `virtual:content` tells the app which name
- * has which hash. If there are issues, a normal build lists them and stops, while development and `--mode draft` go on.
+ * has which hash. The build's mode decides which issues stop it, while the development server only reports them.
  */
 export function content(): Plugin {
   let root = process.cwd();
   let base = '/';
-  let isDraft = false;
+  let mode = 'production';
   let live: LiveContent | undefined;
-  let built: CompiledContent | undefined;
-  const forBuild = () => (built ??= compiledContent(root));
+  let built: ContentForBuild | undefined;
+  const forBuild = () => (built ??= contentForBuild(root, mode));
   const current = async (): Promise<CompiledCourse> => live?.current() ?? forBuild();
   return {
     name: 'quorum-content',
 
     // While an author works, the course may get its first puzzle at any moment, so only a build leaves the lab out.
-    config(config, { command }) {
+    config(config, { command, mode: chosenMode }) {
+      mode = chosenMode;
       root = resolve(config.root ?? root);
       const isWithoutLab = command === 'build' && !forBuild().usesLab;
       return { define: { 'import.meta.env.WITHOUT_LAB': JSON.stringify(isWithoutLab) } };
@@ -37,16 +37,12 @@ export function content(): Plugin {
 
     configResolved(config) {
       base = config.base;
-      isDraft = config.mode === 'draft';
     },
 
     buildStart() {
-      if (live) return;
-      const { issues, ignored, files } = forBuild();
-      if (ignored.length > 0 && this.environment.name === 'client') this.warn(ignoredReport(ignored));
-      if (issues.length === 0) return;
-      if (isDraft && files.length > 0) this.warn(issueReport(issues));
-      else this.error(issueReport(issues));
+      if (live || this.environment.name !== 'client') return;
+      const { report } = forBuild();
+      if (report !== null) this.environment.logger.warn(report);
     },
 
     resolveId: (id) => (id === virtualId ? resolvedId : undefined),

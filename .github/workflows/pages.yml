@@ -14,8 +14,8 @@ concurrency:
 # The packages run their own code while they are installed, tested and built with, so the jobs that do this may not
 # deploy. Actions are named by commit, because a tag can be moved.
 jobs:
-  # These test the app with its own course. If the repository's variable COURSE names another, the export checks that
-  # one, and the tests would only hold it up, or fail because its author has deleted ours.
+  # These test the app with its own course. If the repository's variable COURSE names another, the build job checks
+  # that one, and the tests would only hold it up, or fail because its author has deleted ours.
   tests:
     if: vars.COURSE == '' || vars.COURSE == 'distributed-systems'
     permissions:
@@ -46,6 +46,10 @@ jobs:
       - run: npm run export -- site
         env:
           BASE_PATH: ${{ steps.pages.outputs.base_path }}/
+          COURSE: ${{ vars.COURSE }}
+      # The export only warns about flaws and house style. It comes first because it installs the packages.
+      - run: npm run content:check
+        env:
           COURSE: ${{ vars.COURSE }}
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:

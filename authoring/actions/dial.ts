@@ -2,7 +2,7 @@ import { positionsAsOptions } from '#content/actions/dial.ts';
 import type { Picked } from '#content/actions/options.ts';
 import type { AskOf } from '#content/step.ts';
 import type { ActionForAuthors } from '../action-for-authors.ts';
-import { issueAt, issueIf } from '../issue.ts';
+import { asFlaw, issueAt, issueIf } from '../issue.ts';
 import { optionIssues, wrongPicks } from './options.ts';
 
 export const dialForAuthors: ActionForAuthors<AskOf<'dial'>, Picked> = {
@@ -15,7 +15,7 @@ export const dialForAuthors: ActionForAuthors<AskOf<'dial'>, Picked> = {
     const { positions, readings = [], varies } = ask.value;
     return [
       ...optionIssues(ask, positionsAsOptions(ask.value), 'several'),
-      ...issueIf(positions[0]?.isRight === true, ask, '', 'the dial must not start at the answer'),
+      ...asFlaw(issueIf(positions[0]?.isRight === true, ask, '', 'the dial must not start at the answer')),
       ...positions
         .filter(({ values = [] }) => values.length !== readings.length)
         .map(({ id }) => issueAt(ask, '', `the position ${id} needs a value for each reading`)),

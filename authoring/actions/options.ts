@@ -4,7 +4,7 @@ import { blamedOption, type Picked } from '#content/actions/options.ts';
 import type { AskOf } from '#content/step.ts';
 import type { Reader } from '../action-for-authors.ts';
 import { withShuffledOptions } from '../compile/shuffled-options.ts';
-import { type ContentIssue, issueIf, type Located, partAt, ofTaste } from '../issue.ts';
+import { type ContentIssue, issueIf, type Located, partAt, asStyle } from '../issue.ts';
 import { repeatedIds } from '../lint/names.ts';
 import { placeIssues } from '../lint/options.ts';
 
@@ -58,7 +58,7 @@ export function unseenPictures(
     isRight
       ? `the picture of the right answer “${id}” belongs in the step’s “after”`
       : `the picture of “${id}” is never shown, because with two answers a miss goes straight on to the right one`;
-  return ofTaste(
+  return asStyle(
     options.flatMap(({ id, isRight, picture }) =>
       issueIf(picture !== undefined && (isRight === true || options.length === 2), ask, '', reason(id, isRight)),
     ),

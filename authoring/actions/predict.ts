@@ -3,7 +3,7 @@ import { ok } from '#base/result.ts';
 import type { Picked } from '#content/actions/options.ts';
 import type { AskOf } from '#content/step.ts';
 import type { ActionForAuthors } from '../action-for-authors.ts';
-import { issueAt, issueIf, partAt } from '../issue.ts';
+import { asFlaw, issueAt, issueIf, partAt } from '../issue.ts';
 import { runErrors } from '../lint/runs.ts';
 import { decidedOptions } from '../parse/decided-answers.ts';
 import { listOfOptions } from './options.ts';
@@ -20,11 +20,13 @@ export const predictForAuthors: ActionForAuthors<AskOf<'predict'>, Picked> = {
     return [
       ...listOfOptions.issues(ask),
       ...runErrors(run).map(([path, reason]) => issueAt(partAt(ask, 'run', run), path, reason)),
-      ...issueIf(
-        options.some(({ picture }) => picture),
-        ask,
-        'options',
-        'the run is the picture, so no option has one',
+      ...asFlaw(
+        issueIf(
+          options.some(({ picture }) => picture),
+          ask,
+          'options',
+          'the run is the picture, so no option has one',
+        ),
       ),
       ...issueIf(shownBefore >= run.events.length, ask, '', 'nothing is left to predict'),
     ];

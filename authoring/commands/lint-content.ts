@@ -1,12 +1,13 @@
 import { parseArgs } from 'node:util';
-import { ignoredIn, issuesOf, parsedContent } from '../build-content.ts';
+import { findingsOf, parsedContent } from '../build-content.ts';
 import { countsOf } from '../course-counts.ts';
 import { issuesThatApply } from '../course.ts';
-import { checkReport, issueLine } from '../issue.ts';
+import { issueLine } from '../issue.ts';
 import { amountIssues } from '../lint/amount-rules.ts';
 import { completeModules } from '../lint/known.ts';
 import { warningsOf } from '../lint/warnings.ts';
 import { readContent } from '../parse/read-content.ts';
+import { printCheck } from './print-check.ts';
 
 /**
  * Prints everything that is wrong with the content. `--amounts` also lists what each module still lacks, even if
@@ -18,7 +19,7 @@ export function main(root: string): number {
     options: { amounts: { type: 'boolean' }, counts: { type: 'boolean' } },
   });
   const parsed = parsedContent(readContent(root));
-  const issues = issuesOf(parsed);
+  const { issues, warnings } = findingsOf(parsed);
   const course = parsed.ok ? parsed.value : undefined;
   if (values.counts && course) for (const module of completeModules(course)) console.log(countsOf(module));
   if (values.amounts && course) {
@@ -28,8 +29,6 @@ export function main(root: string): number {
       for (const issue of missing) console.log(`  ${issueLine(issue)}`);
     }
   }
-  const warnings = course ? issuesThatApply(course, warningsOf(course)) : [];
-  for (const warning of warnings) console.log(`Warning: ${issueLine(warning)}`);
-  console.log(checkReport(issues, ignoredIn(parsed)) ?? 'The content follows every rule.');
-  return issues.length === 0 ? 0 : 1;
+  const advice = course ? issuesThatApply(course, warningsOf(course)) : [];
+  return printCheck({ issues, warnings: [...advice, ...warnings] });
 }

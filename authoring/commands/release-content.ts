@@ -1,14 +1,14 @@
 import { resolve } from 'node:path';
 import { buildContent } from '../build-content.ts';
-import { issueReport } from '../issue.ts';
 import { readContent } from '../parse/read-content.ts';
 import { nextMinor, withRaisedRevision } from '../release/raise-revision.ts';
 import { nextLedger, unmarkedEdits } from '../release/releases.ts';
+import { verdictOn } from '../verdict.ts';
 import { writeContent } from '../write-content.ts';
 
 /**
  * Raises the minor revision of whatever was edited without a new one, and records what is released now. Writes nothing
- * while the content has other issues.
+ * while the content has another issue that would stop a build.
  */
 export function main(root: string): number {
   const files = readContent(root);
@@ -18,11 +18,10 @@ export function main(root: string): number {
   for (const edit of edits) texts.set(edit.file, withRaisedRevision(texts.get(edit.file) ?? '', edit));
   const raised = files.map((file) => ({ ...file, text: texts.get(file.path) ?? file.text }));
 
-  const { course, issues } = edits.length === 0 ? written : buildContent(root, raised);
-  if (course === undefined || issues.length > 0) {
-    console.error(issueReport(issues));
-    return 1;
-  }
+  const { course, ...findings } = edits.length === 0 ? written : buildContent(root, raised);
+  const { mustStop, report } = verdictOn(findings, 'publish');
+  if (report !== null) console.error(report);
+  if (course === undefined || mustStop) return 1;
   for (const { path, text } of raised)
     if (edits.some(({ file }) => file === path)) writeContent(resolve(root, path), text);
   for (const { file, value } of edits) console.log(`${file}: ${value.id} is now at revision ${nextMinor(value)}`);

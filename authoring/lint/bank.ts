@@ -1,5 +1,6 @@
 import { CHECK_ITEMS } from '#assessment/check-size.ts';
 import { situationsOf } from '#assessment/twins.ts';
+import { counted } from '#base/counted.ts';
 import { itemsOf, sectionsOf, type CourseModule } from '../course.ts';
 import { type ContentIssue, issueAt, issueIf } from '../issue.ts';
 import type { Item } from '#content/item.ts';
@@ -49,7 +50,7 @@ function spreadIssues({ module, items }: CourseModule, keyConcepts: readonly str
     }),
     ...keyConcepts.flatMap((id) => {
       const found = count((item) => item.concept === id);
-      const reason = `${found} check items are on the key concept ${id}; it needs at least ${itemsPerKeyConcept}`;
+      const reason = `${counted(found, 'check item')} on the key concept ${id}; it needs at least ${itemsPerKeyConcept}`;
       return issueIf(found < itemsPerKeyConcept, module, '', reason);
     }),
     ...issueIf(

@@ -1,11 +1,11 @@
 import type { AnswerFigure, Card } from '#content/card.ts';
 import { allCards } from '../course.ts';
 import { hasEarlierFigure } from '../earlier-formats/card-figures.ts';
-import { issueAt, issueIf, ofTaste, type ContentIssue, type Located } from '../issue.ts';
+import { asFlaw, asStyle, issueAt, issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { valueAt } from '../json-path.ts';
 import { countWords, markupNodes, plainText } from '#content/markup.ts';
 import { meaningErrors } from '../pictures/meaning-errors.ts';
-import { pictureFaults } from '../pictures/picture-faults.ts';
+import { pictureFaults, type PictureFaults } from '../pictures/picture-faults.ts';
 import type { Rule } from './known.ts';
 
 /** Answers should have fewer than 12 words. With more than 20, a card no longer asks for a single fact. */
@@ -15,32 +15,34 @@ const mostRows = 7;
 
 /** Each card asks for a single fact, and nobody can answer it without knowing that fact. */
 export const cardsAskOneFact: Rule = (course) =>
-  allCards(course).flatMap((card) => [...formIssues(card), ...ofTaste(factIssues(card))]);
+  allCards(course).flatMap((card) => [...formIssues(card), ...asStyle(factIssues(card))]);
 
 export const figuresFitTheirCards: Rule = (course) =>
   allCards(course).flatMap((card) => {
     const { figure } = card.value;
     if (!figure) return [];
     const isConverted = hasEarlierFigure(valueAt(course.writtenFiles.get(card.file), card.path));
-    return figureErrors(figure, isConverted).map((reason) => issueAt(card, 'figure', reason));
+    const { errors, flaws } = figureFaults(figure, isConverted);
+    const located = (reason: string): ContentIssue => issueAt(card, 'figure', reason);
+    return [...errors.map(located), ...asFlaw(flaws.map(located))];
   });
 
 /** A converted figure was made for another layout, so it only has to make sense. */
-function figureErrors(figure: AnswerFigure, isConverted: boolean): readonly string[] {
-  if (figure.kind === 'drawing') return [];
-  if (isConverted) return figure.kind === 'sequence' ? meaningErrors(figure, []) : [];
+function figureFaults(figure: AnswerFigure, isConverted: boolean): Pick<PictureFaults, 'errors' | 'flaws'> {
+  if (figure.kind === 'drawing') return { errors: [], flaws: [] };
+  if (isConverted) return { errors: figure.kind === 'sequence' ? meaningErrors(figure, []) : [], flaws: [] };
   const { errors, shortRows, flaws } = pictureFaults([], { id: 'figure', picture: figure });
   const rows = figure.kind === 'sequence' ? figure.events.filter(({ isBeside }) => !isBeside).length : 0;
   const tooLong = rows > mostRows ? [`it has ${rows} rows; at most ${mostRows} fit below an answer`] : [];
-  return [...errors, ...shortRows, ...flaws, ...tooLong];
+  return { errors, flaws: [...shortRows, ...flaws, ...tooLong] };
 }
 
 function formIssues(card: Located<Card>): readonly ContentIssue[] {
   const gaps = markupNodes(card.value.prompt).filter((node) => node.kind === 'blank').length;
   const hasAnswer = card.value.answer !== undefined;
   return [
-    ...issueIf(gaps > 1, card, 'prompt', `a cloze hides one thing, not ${gaps}`),
-    ...issueIf(gaps > 0 && hasAnswer, card, 'answer', 'a cloze has its answer in the prompt'),
+    ...asFlaw(issueIf(gaps > 1, card, 'prompt', `a cloze hides one thing, not ${gaps}`)),
+    ...asFlaw(issueIf(gaps > 0 && hasAnswer, card, 'answer', 'a cloze has its answer in the prompt')),
     ...issueIf(gaps === 0 && !hasAnswer, card, 'answer', 'a card has an answer, or one {{gap}} in its prompt'),
   ];
 }

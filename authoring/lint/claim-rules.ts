@@ -1,7 +1,7 @@
 /** The rules for claims that need no simulator. `prove/claim-board-issues.ts` has those about their boards. */
 import { plainText } from '#content/markup.ts';
 import type { Claim, Round } from '#content/puzzle.ts';
-import { type ContentIssue, type Located, issueIf } from '../issue.ts';
+import { asFlaw, type ContentIssue, type Located, issueIf } from '../issue.ts';
 import type { Rule } from './known.ts';
 import { lengthIssues } from './options.ts';
 
@@ -42,12 +42,19 @@ export function claimIssues(round: Located<Round>, claim: Claim): readonly Conte
       'claim.rules',
       'only one of them can have isChanged, and only in a round with a change',
     ],
-    [plainText(caption).length > LONGEST_CAPTION, 'claim.caption', `it has more than ${LONGEST_CAPTION} letters`],
   ];
   return [
     ...faults.flatMap(([isWrong, path, reason]) => issueIf(isWrong, round, path, reason)),
+    ...asFlaw(
+      issueIf(
+        plainText(caption).length > LONGEST_CAPTION,
+        round,
+        'claim.caption',
+        `it has more than ${LONGEST_CAPTION} letters`,
+      ),
+    ),
     ...whys.flatMap((why) =>
-      issueIf(why.length > LONGEST_WHY, round, 'claim', `“${why}” has more than ${LONGEST_WHY} letters`),
+      asFlaw(issueIf(why.length > LONGEST_WHY, round, 'claim', `“${why}” has more than ${LONGEST_WHY} letters`)),
     ),
     ...lengthIssues(round, 'claim.rules', texts),
   ];

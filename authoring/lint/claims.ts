@@ -1,5 +1,5 @@
 import { allCards, type Course, type CourseModule } from '../course.ts';
-import { type ContentIssue, type Located, issueAt, issueIf, ofTaste } from '../issue.ts';
+import { type ContentIssue, type Located, issueAt, issueIf, asStyle } from '../issue.ts';
 import { citationsIn } from '#content/markup.ts';
 import { proseOf } from '#content/minutes.ts';
 import { blocksOfCase } from '#content/opening-case.ts';
@@ -62,7 +62,7 @@ function conceptIssues({ concepts }: Course): readonly ContentIssue[] {
 
 export function uncitedNumber(located: Located<unknown>, path: string, text: string): readonly ContentIssue[] {
   const measured = citationsIn(text).length > 0 ? undefined : measuredIn(text);
-  return measured === undefined ? [] : ofTaste([issueAt(located, path, unsourced(measured))]);
+  return measured === undefined ? [] : asStyle([issueAt(located, path, unsourced(measured))]);
 }
 
 /**

@@ -1,5 +1,5 @@
 import { hashText } from '#base/random.ts';
-import { issueIf } from '../issue.ts';
+import { asFlaw, issueIf } from '../issue.ts';
 import { allBlocks } from '../paragraphs.ts';
 import type { Rule } from './known.ts';
 import { unresolved } from './references.ts';
@@ -12,7 +12,7 @@ export const codeIsAsChecked: Rule = (course, known) =>
     if (checked.how === 'read') return unresolved(block, 'checked.source', checked.source, known.sources, 'source');
     const isAsRun = checked.version !== undefined && checked.digest === digestOfLines(lines);
     const reason = 'these lines have not been run; npm run field -- --blocks --write runs them';
-    return issueIf(!isAsRun, block, 'checked', reason);
+    return asFlaw(issueIf(!isAsRun, block, 'checked', reason));
   });
 
 export const digestOfLines = (lines: readonly string[]): string =>

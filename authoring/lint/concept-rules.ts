@@ -1,5 +1,7 @@
+import { counted } from '#base/counted.ts';
+import { overlappingPairs } from '#content/concept-map.ts';
 import { allCards } from '../course.ts';
-import { issueIf, ofTaste } from '../issue.ts';
+import { issueAt, issueIf, asStyle } from '../issue.ts';
 import { keyConceptOf } from '../key-concepts.ts';
 import { cardsPerKeyConcept, cardsPerKeyConceptOfOutline } from './amounts.ts';
 import type { Rule } from './known.ts';
@@ -24,19 +26,24 @@ export const conceptsCanBeLearnt: Rule = (course, { paragraphs }) =>
       ...issueIf(isKey && below !== undefined, concept, 'below', 'a key concept cannot belong to another one'),
       ...issueIf(!isKey && sections.length > 0, concept, 'sections', 'cards can only count towards a key concept'),
       ...issueIf(taken !== undefined, concept, 'sections', `another key concept already lists ${taken}`),
-      ...issueIf(isAlone, concept, 'below', 'a concept that is not a key concept must belong to one'),
+      ...issueIf(
+        isAlone,
+        concept,
+        'below',
+        'a concept that is not a key concept must belong to one, so add "below" with that one’s id',
+      ),
       ...issueIf(
         isKey && found === 0,
         concept,
         '',
-        `a key concept is measured by its cards, so give one "concept": "${id}"`,
+        `a key concept is measured by its cards, so add a card with "concept": "${id}"`,
       ),
-      ...ofTaste(
+      ...asStyle(
         issueIf(
           isKey && found > 0 && found < needed,
           concept,
           '',
-          `${found} cards on the key concept ${id}; it needs at least ${needed}`,
+          `${counted(found, 'card')} on the key concept ${id}; it needs at least ${needed}`,
         ),
       ),
     ];
@@ -53,14 +60,28 @@ export const conceptMapIsWhole: Rule = ({ track, concepts }) => {
   return [
     ...keys.flatMap((id) => {
       const places = placed.filter((other) => other === id).length;
-      return issueIf(
-        places !== 1,
-        track,
-        'conceptMap.places',
-        `the key concept ${id} needs one place, and has ${places}`,
-      );
+      const reason =
+        places === 0
+          ? `add { "concept": "${id}", "at": [x, y] }, with x and y from 0 to 100; until then, the map is laid out in rows`
+          : `the key concept ${id} needs one place, and has ${places}`;
+      return issueIf(places !== 1, track, 'conceptMap.places', reason);
     }),
     ...placed.flatMap((id, index) => unknown(id, `places[${index}].concept`)),
     ...map.links.flatMap((pair, index) => pair.flatMap((id) => unknown(id, `links[${index}]`))),
   ];
+};
+
+/** The app ignores the places of a map on which one concept would cover another. */
+export const conceptMapHasRoom: Rule = ({ track }, { concepts }) => {
+  const nodes = (track.value.conceptMap?.places ?? []).flatMap(({ concept, at, label }, index) => {
+    const known = concepts.get(concept);
+    return known?.isKey ? { concept, index, at, label: label ?? known.name } : [];
+  });
+  return overlappingPairs(nodes).map(([earlier, { concept, index }]) =>
+    issueAt(
+      track,
+      `conceptMap.places[${index}].at`,
+      `${concept} and ${earlier.concept} overlap, so move them apart; until then, the map is laid out in rows`,
+    ),
+  );
 };

@@ -2,7 +2,7 @@ import { citationsIn } from '#content/markup.ts';
 import { designModels } from '#design/catalog.ts';
 import type { SettingValues } from '#design/model.ts';
 import { incidentSetUp } from '../earlier-formats/incident-set-up.ts';
-import { issueIf, partAt, type ContentIssue, ofTaste } from '../issue.ts';
+import { asFlaw, asStyle, issueIf, partAt, type ContentIssue } from '../issue.ts';
 import type { Rule } from './known.ts';
 import { loadedModels } from './loaded-models.ts';
 import { unresolved, unresolvedIn } from './references.ts';
@@ -19,14 +19,11 @@ export const designsNameSources: Rule = ({ designs }, known) =>
         new Set(Object.keys(designModels)),
         'model in src/simulation/design/catalog.ts named',
       ),
-      ...issueIf(
-        !design.file.endsWith(`/${id}.json`),
-        design,
-        'id',
-        `the file of this model must be called ${id}.json`,
+      ...asFlaw(
+        issueIf(!design.file.endsWith(`/${id}.json`), design, 'id', `the file of this model must be called ${id}.json`),
       ),
       ...rules.flatMap((rule, index) =>
-        ofTaste(
+        asStyle(
           issueIf(
             citationsIn(rule).length === 0,
             design,
@@ -60,9 +57,11 @@ export const incidentsFitTheirModels: Rule = ({ designs }) => {
     const isRepeated = incidents.slice(0, index).some((other) => other.located.value.id === id);
     return [
       ...issueIf(isRepeated, located, 'id', `another incident has the id ${id}`),
-      ...ofTaste(issueIf(story.flatMap(citationsIn).length === 0, located, 'story', 'the story cites its report')),
+      ...asStyle(issueIf(story.flatMap(citationsIn).length === 0, located, 'story', 'the story cites its report')),
       ...Object.keys(assumed).flatMap((key) =>
-        issueIf(Object.hasOwn(reported, key), located, `assumed.${key}`, 'a setting is either reported or assumed'),
+        asFlaw(
+          issueIf(Object.hasOwn(reported, key), located, `assumed.${key}`, 'a setting is either reported or assumed'),
+        ),
       ),
       ...(own.length > 0 ? own : changes.flatMap(({ settings }, index) => refusals(`changes[${index}]`, settings))),
     ];
@@ -85,7 +84,7 @@ export const adviceFitsItsModel: Rule = ({ designs }, { sources, records }) =>
       ...named('setting', 'assumes', conditions),
       ...named('setting', 'lookUp', Object.keys(lookUp)),
       ...removedRecords.flatMap((record) =>
-        issueIf(records.has(record), design, 'removedRecords', `the record ${record} still exists`),
+        asFlaw(issueIf(records.has(record), design, 'removedRecords', `the record ${record} still exists`)),
       ),
       ...advice.flatMap((one, index) => {
         const path = `advice[${index}]`;
@@ -94,7 +93,7 @@ export const adviceFitsItsModel: Rule = ({ designs }, { sources, records }) =>
         const linked = (one.procedure ?? []).map(({ source }) => source);
         return [
           ...issueIf(isRepeated, design, `${path}.id`, `another change has the id ${one.id}`),
-          ...ofTaste(
+          ...asStyle(
             issueIf(
               citationsIn(one.why).length === 0,
               design,

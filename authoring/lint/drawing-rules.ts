@@ -1,5 +1,5 @@
 import { drawing, type Drawing, type Point } from '#content/drawing.ts';
-import { issueIf, type ContentIssue, type Located } from '../issue.ts';
+import { asFlaw, issueIf, type ContentIssue, type Located } from '../issue.ts';
 import type { Rule } from './known.ts';
 import { allParts } from './texts.ts';
 
@@ -11,7 +11,7 @@ function drawingIssues(located: Located<Drawing>): readonly ContentIssue[] {
   const { nodes, wires = [], notes = [], isWide } = located.value;
   const ids = nodes.map(({ id }) => id);
   const outside = (path: string, [across]: Point) =>
-    issueIf(!isWide && across > 160, located, path, 'the canvas is 160 wide, unless the drawing has isWide');
+    asFlaw(issueIf(!isWide && across > 160, located, path, 'the canvas is 160 wide, unless the drawing has isWide'));
   return [
     ...nodes.flatMap(({ id, at }, index) => [
       ...issueIf(ids.indexOf(id) < index, located, `nodes[${index}].id`, `the drawing already has a node ${id}`),

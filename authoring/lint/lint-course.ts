@@ -4,13 +4,13 @@
  */
 import type { Course } from '../course.ts';
 import { certainIssues, type FileGap, type Reach } from '../gaps.ts';
-import { ofTaste, type ContentIssue } from '../issue.ts';
+import { withSeverity, type ContentIssue, type Severity } from '../issue.ts';
 import { releaseIssues, removalIssues } from '../release/releases.ts';
 import { banksAreFair, banksFillTheirChecks } from './bank.ts';
 import { cardsAskOneFact, figuresFitTheirCards } from './card-rules.ts';
 import { claimsNameSources } from './claims.ts';
 import { codeIsAsChecked } from './code-rules.ts';
-import { conceptMapIsWhole, conceptsCanBeLearnt } from './concept-rules.ts';
+import { conceptMapHasRoom, conceptMapIsWhole, conceptsCanBeLearnt } from './concept-rules.ts';
 import { adviceFitsItsModel, designsNameSources, incidentsFitTheirModels } from './design-rules.ts';
 import { drawingsAreWhole } from './drawing-rules.ts';
 import { drillsFitTheCourse } from './drill-rules.ts';
@@ -37,61 +37,64 @@ import { askedTextIsUnfolded, coreNamesItsSteps, mainStepsStandAlone } from './t
 import { markupIsBalanced, wordingIsPlain } from './wording.ts';
 import { examplesAnswerEveryQuestion } from './worked-example-rules.ts';
 
-/** For a rule that is only about taste. The other rules mark such issues themselves. */
-const taste =
-  (rule: Rule): Rule =>
-  (course, known) =>
-    ofTaste(rule(course, known));
-
-/** Each rule with what it reads, which decides whether its issues count while a file has gaps. */
-const rules: readonly (readonly [Rule, Reach])[] = [
-  [taste(({ ignored }) => ignored), 'value'],
-  [referencesResolve, 'value and names'],
-  [namesAreSound, 'entry'],
-  [huesCanBeRead, 'entry and names'],
-  [drawingsAreWhole, 'entry'],
-  [taste(markupIsBalanced), 'value'],
-  [taste(wordingIsPlain), 'value'],
-  [tablesAreFull, 'value'],
-  [runsArePossible, 'entry'],
-  [modelsAreOrdered, 'entry and names'],
-  [optionsAreSound, 'entry'],
-  [cardsAskOneFact, 'entry'],
-  [figuresFitTheirCards, 'entry'],
-  [taste(claimsNameSources), 'entry and names'],
-  [codeIsAsChecked, 'entry and names'],
-  [taste(askedTextIsUnfolded), 'entry and names'],
-  [coreNamesItsSteps, 'entry and names'],
-  [mainStepsStandAlone, 'entry and names'],
-  [conceptsCanBeLearnt, 'course'],
-  [conceptMapIsWhole, 'entry and names'],
-  [courseCanBeShown, 'course'],
-  [modulesAreWhole, 'entry and names'],
-  [strictCourseHasEveryPart, 'entry'],
-  [stepsCanBeWorked, 'entry'],
-  [summariesStandAlone, 'entry'],
-  [splitsKeepProgress, 'entry and names'],
-  [picturesAreWhole, 'picture'],
-  [questionPicturesAreWhole, 'picture'],
-  [puzzlesAreWhole, 'entry and names'],
-  [taste(claimsCannotBeGuessed), 'course'],
-  [recordsBearOutTheCourse, 'entry and names'],
-  [banksFillTheirChecks, 'course'],
-  [taste(banksAreFair), 'course'],
-  [keysFollowChance, 'course'],
-  [drillsFitTheCourse, 'entry and names'],
-  [examplesAnswerEveryQuestion, 'entry and names'],
-  [referencePagesFitTheLab, 'entry and names'],
-  [designsNameSources, 'entry and names'],
-  [adviceFitsItsModel, 'entry and names'],
-  [incidentsFitTheirModels, 'entry'],
-  [outagesAreWhole, 'entry and names'],
-  [releaseIssues, 'entry'],
-  [removalIssues, 'course'],
+/**
+ * Each rule with what it reads, which decides whether its issues count while a file has gaps, and with its severity.
+ * A rule marks any less serious issues itself, using `asFlaw` or `asStyle`.
+ */
+const rules: readonly (readonly [Rule, Reach, Severity])[] = [
+  [({ ignored }) => ignored, 'value', 'style'],
+  [referencesResolve, 'value and names', 'broken'],
+  [namesAreSound, 'entry', 'broken'],
+  [huesCanBeRead, 'entry and names', 'flaw'],
+  [drawingsAreWhole, 'entry', 'broken'],
+  [markupIsBalanced, 'value', 'style'],
+  [wordingIsPlain, 'value', 'style'],
+  [tablesAreFull, 'value', 'flaw'],
+  [runsArePossible, 'entry', 'broken'],
+  [modelsAreOrdered, 'entry and names', 'broken'],
+  [optionsAreSound, 'entry', 'broken'],
+  [cardsAskOneFact, 'entry', 'broken'],
+  [figuresFitTheirCards, 'entry', 'broken'],
+  [claimsNameSources, 'entry and names', 'style'],
+  [codeIsAsChecked, 'entry and names', 'broken'],
+  [askedTextIsUnfolded, 'entry and names', 'style'],
+  [coreNamesItsSteps, 'entry and names', 'style'],
+  [mainStepsStandAlone, 'entry and names', 'broken'],
+  [conceptsCanBeLearnt, 'course', 'flaw'],
+  [conceptMapIsWhole, 'entry and names', 'flaw'],
+  [conceptMapHasRoom, 'entry and names', 'style'],
+  [courseCanBeShown, 'course', 'broken'],
+  [modulesAreWhole, 'entry and names', 'broken'],
+  [strictCourseHasEveryPart, 'entry', 'style'],
+  [stepsCanBeWorked, 'entry', 'broken'],
+  [summariesStandAlone, 'entry', 'broken'],
+  [splitsKeepProgress, 'entry and names', 'progress'],
+  [picturesAreWhole, 'picture', 'broken'],
+  [questionPicturesAreWhole, 'picture', 'broken'],
+  [puzzlesAreWhole, 'entry and names', 'broken'],
+  [claimsCannotBeGuessed, 'course', 'style'],
+  [recordsBearOutTheCourse, 'entry and names', 'broken'],
+  [banksFillTheirChecks, 'course', 'progress'],
+  [banksAreFair, 'course', 'style'],
+  [keysFollowChance, 'course', 'style'],
+  [drillsFitTheCourse, 'entry and names', 'broken'],
+  [examplesAnswerEveryQuestion, 'entry and names', 'broken'],
+  [referencePagesFitTheLab, 'entry and names', 'broken'],
+  [designsNameSources, 'entry and names', 'broken'],
+  [adviceFitsItsModel, 'entry and names', 'broken'],
+  [incidentsFitTheirModels, 'entry', 'broken'],
+  [outagesAreWhole, 'entry and names', 'broken'],
+  [releaseIssues, 'entry', 'progress'],
+  [removalIssues, 'course', 'progress'],
 ];
 
 export function lintCourse(course: Course, gaps: readonly FileGap[] = []): readonly ContentIssue[] {
   const known = knownOf(course);
   const allGaps = [...gaps, ...inheritedGaps(course, gaps)];
-  return rules.flatMap(([rule, reach]) => certainIssues(() => rule(course, known), reach, allGaps));
+  return rules.flatMap(([rule, reach, severity]) =>
+    withSeverity(
+      severity,
+      certainIssues(() => rule(course, known), reach, allGaps),
+    ),
+  );
 }

@@ -1,4 +1,4 @@
-import { type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
+import { asFlaw, type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
 import { allImplied, strongerThan } from '#content/model-order.ts';
 import type { Model } from '#content/models.ts';
 import { allBlocks } from '../paragraphs.ts';
@@ -35,7 +35,7 @@ function modelIssues(
     ...issueIf(goesRound, located, 'implies', `${model.id} implies itself through other models`),
     ...unresolvedIn(located, 'history.forbiddenBy[]', model.history.forbiddenBy, ids, 'model'),
     ...operationIssues(located),
-    ...verdictIssues(located, models),
+    ...asFlaw(verdictIssues(located, models)),
   ];
 }
 
@@ -49,7 +49,7 @@ function operationIssues(located: Located<Model>): readonly ContentIssue[] {
     return [
       ...issueIf(until <= from, located, `${at}.until`, 'it ends before it begins'),
       ...issueIf(isTooLate, located, `${at}.from`, 'operations must be in the order of their calls'),
-      ...issueIf(isBusy, located, `${at}.from`, `${client} asks again before it has its answer`),
+      ...asFlaw(issueIf(isBusy, located, `${at}.from`, `${client} asks again before it has its answer`)),
     ];
   });
 }

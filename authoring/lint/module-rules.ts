@@ -1,6 +1,6 @@
 import { situationsOf } from '#assessment/twins.ts';
 import { sectionsOf, type CourseModule } from '../course.ts';
-import { type ContentIssue, type Located, issueAt, issueIf, ofTaste } from '../issue.ts';
+import { asFlaw, asStyle, type ContentIssue, type Located, issueAt, issueIf } from '../issue.ts';
 import { blocksOf, isExperiment, proseWords } from '#content/minutes.ts';
 import type { Item } from '#content/item.ts';
 import type { Section } from '#content/section.ts';
@@ -11,8 +11,8 @@ import { completeModules, type Rule } from './known.ts';
 /** A module that can be read has all its parts. */
 export const modulesAreWhole: Rule = (course) =>
   completeModules(course).flatMap((module) => [
-    ...ofTaste(partIssues(module)),
-    ...ofTaste(coverIssues(module)),
+    ...asStyle(partIssues(module)),
+    ...asStyle(coverIssues(module)),
     ...sectionsOf(module).flatMap(sectionIssues),
     ...module.deeper.flatMap((section) => deeperIssues(section, module.deeperItems)),
   ]);
@@ -30,7 +30,7 @@ export const courseCanBeShown: Rule = ({ track, modules, questions, designs }) =
     ),
     ...modules.flatMap(({ module }) =>
       module.value.status === 'outline'
-        ? issueIf(module.value.minutes.most === 0, module, 'minutes', 'an outline needs its planned minutes')
+        ? asFlaw(issueIf(module.value.minutes.most === 0, module, 'minutes', 'an outline needs its planned minutes'))
         : issueIf(module.value.sections.length === 0, module, 'sections', 'list the id of at least one section'),
     ),
   ];
@@ -66,7 +66,7 @@ function sectionIssues(section: Located<Section>): readonly ContentIssue[] {
   if (steps) return [];
   const hasFigure = blocksOf(section.value).some((block) => block.kind === 'figure');
   return [
-    ...ofTaste(issueIf(!hasFigure, section, 'screens', 'a section has at least one figure')),
+    ...asStyle(issueIf(!hasFigure, section, 'screens', 'a section has at least one figure')),
     // The reader hides what follows a figure until the learner has made a prediction, and a wide screen only has room
     // for one figure.
     ...screens.flatMap(({ blocks }, index) => {
@@ -77,12 +77,12 @@ function sectionIssues(section: Located<Section>): readonly ContentIssue[] {
       const isAnswered = blocks.slice(0, -1).some(({ kind }) => kind === 'own-words');
       const reason =
         'a question to answer in one’s own words comes last, because what follows it could give the answer';
-      return ofTaste(issueIf(isAnswered, section, `screens[${index}]`, reason));
+      return asStyle(issueIf(isAnswered, section, `screens[${index}]`, reason));
     }),
     ...screens.flatMap(({ blocks }, index) => {
       const words = proseWords(blocks);
       const reason = `${words} words; a screen needs ${rangeText(wordsOfScreen)}`;
-      return ofTaste(issueIf(!isWithin(words, wordsOfScreen), section, `screens[${index}]`, reason));
+      return asStyle(issueIf(!isWithin(words, wordsOfScreen), section, `screens[${index}]`, reason));
     }),
   ];
 }
@@ -92,7 +92,7 @@ function deeperIssues(section: Located<Section>, items: readonly Located<Item>[]
   const situations = situationsOf(items.map(({ value }) => value));
   const own = situations.filter(({ teaches }) => teaches.startsWith(`${section.value.id}#`)).length;
   const reason = `${own} questions teach from this section; a deeper section needs ${itemsPerDeeperSection}`;
-  return ofTaste(issueIf(own < itemsPerDeeperSection, section, '', reason));
+  return asStyle(issueIf(own < itemsPerDeeperSection, section, '', reason));
 }
 
 /** The second half of a section follows the first. Both store their answers under the first half's id, so no step is in both. */

@@ -1,5 +1,5 @@
 import { allCards, allItems, allSections, type Course } from '../course.ts';
-import { type ContentIssue, type Located, issueAt, partAt, ofTaste } from '../issue.ts';
+import { type ContentIssue, type Located, issueAt, partAt, asStyle } from '../issue.ts';
 import { blocksOf } from '#content/minutes.ts';
 import { allBlocks } from '../paragraphs.ts';
 import { partLists } from './item-parts.ts';
@@ -32,7 +32,7 @@ export const namesAreSound: Rule = (course) => [
   ...allItems(course).flatMap((item) =>
     partLists(item.value).flatMap(({ path, parts }) => repeatedIds(item, path, parts)),
   ),
-  ...ofTaste(positionalNames(course)),
+  ...asStyle(positionalNames(course)),
 ];
 
 export function repeatedIds(

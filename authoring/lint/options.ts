@@ -3,7 +3,7 @@ import { forAuthors } from '#assessment/kinds.ts';
 import { refersToOthers } from '#assessment/last-options.ts';
 import type { AnswerForm } from '#assessment/response.ts';
 import { allItems, allSections, type Course } from '../course.ts';
-import { type ContentIssue, type Located, issueAt, issueIf, partAt, ofTaste } from '../issue.ts';
+import { asFlaw, asStyle, type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
 import type { Item, Option } from '#content/item.ts';
 import { countWords, plainText } from '#content/markup.ts';
 import { blocksOf } from '#content/minutes.ts';
@@ -23,7 +23,7 @@ export const optionsAreSound: Rule = (course) => [
   ),
   ...allItems(course).flatMap((item) => [
     ...answerIssues(item),
-    ...ofTaste(explanationIssues(item)),
+    ...asStyle(explanationIssues(item)),
     ...optionLengthIssues(item),
   ]),
 ];
@@ -35,7 +35,7 @@ function hookIssues({ track }: Course): readonly ContentIssue[] {
   return [
     ...oneRight({ ...track, value: hook.options }, 'hook.options'),
     ...hook.options.flatMap(({ isRight, drawing }, index) =>
-      issueIf(isRight === true && drawing !== undefined, track, `hook.options[${index}].drawing`, reason),
+      asFlaw(issueIf(isRight === true && drawing !== undefined, track, `hook.options[${index}].drawing`, reason)),
     ),
   ];
 }
@@ -69,15 +69,17 @@ const mentionsOptions =
 
 /** An option that refers to the others must be worded so that it is kept last. */
 export const placeIssues = (list: Located<Worded>): readonly ContentIssue[] =>
-  list.value
-    .flatMap(({ text }) => (text && mentionsOptions.test(text) && !refersToOthers({ text }) ? [text] : []))
-    .map((text) =>
-      issueAt(
-        list,
-        '',
-        `“${text}” refers to other options, which are shuffled; write it like “Both of these”, which stays last`,
+  asFlaw(
+    list.value
+      .flatMap(({ text }) => (text && mentionsOptions.test(text) && !refersToOthers({ text }) ? [text] : []))
+      .map((text) =>
+        issueAt(
+          list,
+          '',
+          `“${text}” refers to other options, which are shuffled; write it like “Both of these”, which stays last`,
+        ),
       ),
-    );
+  );
 
 export function oneRight(options: Located<readonly Pick<Option, 'isRight'>[]>, path: string): readonly ContentIssue[] {
   const right = options.value.filter((option) => option.isRight === true).length;
@@ -92,7 +94,7 @@ function answerIssues(located: Located<Item>): readonly ContentIssue[] {
     ...lists
       .filter(({ hasRightParts }) => hasRightParts && !hasSeveralRight)
       .flatMap(({ path, parts }) => oneRight({ ...located, value: parts }, path)),
-    ...lists.flatMap(({ path, parts }) => distinct(located, path, parts)),
+    ...asFlaw(lists.flatMap(({ path, parts }) => distinct(located, path, parts))),
     ...(errors?.(item) ?? []).map(({ path, reason }) => issueAt(located, path, reason)),
   ];
 }
@@ -137,5 +139,5 @@ export function lengthIssues(
   const ratio = Math.max(...lengths) / Math.min(...lengths);
   if (ratio <= mostLengthRatio) return [];
   const reason = `the longest option is ${ratio.toFixed(2)} times as long as the shortest; at most ${mostLengthRatio}`;
-  return ofTaste([issueAt(located, path, reason)]);
+  return asStyle([issueAt(located, path, reason)]);
 }

@@ -4,7 +4,7 @@ import type { DiagramLook, Outage, OutageMoment } from '#content/outage.ts';
 import { checkedSettings } from '#design/settings.ts';
 import type { Course } from '../course.ts';
 import type { OutageFile } from '../earlier-formats/outage-file.ts';
-import { issueIf, partAt, type ContentIssue, type Located, ofTaste } from '../issue.ts';
+import { issueIf, partAt, type ContentIssue, type Located, asStyle } from '../issue.ts';
 import { lessonOfOutage } from '../paragraphs.ts';
 import type { Rule } from './known.ts';
 import { loadedModels } from './loaded-models.ts';
@@ -28,7 +28,7 @@ export const outagesAreWhole: Rule = ({ outages, designs }, known) =>
 function formIssues({ value, ...file }: Located<OutageFile>, designs: Course['designs']): readonly ContentIssue[] {
   if ('frames' in value)
     return [
-      ...ofTaste(
+      ...asStyle(
         issueIf(value.symptoms.flatMap(citationsIn).length === 0, file, 'symptoms', 'the symptoms cite the report'),
       ),
       ...optionIssues(partAt(file, 'cause', value.cause.options)),
@@ -36,7 +36,7 @@ function formIssues({ value, ...file }: Located<OutageFile>, designs: Course['de
     ];
   const outage = { ...file, value };
   return [
-    ...ofTaste(issueIf(citationsIn(value.alert.text).length === 0, file, 'alert.text', 'the alert cites the report')),
+    ...asStyle(issueIf(citationsIn(value.alert.text).length === 0, file, 'alert.text', 'the alert cites the report')),
     ...diagramIssues(outage),
     ...diagnosisIssues(outage),
     ...optionIssues(partAt(file, 'remedy', value.remedy.options)),

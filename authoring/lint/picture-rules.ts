@@ -3,7 +3,7 @@ import type { Section } from '#content/section.ts';
 import type { Step } from '#content/step.ts';
 import { allItems, allSections, type Course } from '../course.ts';
 import { breaksPicture, type FileGap } from '../gaps.ts';
-import { type ContentIssue, issueAt, type Located } from '../issue.ts';
+import { asFlaw, type ContentIssue, issueAt, type Located } from '../issue.ts';
 import { isWithin } from '../json-path.ts';
 import { pictureFaults } from '../pictures/picture-faults.ts';
 import { remembered } from '../remembered.ts';
@@ -13,7 +13,7 @@ import type { Rule } from './known.ts';
 export const picturesAreWhole: Rule = (course) =>
   allSections(course)
     .flatMap(findingsIn)
-    .flatMap(({ issues, tolerated }) => (isStrict(course) ? [...issues, ...tolerated] : issues));
+    .flatMap(({ issues, tolerated }) => (isStrict(course) ? [...issues, ...asFlaw(tolerated)] : issues));
 
 export const questionPicturesAreWhole: Rule = (course) => allItems(course).flatMap(issuesOfQuestion);
 
@@ -23,7 +23,8 @@ const issuesOfQuestion = remembered((item: Located<Item>): readonly ContentIssue
   const pictures = { picture: isInherited ? undefined : picture, 'solution.picture': solution?.picture };
   return Object.entries(pictures).flatMap(([path, each]) => {
     const { errors, shortRows, flaws } = pictureFaults([], { id, picture: each });
-    return [...errors, ...shortRows, ...flaws].map((reason) => issueAt(item, path, `in “${id}”: ${reason}`));
+    const located = (reason: string): ContentIssue => issueAt(item, path, `in “${id}”: ${reason}`);
+    return [...errors.map(located), ...asFlaw([...shortRows, ...flaws].map(located))];
   });
 });
 
@@ -51,7 +52,7 @@ const findingsIn = remembered((section: Located<Section>): readonly Findings[] =
       reasons.map((reason) => issueAt(section, `${path}.picture`, place + reason));
     return isInPixels
       ? { issues: located(errors), tolerated: located(flaws) }
-      : { issues: located([...errors, ...flaws]), tolerated: located(shortRows) };
+      : { issues: [...located(errors), ...asFlaw(located(flaws))], tolerated: located(shortRows) };
   };
   return [
     ...steps.map((step, index) => findings(`steps[${index}]`, step, steps)),

@@ -1,5 +1,5 @@
 import { isConverted } from '../earlier-formats/first-puzzles.ts';
-import { type ContentIssue, type Located, issueIf, partAt, ofTaste } from '../issue.ts';
+import { asFlaw, asStyle, type ContentIssue, type Located, issueIf, partAt } from '../issue.ts';
 import type { Puzzle, Reason, Repair, RepairKit, Round } from '#content/puzzle.ts';
 import {
   builtRepair,
@@ -25,12 +25,14 @@ export const puzzlesAreWhole: Rule = ({ puzzles, track }, known) =>
     const { id, number, rounds, repair } = puzzle.value;
     const isNumberTaken = puzzles[index - 1]?.value.number === number;
     return [
-      ...issueIf(!puzzle.file.endsWith(`/${id}.json`), puzzle, 'id', `the file of ${id} must be called ${id}.json`),
-      ...issueIf(isNumberTaken, puzzle, 'number', `another puzzle has the number ${number}`),
+      ...asFlaw(
+        issueIf(!puzzle.file.endsWith(`/${id}.json`), puzzle, 'id', `the file of ${id} must be called ${id}.json`),
+      ),
+      ...asFlaw(issueIf(isNumberTaken, puzzle, 'number', `another puzzle has the number ${number}`)),
       ...referenceIssues(puzzle, known),
       ...repeatedIds(puzzle, 'rounds', rounds),
       ...rounds.flatMap((round, at) => roundIssues(partAt(puzzle, `rounds[${at}]`, round))),
-      ...ofTaste(
+      ...asStyle(
         issueIf(
           new Set(rounds.slice(1).flatMap(({ isExtra, start = [] }) => (isExtra ? [] : start.length))).size > 1,
           puzzle,
@@ -39,11 +41,13 @@ export const puzzlesAreWhole: Rule = ({ puzzles, track }, known) =>
         ),
       ),
       ...rounds.flatMap(({ claim }, at) =>
-        issueIf(
-          track.value.isStrict === true && !claim,
-          puzzle,
-          `rounds[${at}]`,
-          'in a strict course, every round has a claim in place of reasons',
+        asStyle(
+          issueIf(
+            track.value.isStrict === true && !claim,
+            puzzle,
+            `rounds[${at}]`,
+            'in a strict course, every round has a claim in place of reasons',
+          ),
         ),
       ),
       ...standInIssues(puzzle),
@@ -69,7 +73,7 @@ function referenceIssues(puzzle: Located<Puzzle>, known: Known): readonly Conten
       const card = known.cards.get(id);
       const isForeign = card !== undefined && keyOf(card.concept) !== keyOf(concept);
       const reason = `the card ${id} belongs to another key concept than ${concept}`;
-      return ofTaste(issueIf(isForeign, puzzle, `cards[${index}]`, reason));
+      return asStyle(issueIf(isForeign, puzzle, `cards[${index}]`, reason));
     }),
   ];
 }
@@ -97,7 +101,7 @@ function roundIssues(round: Located<Round>): readonly ContentIssue[] {
     ...repeatedIds(round, 'prediction.options', prediction.options),
     ...repeatedIds(round, 'traps', traps),
     ...issueIf(!hasAnswer, round, 'prediction.answer', `there is no option ${prediction.answer}`),
-    ...issueIf(isUnexplained, round, 'system.bounds', 'a limit of the search must also be explained in words'),
+    ...asFlaw(issueIf(isUnexplained, round, 'system.bounds', 'a limit of the search must also be explained in words')),
     ...issueIf(truth === undefined, round, 'truth', 'there is no proof yet; run npm run prove'),
     ...issueIf(
       !claim && (change === undefined) !== (rule === undefined),
@@ -120,11 +124,13 @@ function repairIssues(repair: Located<Repair>): readonly ContentIssue[] {
   return [
     ...repeatedIds(repair, 'choices', choices),
     ...issueIf(!verdicts.includes('holds'), repair, key, 'at least one repair has to hold'),
-    ...issueIf(
-      !verdicts.includes('breaks'),
-      repair,
-      key,
-      'at least one repair has to break, or else the limits may be too narrow for any harm',
+    ...asFlaw(
+      issueIf(
+        !verdicts.includes('breaks'),
+        repair,
+        key,
+        'at least one repair has to break, or else the limits may be too narrow for any harm',
+      ),
     ),
     ...(kit ? kitIssues(repair, kit) : []),
     ...(repair.value.choices ?? []).flatMap(({ price }, index) =>
@@ -144,7 +150,9 @@ function kitIssues(repair: Located<Repair>, kit: RepairKit): readonly ContentIss
   return [
     ...repeatedIds(repair, 'kit.switches', kit.switches),
     ...kit.explanations.flatMap((each, index) =>
-      issueIf(!used.has(each), repair, `kit.explanations[${index}]`, 'it explains no combination within the budget'),
+      asFlaw(
+        issueIf(!used.has(each), repair, `kit.explanations[${index}]`, 'it explains no combination within the budget'),
+      ),
     ),
     ...combinations.flatMap((on) => {
       const built = builtRepair(repair.value, kit, on);
@@ -172,7 +180,7 @@ function reasonIssues(round: Located<Round>, reasons: readonly Reason[]): readon
       'reasons',
       `this round cannot be solved, so exactly one reason is true and has no \`why\`, not ${trueOnes}`,
     ),
-    ...issueIf(new Set(texts).size < texts.length, round, 'reasons', 'two of them have the same text'),
+    ...asFlaw(issueIf(new Set(texts).size < texts.length, round, 'reasons', 'two of them have the same text')),
     ...lengthIssues(round, 'reasons', texts),
   ];
 }

@@ -1,4 +1,4 @@
-import { issueAt } from '../issue.ts';
+import { asFlaw, issueAt } from '../issue.ts';
 import { runOfRecord } from '#figures/transcript/run-of-record.ts';
 import { unknownQuotationsIn } from '../parse/quoted-facts.ts';
 import { allBlocks } from '../paragraphs.ts';
@@ -28,6 +28,6 @@ export const recordsBearOutTheCourse: Rule = (course, known) => [
   ...course.records.flatMap((record) => [
     ...(record.file.endsWith(`/${record.value.id}.json`)
       ? []
-      : [issueAt(record, 'id', `the file of this record must be called ${record.value.id}.json`)]),
+      : asFlaw([issueAt(record, 'id', `the file of this record must be called ${record.value.id}.json`)])),
   ]),
 ];

@@ -1,5 +1,5 @@
 import type { RuleHarm, ReferencePage } from '#content/reference-page.ts';
-import { type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
+import { asFlaw, type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
 import { catalogEntries } from '../loaded-protocols.ts';
 import type { Known, Rule } from './known.ts';
 import { repeatedIds } from './names.ts';
@@ -15,7 +15,7 @@ export const referencePagesFitTheLab: Rule = ({ referencePages }, known) =>
     const entry = catalogEntries.get(protocol);
     const isMisnamed = !page.file.endsWith(`/${protocol}.json`);
     return [
-      ...issueIf(isMisnamed, page, 'protocol', `the file of this page must be called ${protocol}.json`),
+      ...asFlaw(issueIf(isMisnamed, page, 'protocol', `the file of this page must be called ${protocol}.json`)),
       ...(entry
         ? harmIssues(page, Object.keys(entry.brokenRules))
         : [issueAt(page, 'protocol', `there is no protocol ${protocol} in the catalog`)]),
@@ -28,9 +28,11 @@ function harmIssues(page: Located<ReferencePage>, breakable: readonly string[]):
   const rules = new Set(shown.map(({ value }) => value.broken));
   return [
     ...shown.flatMap((harm) => unresolved(harm, 'broken', harm.value.broken ?? '', new Set(breakable), 'rule')),
-    ...breakable
-      .filter((rule) => !rules.has(rule))
-      .map((rule) => issueAt(page, '', `it does not say what goes wrong with ${rule}, which the lab can show`)),
+    ...asFlaw(
+      breakable
+        .filter((rule) => !rules.has(rule))
+        .map((rule) => issueAt(page, '', `it does not say what goes wrong with ${rule}, which the lab can show`)),
+    ),
   ];
 }
 

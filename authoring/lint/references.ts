@@ -1,5 +1,5 @@
 import { allCards, allItems, allSections, itemsOf, sectionsOf, type Course, type CourseModule } from '../course.ts';
-import { type ContentIssue, type Located, issueAt } from '../issue.ts';
+import { asFlaw, type ContentIssue, type Located, issueAt } from '../issue.ts';
 import { WHOLE_MODULE } from '#content/item.ts';
 import { blocksOf } from '#content/minutes.ts';
 import { allBlocks } from '../paragraphs.ts';
@@ -96,13 +96,17 @@ function sectionReferences(section: Located<Section>, { module }: CourseModule, 
     ),
   );
   return [
-    ...unresolvedIn(section, 'covers[]', covers, idsOf(module.value.covers), 'topic in the module’s covers named'),
-    ...unresolvedIn(
-      section,
-      'objectives[]',
-      objectives,
-      idsOf(module.value.objectives),
-      'objective of the module named',
+    ...asFlaw(
+      unresolvedIn(section, 'covers[]', covers, idsOf(module.value.covers), 'topic in the module’s covers named'),
+    ),
+    ...asFlaw(
+      unresolvedIn(
+        section,
+        'objectives[]',
+        objectives,
+        idsOf(module.value.objectives),
+        'objective of the module named',
+      ),
     ),
     ...unresolvedIn(section, 'concepts[]', concepts, known.concepts, 'concept'),
     ...blocksOf(section.value).flatMap((block) => {
@@ -133,7 +137,7 @@ function cardReferences(course: Course, known: Known): readonly ContentIssue[] {
   return allCards(course).flatMap((card) => [
     ...unresolved(card, 'concept', card.value.concept, known.concepts, 'concept'),
     ...unresolved(card, 'paragraph', card.value.paragraph, known.paragraphs, 'paragraph'),
-    ...unresolvedIn(card, 'sources[]', card.value.sources, known.sources, 'source'),
+    ...asFlaw(unresolvedIn(card, 'sources[]', card.value.sources, known.sources, 'source')),
   ]);
 }
 

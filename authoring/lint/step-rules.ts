@@ -5,7 +5,7 @@ import { isJudged } from '#content/step-answers.ts';
 import type { Step } from '#content/step.ts';
 import { actionOf } from '../actions.ts';
 import { allSections, type Course } from '../course.ts';
-import { issueAt, issueIf, partAt, type ContentIssue, type Located, ofTaste } from '../issue.ts';
+import { asFlaw, asStyle, issueAt, issueIf, partAt, type ContentIssue, type Located } from '../issue.ts';
 import { mainStepsOf } from '../main-steps.ts';
 import type { Rule } from './known.ts';
 
@@ -18,13 +18,13 @@ export const stepsCanBeWorked: Rule = (course) =>
     const { steps } = section.value;
     if (!steps) return [];
     return [
-      ...ofTaste(paceIssues(section, steps)),
+      ...asStyle(paceIssues(section, steps)),
       ...steps.flatMap((step, index) => {
         const located = partAt(section, `steps[${index}]`, step);
         return [
           ...partIssues(located),
           ...askIssues(located),
-          ...(course.track.value.isStrict ? strictIssues(located) : []),
+          ...(course.track.value.isStrict ? asStyle(strictIssues(located)) : []),
         ];
       }),
     ];
@@ -53,20 +53,22 @@ function partIssues(step: Located<Step>): readonly ContentIssue[] {
     'every step has a text, unless it asks for own words',
   );
   return [
-    ...(hasVerdict ? ofTaste(textIssues) : textIssues),
+    ...(hasVerdict ? asStyle(textIssues) : textIssues),
     ...issueIf(
       hasVerdict && why === undefined,
       step,
       'why',
       'add a “why” beside “ask”, which explains the right answer',
     ),
-    ...issueIf(
-      !hasVerdict && why !== undefined,
-      step,
-      'why',
-      'this step has no right answer to explain, so remove its “why”',
+    ...asFlaw(
+      issueIf(
+        !hasVerdict && why !== undefined,
+        step,
+        'why',
+        'this step has no right answer to explain, so remove its “why”',
+      ),
     ),
-    ...ofTaste(issueIf(!picture && wanted === 'wanted', step, 'picture', 'a step needs a picture')),
+    ...asStyle(issueIf(!picture && wanted === 'wanted', step, 'picture', 'a step needs a picture')),
     ...issueIf(!picture && wanted === 'needed', step, 'picture', 'a step needs a picture'),
     ...issueIf(
       picture !== undefined && wanted === 'own',

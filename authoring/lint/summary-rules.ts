@@ -3,7 +3,7 @@ import type { Section } from '#content/section.ts';
 import { stepNamed } from '#content/step-answers.ts';
 import { canMakeRevisionSheet, SUMMARY_ID } from '#content/summary.ts';
 import { allSections, type CourseModule } from '../course.ts';
-import { issueIf, type ContentIssue, type Located } from '../issue.ts';
+import { asStyle, issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { uncitedNumber } from './claims.ts';
 import type { Rule } from './known.ts';
 
@@ -11,7 +11,7 @@ import type { Rule } from './known.ts';
 export const summariesStandAlone: Rule = (course) => [
   ...allSections(course).flatMap(summaryIssues),
   ...(course.track.value.isStrict
-    ? [...allSections(course).flatMap(missingIssues), ...course.modules.flatMap(takeawayIssues)]
+    ? asStyle([...allSections(course).flatMap(missingIssues), ...course.modules.flatMap(takeawayIssues)])
     : []),
 ];
 

@@ -1,7 +1,7 @@
 /** Whatever a card or a question asks must be taught at a place that every reader passes. */
 import type { Section } from '#content/section.ts';
 import { allCards, allItems, allSections } from '../course.ts';
-import { issueAt, issueIf, type ContentIssue, type Located } from '../issue.ts';
+import { asFlaw, issueAt, issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { extraStepsOf, mainStepsOf } from '../main-steps.ts';
 import type { Known, Rule } from './known.ts';
 
@@ -60,8 +60,8 @@ export const mainStepsStandAlone: Rule = (course, known) => {
   const drills = course.drills.filter(({ value }) => !value.isPracticeOnly && !isExtra(value.teaches, known));
   return [
     ...allSections(course).flatMap((section) => sectionIssues(section, known)),
-    ...questions.flatMap((question) => cardIssues(question, 'card', question.value.card, known)),
-    ...drills.flatMap((drill) => cardIssues(drill, 'cards[0]', drill.value.cards[0], known)),
+    ...asFlaw(questions.flatMap((question) => cardIssues(question, 'card', question.value.card, known))),
+    ...asFlaw(drills.flatMap((drill) => cardIssues(drill, 'cards[0]', drill.value.cards[0], known))),
   ];
 };
 
@@ -71,8 +71,10 @@ function sectionIssues(section: Located<Section>, known: Known): readonly Conten
   const isShort = mainStepsOf(section.value).length < LEAST_MAIN_STEPS;
   return [
     ...issueIf(extraStepsOf(section.value).length === 0, section, 'extra.from', `there is no step ${extra.from}`),
-    ...issueIf(isShort, section, 'extra.from', `at least ${LEAST_MAIN_STEPS} main steps come before the extra ones`),
-    ...recall.flatMap((card, index) => cardIssues(section, `recall[${index}]`, card, known)),
+    ...asFlaw(
+      issueIf(isShort, section, 'extra.from', `at least ${LEAST_MAIN_STEPS} main steps come before the extra ones`),
+    ),
+    ...asFlaw(recall.flatMap((card, index) => cardIssues(section, `recall[${index}]`, card, known))),
   ];
 }
 

@@ -1,7 +1,7 @@
 import type { Source } from '#content/track.ts';
 import { operatingSettingsIn } from '#design/changes.ts';
 import type { Course } from '../course.ts';
-import { issueAt, issueIf, type ContentIssue, ofTaste } from '../issue.ts';
+import { issueAt, issueIf, type ContentIssue, asStyle } from '../issue.ts';
 import { repeatWarnings } from '../prove/repeated-rounds.ts';
 import { oldDigestWarnings } from '../release/releases.ts';
 import { amountWarnings } from './amount-rules.ts';
@@ -11,25 +11,30 @@ import { stepWarnings } from './step-rules.ts';
 import { tableWarnings } from './table-rules.ts';
 import { markupIsBalanced } from './wording.ts';
 
-/** What an author should know, although it fails no build. */
+/** Advice that only `npm run content:check` prints. It fails no command. */
 export const warningsOf = (course: Course): readonly ContentIssue[] => [
   ...lengthWarnings(course),
-  ...ofTaste(repeatWarnings(course)),
+  ...asStyle(repeatWarnings(course)),
   ...faultWarnings(course),
-  // Broken markup is shown as it is written, which its author may not have meant.
-  ...(course.track.value.isStrict ? [] : markupIsBalanced(course)),
 ];
+
+/**
+ * Likely typos, which make the app leave something out or show raw markup. A strict course has them among its issues.
+ * Any other course passes the check with them, so every command prints them as warnings.
+ */
+export const typoWarnings = (course: Course): readonly ContentIssue[] =>
+  course.track.value.isStrict ? [] : [...course.ignored, ...markupIsBalanced(course)];
 
 /** Limits on minutes, words and numbers of things. An author may pass them wherever understanding needs the room. */
 const lengthWarnings = (course: Course): readonly ContentIssue[] => [
   ...amountWarnings(course),
-  ...ofTaste(stepWarnings(course)),
+  ...asStyle(stepWarnings(course)),
 ];
 
 /** Faults that are no errors, because a course written for an earlier release must still work. */
 export const faultWarnings = (course: Course): readonly ContentIssue[] => [
   ...adviceWarnings(course),
-  ...ofTaste(misfiledSources(course)),
+  ...asStyle(misfiledSources(course)),
   ...oldDigestWarnings(course),
   ...pictureWarnings(course),
   ...tableWarnings(course),

@@ -46,10 +46,18 @@ const leftovers: readonly (readonly [RegExp, string])[] = [
   [/^#+ |^- |\n/m, 'headings, dashes and line breaks are not understood'],
 ];
 
-export const markupErrors = (text: string, nodes = markupNodes(text)): readonly string[] =>
-  leftovers
+export const markupErrors = (text: string, nodes = markupNodes(text)): readonly string[] => [
+  ...leftovers
     .filter(([pattern]) => nodes.some((node) => node.kind === 'text' && pattern.test(node.text)))
-    .map(([, reason]) => reason);
+    .map(([, reason]) => reason),
+  ...nodes.flatMap((node) => (node.kind === 'blank' ? ankiGapErrors(node.text) : [])),
+];
+
+/** Learners' own cards use Anki's `{{c1::words::hint}}`, but a course card would show all of that as its answer. */
+function ankiGapErrors(gap: string): readonly string[] {
+  const words = /^c\d+::(.*?)(?:::|$)/i.exec(gap)?.[1];
+  return words === undefined ? [] : [`gaps in a course aren’t numbered, so write {{${words}}} instead of {{${gap}}}`];
+}
 
 export const markupIsBalanced = (course: Course): readonly ContentIssue[] =>
   allTexts(course)

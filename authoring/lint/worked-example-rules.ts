@@ -1,23 +1,26 @@
-import { issueIf, ofTaste } from '../issue.ts';
 import { countWords } from '#content/markup.ts';
+import type { WorkedExample } from '#content/worked-example.ts';
+import { asFlaw, asStyle, issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { isWithin, rangeText, wordsOfAnswer } from './amounts.ts';
 import { uncitedNumber } from './claims.ts';
 import type { Rule } from './known.ts';
+import { unresolvedIn } from './references.ts';
 
 /**
- * A worked example must answer every question that learners are asked, at about the length that a learner would write.
+ * A worked example should answer every question that learners are asked, at about the length that a learner would write.
+ * The app skips a question that has no answer.
  */
-export const examplesAnswerEveryQuestion: Rule = ({ workedExamples, questions }) => {
-  const asked = questions.map(({ value }) => value.id).join(' ');
-  return workedExamples.flatMap((example) => {
+export const examplesAnswerEveryQuestion: Rule = ({ workedExamples }, { questions }) =>
+  workedExamples.flatMap((example) => {
     const { system, answers } = example.value;
-    const answered = answers.map(({ question }) => question).join(' ');
+    const answered = answers.map(({ question }) => question);
     return [
-      ...issueIf(answered !== asked, example, 'answers', 'it answers each of the questions once, in their order'),
+      ...unresolvedIn(example, 'answers[].question', answered, questions, 'question'),
+      ...asFlaw(coverageIssues(example, [...questions], answered)),
       ...answers.flatMap(({ text }, index) => {
         const words = countWords(text);
         const isLengthWrong = !isWithin(words, wordsOfAnswer);
-        return ofTaste(
+        return asStyle(
           issueIf(isLengthWrong, example, `answers[${index}].text`, `${words} words; ${rangeText(wordsOfAnswer)}`),
         );
       }),
@@ -25,4 +28,23 @@ export const examplesAnswerEveryQuestion: Rule = ({ workedExamples, questions })
       ...answers.flatMap(({ text }, index) => uncitedNumber(example, `answers[${index}].text`, text)),
     ];
   });
-};
+
+function coverageIssues(
+  example: Located<WorkedExample>,
+  asked: readonly string[],
+  answered: readonly string[],
+): readonly ContentIssue[] {
+  const written = answered.filter((id) => asked.includes(id)).join(', ');
+  const wanted = asked.filter((id) => answered.includes(id)).join(', ');
+  return [
+    ...asked.flatMap((id) =>
+      issueIf(
+        !answered.includes(id),
+        example,
+        'answers',
+        `an answer is missing; add { "question": "${id}", "text": "…" }`,
+      ),
+    ),
+    ...issueIf(written !== wanted, example, 'answers', `answer each question once, in this order: ${wanted}`),
+  ];
+}

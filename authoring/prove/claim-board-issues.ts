@@ -7,7 +7,7 @@ import type { Game } from '#puzzles/game.ts';
 import { entryFor, reasonFor } from '#puzzles/judge.ts';
 import { nearMissOf } from '#puzzles/start.ts';
 import { replayAll } from '#simulator/replay.ts';
-import { type ContentIssue, type Located, issueIf } from '../issue.ts';
+import { asFlaw, type ContentIssue, type Located, issueIf } from '../issue.ts';
 
 /** The try of a claim must fail, and the facts that the claim names must be on the board where the try ends. */
 export function claimBoardIssues(
@@ -32,27 +32,33 @@ export function claimBoardIssues(
       'this try breaks a limit of the round',
     ),
     ...(claim.evidence ?? []).flatMap((piece) =>
-      issueIf(
-        !state.messages.some((message) => messagePhrase(message).includes(piece)),
-        round,
-        'claim.evidence',
-        `no message of the try says “${piece}”`,
+      asFlaw(
+        issueIf(
+          !state.messages.some((message) => messagePhrase(message).includes(piece)),
+          round,
+          'claim.evidence',
+          `no message of the try says “${piece}”`,
+        ),
       ),
     ),
     ...(claim.facts ?? []).flatMap((entry, index) =>
-      issueIf(
-        !targets.some((words) => entryFor(claim, words) === entry),
-        round,
-        `claim.facts[${index}].says`,
-        `it is not the first entry that fits any target; the targets: ${targets.join('; ')}`,
+      asFlaw(
+        issueIf(
+          !targets.some((words) => entryFor(claim, words) === entry),
+          round,
+          `claim.facts[${index}].says`,
+          `it is not the first entry that fits any target; the targets: ${targets.join('; ')}`,
+        ),
       ),
     ),
-    ...issueIf(
-      // Every fair answer has to count, but a blind tap should still be a gamble.
-      right.length * 3 > targets.length * 2,
-      round,
-      'claim.facts',
-      `${right.length} of the ${targets.length} targets on the board are right; at most two thirds`,
+    ...asFlaw(
+      issueIf(
+        // Every fair answer has to count, but a blind tap should still be a gamble.
+        right.length * 3 > targets.length * 2,
+        round,
+        'claim.facts',
+        `${right.length} of the ${targets.length} targets on the board are right; at most two thirds`,
+      ),
     ),
   ];
 }

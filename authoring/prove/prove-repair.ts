@@ -5,7 +5,7 @@ import { repairedSystem, repairsOf } from '#content/repair.ts';
 import type { Game } from '#puzzles/game.ts';
 import { conditionErrors } from '#puzzles/condition.ts';
 import { MOST_STATES, reaches } from '#puzzles/prove.ts';
-import { type ContentIssue, issueAt, issueIf, type Located, partAt } from '../issue.ts';
+import { asFlaw, type ContentIssue, issueAt, issueIf, type Located, partAt } from '../issue.ts';
 import { gameFor } from '../loaded-protocols.ts';
 import { proveRound, type ProvingOptions } from './prove-round.ts';
 
@@ -44,7 +44,7 @@ function choiceIssues(located: Located<RepairChoice>, repair: Repair): readonly 
     const tooLong = `a search of more than ${MOST_STATES} states is too long for a phone; allow fewer moves`;
     return [
       ...issueIf(isStale, located, key, 'its path does not lead to the outcome; run npm run prove'),
-      ...issueIf((truth?.states ?? 0) > MOST_STATES, located, key, tooLong),
+      ...asFlaw(issueIf((truth?.states ?? 0) > MOST_STATES, located, key, tooLong)),
     ];
   });
 }

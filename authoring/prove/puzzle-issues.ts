@@ -1,6 +1,6 @@
 import type { Course } from '../course.ts';
 import { isConverted } from '../earlier-formats/first-puzzles.ts';
-import { type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
+import { asFlaw, type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
 import type { Puzzle, Round } from '#content/puzzle.ts';
 import type { Game } from '#puzzles/game.ts';
 import { conditionErrors, liveErrors, testOf } from '#puzzles/condition.ts';
@@ -54,7 +54,7 @@ export function roundIssues(located: Located<Round>, hides?: readonly string[]):
     ...misspelt,
     ...(claim && misspelt.length === 0 ? claimBoardIssues(located, claim, game.value, hides) : []),
     ...pathIssues(located, game.value),
-    ...endIssues(located, game.value),
+    ...asFlaw(endIssues(located, game.value)),
     ...(isConverted(located.value) ? [] : sizeIssues(located)),
   ];
 }
@@ -128,12 +128,12 @@ function pathIssues(located: Located<Round>, game: Game): readonly ContentIssue[
     return [issueAt(located, 'parts', 'all of them must hold when the goal is reached, and not all at the start')];
   const sentences = moveSentences(game, truth.path);
   const reason = `no move of the shortest solution says this; its moves: ${sentences.join('; ')}`;
-  return why.flatMap(({ of }, index) => issueIf(!sentences.includes(of), located, `why[${index}].of`, reason));
+  return why.flatMap(({ of }, index) => asFlaw(issueIf(!sentences.includes(of), located, `why[${index}].of`, reason)));
 }
 
 function sizeIssues(located: Located<Round>): readonly ContentIssue[] {
   const { truth } = located.value;
   const states = Math.max(truth?.states ?? 0, ...Object.values(truth?.traps ?? {}));
   const reason = `a search of more than ${MOST_STATES} states is too long for a phone; allow fewer moves`;
-  return issueIf(states > MOST_STATES, located, 'truth', reason);
+  return asFlaw(issueIf(states > MOST_STATES, located, 'truth', reason));
 }

@@ -3,10 +3,10 @@
  * Every request checks the whole course, but the work on a file that has not changed is remembered.
  */
 import { once } from 'node:events';
-import { compiledCourse, ignoredIn, issuesOf, parsedContent, type CompiledCourse } from '#authoring/build-content.ts';
-import { checkReport } from '#authoring/issue.ts';
+import { compiledCourse, findingsOf, parsedContent, type CompiledCourse } from '#authoring/build-content.ts';
 import type { ContentFile } from '#authoring/parse/parse-json.ts';
 import { readContent } from '#authoring/parse/read-content.ts';
+import { verdictOn } from '#authoring/verdict.ts';
 
 /** The compiled course comes before the verdict, so that the browser can load it while the rules are checked. */
 export type Answer = { readonly compiled: CompiledCourse } | Verdict;
@@ -41,9 +41,8 @@ async function check(read: () => readonly ContentFile[]): Promise<void> {
   const parsed = attempt(() => parsedContent(read()));
   const compiled = parsed?.ok ? attempt(() => compiledCourse(parsed.value)) : undefined;
   if (compiled) await tell({ compiled });
-  const issues = (parsed && attempt(() => issuesOf(parsed))) ?? [];
-  const report = checkReport(issues, parsed ? ignoredIn(parsed) : []);
-  if (report !== null) reports.unshift(report);
+  const report = parsed && attempt(() => verdictOn(findingsOf(parsed), 'serve').report);
+  if (report) reports.unshift(report);
   await tell({ report: reports.length > 0 ? reports.join('\n') : null, isCompiled: compiled !== undefined });
 }
 

@@ -1,6 +1,6 @@
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
-import type { CompiledCourse } from '#authoring/build-content.ts';
+import { NOT_COMPILED, type CompiledCourse } from '#authoring/build-content.ts';
 import type { Answer, Verdict } from './check-on-request.ts';
 
 /** The course while somebody is writing it. */
@@ -18,8 +18,6 @@ export interface Listeners {
   /** It is called only if no file has changed during the check, so it never hears of faults that are mended. */
   readonly onVerdict: (verdict: Verdict) => void;
 }
-
-const NOTHING: CompiledCourse = { files: [], styles: '' };
 
 export function liveContent(root: string, { onCompiled, onVerdict }: Listeners): LiveContent {
   const command = join(import.meta.dirname, 'check-on-request.ts');
@@ -42,7 +40,7 @@ export function liveContent(root: string, { onCompiled, onVerdict }: Listeners):
       latest = answer.compiled;
       return onCompiled(latest, before);
     }
-    latest ??= NOTHING;
+    latest ??= NOT_COMPILED;
     if (state === 'outdated') return ask();
     state = 'idle';
     onVerdict(answer);
@@ -54,7 +52,7 @@ export function liveContent(root: string, { onCompiled, onVerdict }: Listeners):
   });
 
   return {
-    current: () => firstAnswer.then(() => latest ?? NOTHING),
+    current: () => firstAnswer.then(() => latest ?? NOT_COMPILED),
     refresh: () => {
       if (state === 'idle') ask();
       else state = 'outdated';

@@ -41,10 +41,10 @@ export const track = z.strictObject({
     .optional()
     .describe('Where learners send their reports of mistakes: an address that begins with https:// or mailto:.'),
   isStrict: z
-    .literal(true)
+    .boolean()
     .optional()
     .describe(
-      'Holds the course to the rules of taste that Quorum’s own course follows, on wording, sources, fair questions and the parts of each page. Without it, only what would break the app is an error.',
+      'If true, the content check also enforces the house style of Quorum’s own course: wording, sources, fair questions and the parts of each page. House style never stops a build.',
     ),
   hues: z
     .array(
@@ -102,7 +102,9 @@ export const track = z.strictObject({
         .describe('Pairs of key concepts that are joined by a wire, because one builds on the other.'),
     })
     .optional()
-    .describe('The key concepts as the tab You draws them. Without it, they stand in rows.'),
+    .describe(
+      'The key concepts as the tab You draws them. If it is absent, leaves one out or puts two too close together, they are laid out in rows.',
+    ),
   leadsTo: z
     .array(
       z.strictObject({

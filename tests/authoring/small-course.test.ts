@@ -19,9 +19,9 @@ function checked(...edits: readonly Edit[]) {
     const json = JSON.stringify(JSON.parse(readFileSync(path, 'utf8')));
     return { path, text: edits.reduce((text, [before, after]) => text.replace(before, after), json) };
   });
-  const { course, issues } = buildContent('.', files);
-  const warnings = course ? issuesThatApply(course, warningsOf(course)) : [];
-  return { errors: issues.map(issueLine), warnings: warnings.map(issueLine) };
+  const { course, issues, warnings } = buildContent('.', files);
+  const advice = course ? issuesThatApply(course, warningsOf(course)) : [];
+  return { errors: issues.map(issueLine), warnings: [...advice, ...warnings].map(issueLine) };
 }
 
 test('it builds without an error or a warning', () => expect(checked()).toEqual({ errors: [], warnings: [] }));
@@ -71,4 +71,27 @@ test.each<readonly [string, Edit]>([
 
 test('markup that is not closed gets a warning', () => {
   expect(checked(['*wanes*', '*wanes'])).toEqual({ errors: [], warnings: [expect.stringContaining('is not closed')] });
+});
+
+test.each(['{{c1::29.5}}', '{{c12::29.5::days}}'])(
+  'the numbered gap %s is named, but is only an error in a strict course',
+  (gap) => {
+    const named = expect.stringContaining(`write {{29.5}} instead of ${gap}`);
+    expect(checked(['{{29.5}}', gap])).toEqual({ errors: [], warnings: [named] });
+    expect(checked(strict, ['{{29.5}}', gap]).errors).toContainEqual(named);
+  },
+);
+
+test('a gap may contain two colons', () => {
+  expect(checked(['{{29.5}}', '{{std::vector}}'])).toEqual({ errors: [], warnings: [] });
+});
+
+test('"isStrict": false is the same as leaving it out', () => {
+  expect(checked(['"subject":', '"isStrict":false,"subject":'])).toEqual({ errors: [], warnings: [] });
+});
+
+test('the message for a missing key says what belongs there', () => {
+  expect(checked(strict).errors).toContainEqual(
+    expect.stringContaining('cards[0].angle: add this key, with "definition", "case", "contrast" or "why"'),
+  );
 });

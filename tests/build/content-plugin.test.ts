@@ -2,12 +2,15 @@ import { EventEmitter, once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { inspect } from 'node:util';
 import { build, createLogger, createServer, type InlineConfig, type Rolldown } from 'vite';
-import { afterAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeEach, expect, test, vi } from 'vitest';
+import { nextLedger } from '#authoring/release/releases.ts';
+import { main as checkContent } from '#build/check-content.ts';
 import { contentFromDisk } from '#build/content-from-disk.ts';
 import { content } from '#build/content-plugin.ts';
 import { writeCourse } from '#tests/authoring/course-on-disk.ts';
-import { paths, soundFixture, type Fixture } from '#tests/authoring/fixture.ts';
+import { courseOf, paths, soundFixture, type Fixture } from '#tests/authoring/fixture.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'content-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -23,8 +26,11 @@ function write(change: (fixture: Fixture) => void): void {
 const config: InlineConfig = { root, configFile: false, logLevel: 'silent', publicDir: false };
 
 async function built(options: { readonly ssr?: boolean; readonly mode?: string } = {}) {
+  const warnings: string[] = [];
   const result = await build({
     ...config,
+    logLevel: 'warn',
+    customLogger: { ...createLogger('silent'), warn: (text) => void warnings.push(text) },
     mode: options.mode ?? 'production',
     plugins: [content()],
     build: { write: false, ssr: options.ssr ?? false, rolldownOptions: { input: join(root, 'entry.ts') } },
@@ -37,6 +43,7 @@ async function built(options: { readonly ssr?: boolean; readonly mode?: string }
       .map((file) => file.fileName)
       .toSorted(),
     code,
+    warnings,
   };
 }
 
@@ -74,25 +81,40 @@ test('an edit changes only the names of the files that it affects', async () => 
   ]);
 });
 
-test('if the content breaks a rule, the build stops and lists every issue', async () => {
+test.each(['production', 'start'])('a %s build stops for broken content, without a stack trace', async (mode) => {
   write(breakRules);
-  await expect(built()).rejects.toThrow(
-    `The content has 2 issues:\n${paths.track}: quote.source: there is no source lost\n${paths.module}: summary: no exclamation marks`,
+  // Vite prints an error with `inspect`.
+  expect(await built({ mode }).catch(inspect)).toBe(
+    `The content has 1 issue:\n${paths.track}: quote.source: there is no source lost\nThe app can’t show the course until you fix this.`,
   );
 });
 
+test('house style only gets a warning from the build, but fails the content check', async () => {
+  write((fixture) => {
+    breakRules(fixture);
+    fixture.track.quote = soundFixture().track.quote;
+  });
+  expect((await built()).warnings).toEqual([
+    `The content has 1 warning:\n${paths.module}\n  summary: no exclamation marks`,
+  ]);
+  vi.spyOn(console, 'log').mockImplementation(() => undefined);
+  expect(checkContent(root)).toBe(1);
+});
+
+test('a change that could damage progress stops a build, but not npm start', async () => {
+  write((fixture) => {
+    fixture.released = nextLedger(courseOf(fixture));
+    fixture.cards[0]!.note = 'A new note.';
+  });
+  expect((await built({ mode: 'start' })).warnings).toEqual([expect.stringContaining('cards[0].rev: it was edited')]);
+  await expect(built()).rejects.toThrow('could damage learners’ progress');
+});
+
 test('the build warns of content that it leaves out, and goes on', async () => {
-  const warnings: string[] = [];
   const stray = join(root, `${paths.cards}.txt`);
   writeFileSync(stray, '{}');
-  await build({
-    ...config,
-    logLevel: 'warn',
-    customLogger: { ...createLogger('silent'), warn: (text) => void warnings.push(text) },
-    plugins: [content()],
-    build: { write: false, rolldownOptions: { input: join(root, 'entry.ts') } },
-  }).finally(() => rmSync(stray));
-  expect(warnings).toEqual([expect.stringContaining(`missing from the course:\n${paths.cards}.txt: this file is`)]);
+  const { warnings } = await built().finally(() => rmSync(stray));
+  expect(warnings).toEqual([expect.stringContaining(`1 warning:\n${paths.cards}.txt\n  this file is ignored`)]);
 });
 
 test('a draft is built in spite of its issues, unless it cannot be parsed', async () => {
@@ -149,7 +171,7 @@ test('the development server reports on each save, and keeps the last course whi
     saved();
     write(breakRules);
     saved();
-    expect(await next()).toContain('The content has 2 issues');
+    expect(await next()).toContain('quote.source: there is no source lost');
     expect(await hashes()).not.toBe(sound);
 
     write(() => undefined);

@@ -56,6 +56,7 @@ test.each(['all-tests', 'weekly'])('%s.yml caches the sites in the home folder t
 test('Pages publishes the course that the repository names, and never after a failed test or build', () => {
   const text = readFileSync('.github/workflows/pages.yml', 'utf8');
   expect(text).toMatch(/run: npm run export -- site\n +env:\n.*\n +COURSE: \$\{\{ vars\.COURSE \}\}/);
+  expect(text).toMatch(/run: npm run content:check\n +env:\n +COURSE: \$\{\{ vars\.COURSE \}\}\n.*upload-pages/);
   expect(text).toContain("  tests:\n    if: vars.COURSE == '' || vars.COURSE == 'distributed-systems'");
   expect(text).toContain(
     `needs.build.result == 'success' && contains(fromJSON('["success", "skipped"]'), needs.tests.result)`,

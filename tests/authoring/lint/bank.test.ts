@@ -15,7 +15,7 @@ test('a bank needs four items for each objective', () => {
 
 test('a bank needs four items for each key concept', () => {
   expect(issuesAfter(({ items }) => items.slice(3).forEach((each) => (each.concept = 'bridge')))).toEqual([
-    `${paths.module}: 3 check items are on the key concept crossing; it needs at least 4`,
+    `${paths.module}: 3 check items on the key concept crossing; it needs at least 4`,
   ]);
 });
 

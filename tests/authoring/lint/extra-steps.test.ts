@@ -20,5 +20,5 @@ test('the cards at the end and the minimums of a check count only main steps', (
   expect(issues).toMatch(/at least 2 main steps/);
   expect(issues).toMatch(/recall\[0\]: the card .* belongs to the extra step/);
   expect(issues).toMatch(/0 check items are for the objective/);
-  expect(issues).toMatch(/1 cards on the key concept/);
+  expect(issues).toMatch(/1 card on the key concept/);
 });

@@ -195,7 +195,7 @@ test('an outline may be incomplete, but its key concepts need enough cards to be
 describe('a concept', () => {
   test('belongs to a key concept, unless it is one', () => {
     expect(issuesAfter(({ concepts }) => delete concepts[1]?.below)).toEqual([
-      `${paths.concepts}: concepts[1].below: a concept that is not a key concept must belong to one`,
+      `${paths.concepts}: concepts[1].below: a concept that is not a key concept must belong to one, so add "below" with that one’s id`,
     ]);
     expect(issuesAfter(({ concepts }) => Object.assign(concepts[0] ?? {}, { below: 'crossing' }))).toEqual([
       `${paths.concepts}: concepts[0].below: a key concept cannot belong to another one`,
@@ -208,8 +208,6 @@ describe('a concept', () => {
   });
   test('needs two cards if it is a key concept, so that it can become durable', () => {
     const issues = issuesAfter(({ cards }) => cards.slice(1).forEach((card) => (card.concept = 'bridge')));
-    expect(issues).toEqual([
-      `${paths.concepts}: concepts[0]: 1 cards on the key concept crossing; it needs at least 2`,
-    ]);
+    expect(issues).toEqual([`${paths.concepts}: concepts[0]: 1 card on the key concept crossing; it needs at least 2`]);
   });
 });

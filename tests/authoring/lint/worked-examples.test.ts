@@ -10,6 +10,9 @@ import { filesOf, filler, folder, noSimulator, soundFixture } from '../fixture.t
 
 const file = `${folder}worked-examples.json`;
 const first = `${file}: workedExamples[0]`;
+const questionIds = soundFixture().questions.map(({ id }) => id);
+const missing = (id: string | undefined): string =>
+  `${first}.answers: an answer is missing; add { "question": "${id}", "text": "…" }`;
 
 function soundExample(): WorkedExample {
   return {
@@ -45,16 +48,24 @@ test('a sound example has no issues, and a course needs none', () => {
   expect(parse(filesOf(soundFixture()), noSimulator).ok).toBe(true);
 });
 
-test('an example with an answer missing is rejected', () => {
-  expect(issuesAfter(({ answers }) => void answers.pop())).toEqual([
-    expect.stringMatching(/worked-examples\.json: workedExamples\[0\]\.answers: /),
+test('an example with an answer missing is rejected, and the message names the question', () => {
+  expect(issuesAfter(({ answers }) => void answers.pop())).toEqual([missing(questionIds.at(-1))]);
+});
+
+test('an answer to an unknown question is rejected', () => {
+  expect(issuesAfter(({ answers }) => void answers.push({ question: 'lost', text: filler(50) }))).toEqual([
+    `${first}.answers[${questionIds.length}].question: there is no question lost`,
   ]);
 });
 
 test('an example answers each question once, in the order of the questions', () => {
-  const wrong = `${first}.answers: it answers each of the questions once, in their order`;
-  expect(issuesAfter(({ answers }) => void answers.reverse())).toEqual([wrong]);
-  expect(issuesAfter(({ answers }) => void (answers[0] = { ...answers[0], ...answers[1] } as never))).toEqual([wrong]);
+  const wrong = (ids: readonly string[]) =>
+    `${first}.answers: answer each question once, in this order: ${ids.join(', ')}`;
+  expect(issuesAfter(({ answers }) => void answers.reverse())).toEqual([wrong(questionIds)]);
+  expect(issuesAfter(({ answers }) => void (answers[0] = { ...answers[0], ...answers[1] } as never))).toEqual([
+    missing(questionIds[0]),
+    wrong(questionIds.slice(1)),
+  ]);
 });
 
 test('an answer has between 40 and 70 words', () => {

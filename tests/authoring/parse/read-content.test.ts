@@ -104,8 +104,8 @@ test.each([
 describe('what the build would leave out', () => {
   const cardsFolder = paths.cards.replace(/[^/]+$/, '');
   const found = () => {
-    const { issues, ignored } = buildContent(root);
-    return { errors: issues.map(issueLine), warnings: ignored.map(issueLine) };
+    const { issues, warnings } = buildContent(root);
+    return { errors: issues.map(issueLine), warnings: warnings.map(issueLine) };
   };
   const misnamed = (path: string) => expect.stringContaining(`${path}: this file is ignored, because its name`);
 

@@ -66,6 +66,13 @@ test('a digest of the old kind is replaced without a new revision, and the next 
   expect(buildContent(root).issues).toMatchObject([{ reason: expect.stringContaining('it was edited since') }]);
 });
 
+test('a flaw that would not stop a build does not stop a release either', () => {
+  edit(paths.module, '"hue": "teal"', '"hue": "rust"');
+  edit(paths.cards, 'Why is there a ferry?', 'Why does a ferry run?');
+  expect(release(root)).toBe(0);
+  expect(buildContent(root).issues).toMatchObject([{ path: 'hue' }]);
+});
+
 test('nothing is written while the content has another issue', () => {
   edit(paths.cards, 'The letter or the reply.', 'Either of the two [@gossip].');
   const before = readContent(root);

@@ -1,0 +1,78 @@
+/** Which commands stop for which kind of mistake. */
+import { expect, test, vi } from 'vitest';
+import { buildContent } from '#authoring/build-content.ts';
+import { printCheck } from '#authoring/commands/print-check.ts';
+import type { ContentIssue } from '#authoring/issue.ts';
+import { nextLedger } from '#authoring/release/releases.ts';
+import { verdictOn } from '#authoring/verdict.ts';
+import { courseOf, filesOf, item, soundFixture, type Fixture } from './fixture.ts';
+
+type Edit = (fixture: Fixture) => unknown;
+
+/** The commands that stop once a released course has been edited like this. */
+function stoppedBy(edit: Edit): readonly string[] {
+  vi.spyOn(console, 'log').mockImplementation(() => undefined);
+  const fixture = soundFixture();
+  fixture.released = nextLedger(courseOf(fixture));
+  edit(fixture);
+  const built = buildContent('.', filesOf(fixture));
+  const builds = (['serve', 'publish'] as const).filter((purpose) => verdictOn(built, purpose).mustStop);
+  return [...builds, ...(printCheck(built) === 0 ? [] : ['check'])];
+}
+
+const addCard = ({ cards }: Fixture, keys: object): number => cards.push({ ...cards[0]!, id: 'added', ...keys });
+const addConcept = ({ concepts }: Fixture, keys: object): number =>
+  concepts.push({ ...concepts[0]!, id: 'added', lookAlikes: [], ...keys });
+
+test.each<[string, Edit]>([
+  ['a card that is not in released.json yet', (fixture) => addCard(fixture, {})],
+  ['"isStrict": false', ({ track }) => (track.isStrict = false)],
+  ['a numbered gap', (fixture) => addCard(fixture, { prompt: 'It {{c1::floats}}.', answer: undefined })],
+])('%s stops nothing', (_, edit) => expect(stoppedBy(edit)).toEqual([]));
+
+test.each<[string, Edit]>([
+  ['house style', ({ track, module }) => ((track.isStrict = true), (module.summary = 'It works!'))],
+  ['a key concept without cards', (fixture) => addConcept(fixture, {})],
+  ['a concept that belongs to no key concept', (fixture) => addConcept(fixture, { isKey: false })],
+  ['a key concept without a place on the map', ({ track }) => (track.conceptMap = { places: [], links: [] })],
+  ['a card with two gaps', (fixture) => addCard(fixture, { prompt: '{{One}} or {{two}}.', answer: undefined })],
+  ['an unknown hue', ({ module }) => (module.hue = 'rust')],
+])('%s stops only the content check', (_, edit) => expect(stoppedBy(edit)).toEqual(['check']));
+
+test.each<[string, Edit]>([
+  ['an edited card with its released revision', ({ cards }) => (cards[0]!.note = 'A new note.')],
+  ['an edited question with its released revision', (fixture) => (item(fixture, 'numeric').answer = 40)],
+  ['a removed question without a tombstone', ({ items }) => items.pop()],
+  ['a reused id', ({ cards, tombstones }) => tombstones.push({ id: cards[0]!.id, kind: 'card', reason: 'Wrong.' })],
+  ['a check that is too short to pass', (fixture) => Object.assign(fixture, { released: {} }).items.splice(3)],
+])('%s also stops a build, but not npm start', (_, edit) => expect(stoppedBy(edit)).toEqual(['publish', 'check']));
+
+test.each<[string, Edit]>([
+  ['a card on an unknown concept', (fixture) => addCard(fixture, { concept: 'lost' })],
+  ['a card without an answer', (fixture) => addCard(fixture, { prompt: 'Why?', answer: undefined })],
+  ['a missing required key', (fixture) => addCard(fixture, { prompt: undefined })],
+  ['a question with no right option', (fixture) => item(fixture, 'single').options.map((each) => delete each.isRight)],
+])('%s stops everything', (_, edit) => expect(stoppedBy(edit)).toEqual(['serve', 'publish', 'check']));
+
+const style: ContentIssue = { file: 'a.json', path: 'title', reason: 'too loud', severity: 'style' };
+
+test('a stop lists only the issues that cause it', () => {
+  const issues = [style, { file: 'b.json', path: 'id', reason: 'it is missing' }];
+  expect(verdictOn({ issues, warnings: [] }, 'serve').report).toBe(
+    'The content has 1 issue:\nb.json: id: it is missing\nThe app can’t show the course until you fix this.',
+  );
+});
+
+test('warnings are grouped by file, start with the most serious, and are cut off when there are many', () => {
+  const progress: ContentIssue = { file: 'b.json', path: 'rev', reason: 'raise it', severity: 'progress' };
+  const issues = [...Array.from({ length: 40 }, () => style), progress];
+  const lines = verdictOn({ issues, warnings: [] }, 'serve').report?.split('\n') ?? [];
+  expect(lines.slice(0, 5)).toEqual([
+    'The content has 41 warnings:',
+    'b.json',
+    '  rev: raise it',
+    'a.json',
+    '  title: too loud',
+  ]);
+  expect(lines.at(-1)).toBe('… and 16 more. Run “npm run content:check” to see them all.');
+});
