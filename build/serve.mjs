@@ -134,8 +134,10 @@ function read({ bodies, readFile }, file, isZipped) {
 /** `node build/serve.mjs [--root dist] [--base /] [--port 4173] [--no-store]` */
 async function main(words) {
   const option = (name, otherwise) => (words.includes(name) ? words[words.indexOf(name) + 1] : otherwise);
+  const root = option('--root', 'dist');
+  if (!existsSync(root)) console.warn(`There is no site in ${root} yet. Build one with "npm run build".`);
   const { url } = await serve({
-    root: option('--root', 'dist'),
+    root,
     base: option('--base', process.env.BASE_PATH || '/'),
     port: Number(option('--port', process.env.PORT || '4173')),
     noStore: words.includes('--no-store'),

@@ -3,8 +3,8 @@ import { setUp } from './set-up.mjs';
 
 setUp();
 const { runCommandLine } = await import('../hosting/command-line.mjs');
-const { buildPackagedSite, buildSite } = await import('./build-site.mjs');
+const { buildPackagedSite, buildServedSite } = await import('./build-site.mjs');
 
 await runCommandLine(process.argv.slice(2), ({ command, base }) =>
-  command === 'export' ? buildPackagedSite() : buildSite(base),
+  command === 'export' ? buildPackagedSite() : buildServedSite(base),
 );
