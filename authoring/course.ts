@@ -8,7 +8,7 @@ import type { RecordedRun } from '#content/record.ts';
 import type { ReferencePage } from '#content/reference-page.ts';
 import type { Section } from '#content/section.ts';
 import type { Concept } from '#content/concept.ts';
-import type { Module, Question, Source, Track } from '#content/track.ts';
+import type { Module, WrittenQuestion, Source, Track } from '#content/track.ts';
 import type { WhatIf } from '#content/what-if.ts';
 import type { WorkedExample } from '#content/worked-example.ts';
 import type { OutageFile } from './earlier-formats/outage-file.ts';
@@ -35,7 +35,7 @@ export interface Course {
   /** In the order of the learning path. */
   readonly modules: readonly CourseModule[];
   readonly concepts: readonly Located<Concept>[];
-  readonly questions: readonly Located<Question>[];
+  readonly questions: readonly Located<WrittenQuestion>[];
   readonly workedExamples: readonly Located<WorkedExample>[];
   readonly whatIfs: readonly Located<WhatIf>[];
   /** The families of drills, in the order of `drills.json`, each with the title that its code gives it. */

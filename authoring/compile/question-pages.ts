@@ -1,12 +1,13 @@
 import type { QuestionPages, QuestionSummary } from '#content/compiled.ts';
 import { allSections, type Course } from '../course.ts';
+import { trapWithId } from '../earlier-formats/trap-with-id.ts';
 import { paragraphsOf } from '../paragraphs.ts';
 import { modelSummaries } from './design-pages.ts';
 import { outageSummaries } from './outage-pages.ts';
 import { citedBy, meaningsIn, pick, written } from './taken-over.ts';
 
 export function questionPages(course: Course): QuestionPages {
-  const questions = course.questions.map(written);
+  const questions = course.questions.map((each) => ({ ...written(each), traps: each.value.traps.map(trapWithId) }));
   const titles = new Map([...paragraphsOf(course).values()].map((paragraph) => [paragraph.ref, paragraph.title]));
   for (const { value } of allSections(course)) titles.set(value.id, value.title);
   for (const { value } of course.concepts) titles.set(value.id, value.name);

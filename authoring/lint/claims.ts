@@ -1,4 +1,5 @@
 import { allCards, type Course, type CourseModule } from '../course.ts';
+import { trapWithId } from '../earlier-formats/trap-with-id.ts';
 import { type ContentIssue, type Located, issueAt, issueIf, asStyle } from '../issue.ts';
 import { citationsIn } from '#content/markup.ts';
 import { proseOf } from '#content/minutes.ts';
@@ -46,7 +47,7 @@ function frontIssues({ track, questions }: Course): readonly ContentIssue[] {
   return [
     ...track.value.exactly.flatMap((text, index) => uncitedNumber(track, `exactly[${index}]`, text)),
     ...questions.flatMap((question) =>
-      question.value.traps.flatMap((text, index) => uncitedNumber(question, `traps[${index}]`, text)),
+      question.value.traps.flatMap((trap, index) => uncitedNumber(question, `traps[${index}]`, trapWithId(trap).text)),
     ),
   ];
 }

@@ -5,6 +5,7 @@ import { blocksOf } from '#content/minutes.ts';
 import { allBlocks } from '../paragraphs.ts';
 import type { Section } from '#content/section.ts';
 import type { Known, Rule } from './known.ts';
+import { repeatedIds } from './names.ts';
 import { allTexts } from './texts.ts';
 
 interface Lookup {
@@ -188,6 +189,11 @@ function questionReferences(course: Course, known: Known): readonly ContentIssue
   ]);
   return course.questions.flatMap((question) => [
     ...unresolvedIn(question, 'concepts[]', question.value.concepts, known.concepts, 'concept'),
+    ...repeatedIds(
+      question,
+      'traps',
+      question.value.traps.filter((trap) => typeof trap !== 'string'),
+    ),
     ...unresolved(question, 'section', question.value.section, known.sections, 'section'),
     ...question.value.links.flatMap((link, index) =>
       unresolved(question, `links[${index}].to`, link.to, pages, 'section, concept, question or paragraph'),

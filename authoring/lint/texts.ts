@@ -14,7 +14,7 @@ import { recordFile } from '#content/record.ts';
 import { referencePage } from '#content/reference-page.ts';
 import { section } from '#content/section.ts';
 import { concept } from '#content/concept.ts';
-import { moduleFile, question, track } from '#content/track.ts';
+import { moduleFile, question, track, trap } from '#content/track.ts';
 import { whatIf } from '#content/what-if.ts';
 import { workedExample } from '#content/worked-example.ts';
 
@@ -100,6 +100,8 @@ const walkerOf: (schema: Schema) => Walker = remembered((schema: Schema): Walker
         walkInto(schema.valueType, located, key, each, found),
       );
   if (schema instanceof z.ZodDiscriminatedUnion) return unionWalker(schema);
+  if (schema === trap)
+    return (located, found) => walkerOf(trap.options[typeof located.value === 'string' ? 0 : 1])(located, found);
   return schema instanceof z.ZodString ? textWalker(schema) : () => {};
 });
 

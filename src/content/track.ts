@@ -253,6 +253,17 @@ export const moduleFile = z.strictObject({
   questions: z.array(slug).default([]).describe('The ids of the questions to ask that belong to this module.'),
 });
 
+const trapWithId = z.strictObject({
+  id: z
+    .string()
+    .regex(/^[a-z0-9-]+$/)
+    .describe('Design reviews store their ticks under this id, so keep it when you reword the trap.'),
+  text: markup.describe('The answer in quotation marks, and what is wrong with it.'),
+});
+
+/** A trap that is only a text has the checksum of that text as its id. */
+export const trap = z.union([markup, trapWithId]);
+
 export const question = z.strictObject({
   id: shared.id,
   ...revised,
@@ -261,7 +272,7 @@ export const question = z.strictObject({
   section: slug.optional().describe('The id of the section whose ending hands the question to the learner.'),
   examples: z.array(markup).default([]).describe('Cases in which the question matters.'),
   traps: z
-    .array(markup)
+    .array(trap)
     .default([])
     .describe('Answers that sound good and are not. A design review asks about each of them.'),
   findings: z
@@ -308,5 +319,7 @@ export const sourcesFile = z.strictObject({
 
 export type Track = z.infer<typeof track>;
 export type Module = z.infer<typeof moduleFile>;
-export type Question = z.infer<typeof question>;
+export type Trap = z.infer<typeof trapWithId>;
+export type WrittenQuestion = z.infer<typeof question>;
+export type Question = Omit<WrittenQuestion, 'traps'> & { readonly traps: readonly Trap[] };
 export type Source = z.infer<typeof source>;

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { allCards, allSections } from '#authoring/course.ts';
+import { trapWithId } from '#authoring/earlier-formats/trap-with-id.ts';
 import { mainStepsOf } from '#authoring/main-steps.ts';
 import { parsedCourse } from '#build/compiled-content.ts';
 import { plainText } from '#content/markup.ts';
@@ -122,7 +123,7 @@ test.each([
   ['how-do-we-handle-conflicts', 'retry, earlier attempt'],
 ])('the row %s of the table of questions keeps the conditions of its advice', (id, ...conditions) => {
   const { examples = [], traps = [] } = course.questions.find(({ value }) => value.id === id)?.value ?? {};
-  expectCaveats([...examples, ...traps].join(' '), conditions);
+  expectCaveats([...examples, ...traps.map((trap) => trapWithId(trap).text)].join(' '), conditions);
 });
 
 test.each([

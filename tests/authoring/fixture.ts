@@ -16,7 +16,7 @@ import type { ReferencePage } from '#content/reference-page.ts';
 import type { RunSimulation } from '#authoring/parse/simulated-runs.ts';
 import type { Section } from '#content/section.ts';
 import type { Concept } from '#content/concept.ts';
-import type { Module, Question, Source, Track } from '#content/track.ts';
+import type { Module, WrittenQuestion, Source, Track } from '#content/track.ts';
 
 /**
  * A course with one module that follows every rule. It is small, so that a test can plant one error and see it alone.
@@ -30,7 +30,7 @@ export interface Fixture {
   items: Item[];
   drills: FamilySummary[];
   concepts: Concept[];
-  questions: Question[];
+  questions: WrittenQuestion[];
   puzzles: Puzzle[];
   records: RecordedRun[];
   referencePages: ReferencePage[];
@@ -449,7 +449,7 @@ function soundCards(): Card[] {
   ];
 }
 
-function soundQuestions(): Question[] {
+function soundQuestions(): WrittenQuestion[] {
   const ids = ['what-if-fog', 'what-if-night', 'what-if-storm', 'what-if-ice', 'what-if-strike', 'what-if-sunday'];
   return ids.map((id) => ({
     id,

@@ -1,7 +1,7 @@
 /** The fields of a design review: the system's name, an answer under the id of each question, and those named here. */
 import { checksumOf } from '#base/checksum.ts';
 import { plainText } from '#content/markup.ts';
-import type { Question } from '#content/track.ts';
+import type { Question, Trap } from '#content/track.ts';
 import { fieldNamesOf, textOf, type WritingRow } from '#progress/writing.ts';
 
 export const SET_UP_PREFIX = 'set-up:';
@@ -11,8 +11,7 @@ export const TRAP_APPLIES = 'It applies to us';
 export const TRAP_RULED_OUT = 'Ruled out';
 export const ACCEPTED = 'Accepted';
 
-/** A trap has no id. If the course rewords it, it counts as unchecked again, which is the careful side. */
-export const trapField = (trap: string): string => `trap:${checksumOf(plainText(trap))}`;
+export const trapField = ({ id }: Trap): string => `trap:${id}`;
 
 /** `path` is the address of a finding's run. */
 export const acceptedField = (path: string): string => `accepted:${checksumOf(path)}`;
@@ -45,6 +44,6 @@ export const fieldLabels = (
   Object.fromEntries(
     questions.flatMap(({ id, text, traps }) => [
       [id, `The answer to “${text}”`],
-      ...traps.map((trap) => [trapField(trap), `Your view of the trap ${plainText(trap).replace(/”.*/, '”')}`]),
+      ...traps.map((trap) => [trapField(trap), `Your view of the trap ${plainText(trap.text).replace(/”.*/, '”')}`]),
     ]),
   );

@@ -76,7 +76,7 @@ export function summaryOfReview(
   );
   const questions = asked.map((question): QuestionSummary => {
     const marked = (fits: (mark: string) => boolean): readonly string[] =>
-      question.traps.filter((trap) => fits(text(trapField(trap)))).map(plainText);
+      question.traps.filter((trap) => fits(text(trapField(trap)))).map((trap) => plainText(trap.text));
     return {
       question,
       isAnswered: text(question.id).trim() !== '',

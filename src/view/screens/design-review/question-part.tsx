@@ -1,7 +1,7 @@
 /** One question of a design review: the learner's answer, what the search has found, and the question's traps. */
 import { useId } from 'preact/hooks';
 import { plainText } from '#content/markup.ts';
-import type { Question } from '#content/track.ts';
+import type { Question, Trap } from '#content/track.ts';
 import { LengthNotice } from '#features/writing/length-notice.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import type { Writing } from '#features/writing/use-writing.ts';
@@ -62,7 +62,7 @@ export function QuestionPart({
           {traps.length > 0 && (
             <Disclosure summary={trapsWords(summary)}>
               {traps.map((trap) => (
-                <Trap key={trap} trap={trap} review={review} />
+                <TrapChoice key={trap.id} trap={trap} review={review} />
               ))}
             </Disclosure>
           )}
@@ -94,12 +94,12 @@ function choose(review: Writing, field: string, value: string): void {
   void review.save();
 }
 
-function Trap({ trap, review }: { readonly trap: string; readonly review: Writing }) {
+function TrapChoice({ trap, review }: { readonly trap: Trap; readonly review: Writing }) {
   const field = trapField(trap);
   const name = useId();
   return (
     <fieldset class={styles.trap}>
-      <legend>{plainText(trap)}</legend>
+      <legend>{plainText(trap.text)}</legend>
       {[TRAP_APPLIES, TRAP_RULED_OUT].map((mark) => (
         <label key={mark} class={styles.mark}>
           <input

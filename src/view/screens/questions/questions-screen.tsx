@@ -135,7 +135,7 @@ function QuestionRow({ question, data }: { readonly question: Question; readonly
   return (
     <Disclosure summary={row}>
       <Texts title="For example" texts={examples} />
-      <Texts title="Traps" texts={traps} />
+      <Texts title="Traps" texts={traps.map((trap) => trap.text)} />
       {section && <Button href={href(linkPath(section, data.modules))}>Read “{titles[section]}”</Button>}
       {more.length > 0 && (
         <>

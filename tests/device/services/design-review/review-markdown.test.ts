@@ -20,6 +20,9 @@ const markdown = (row: WritingRow, asked: readonly AskedQuestion[]) =>
 
 const review = (texts: Texts, savedAt = at) => applyEdit(blankWriting('shop'), { key: 'shop', texts }, 'v', savedAt);
 
+const retryTrap = { id: 'retry', text: '“We retry.” Twice.' };
+const failedTrap = { id: 'failed', text: '“It failed.” Did it?' };
+
 test('the learner’s own text cannot run or load anything in a preview of the Markdown', () => {
   const question = { traps: [] };
   const answers = { failure: 'If a < b, **retry**. <img src="https://a.example/1"> \\<b> ![x](https://a.example/2)' };
@@ -68,7 +71,7 @@ const asked = [
     id: 'fails',
     text: 'Fails?',
     why: '',
-    traps: ['“We retry.” Twice.', '“It failed.” Did it?'],
+    traps: [retryTrap, failedTrap],
     findings: ['doneTwice'],
   },
   { id: 'slow', text: 'Slow?', why: '', traps: [], findings: ['pause'] },
@@ -112,8 +115,8 @@ test('an answer settles nothing: findings stay open until they are accepted, and
   expect(before.gaps.map(({ text }) => text)).toEqual(['“Fails?” has 2 unchecked traps.']);
   const marks = {
     [acceptedField('/design/retry/run/?question=b')]: ACCEPTED,
-    [trapField('“We retry.” Twice.')]: TRAP_APPLIES,
-    [trapField('“It failed.” Did it?')]: TRAP_RULED_OUT,
+    [trapField(retryTrap)]: TRAP_APPLIES,
+    [trapField(failedTrap)]: TRAP_RULED_OUT,
   };
   const text = markdown(holding(setUp, { ...answered, ...marks }), asked);
   expect(text).toContain(

@@ -1,0 +1,79 @@
+/** Most of the course has been reworded since 5a639497, which must cost its learners nothing. */
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { compile } from '#authoring/compile/compile.ts';
+import { trapWithId } from '#authoring/earlier-formats/trap-with-id.ts';
+import { parsedCourse } from '#build/compiled-content.ts';
+import type { CheckBank, QuestionPages, TrackIndex } from '#content/compiled.ts';
+import { isAddedSince } from '#progress/familiarity.ts';
+import { nextStep } from '#progress/next-step.ts';
+import { textsWritten } from '#progress/writing-edits.ts';
+import { namedContent } from '#services/content/content-service.ts';
+import { TRAP_RULED_OUT } from '#services/design-review/review-fields.ts';
+import { summaryOfReview } from '#services/design-review/review-summary.ts';
+import { todaysQueue } from '#services/study/todays-queue.ts';
+import { createLearner } from '#tests/support/learner.ts';
+import { standingFrom } from '#tests/support/standing.ts';
+import { valueOf } from '#tests/support/stores.ts';
+import { linesOf, sample } from './samples.ts';
+
+const files = compile(parsedCourse(join(import.meta.dirname, '../..')));
+const content = namedContent(new Set(files.keys()), async (name) => files.get(name));
+const now = { at: Date.UTC(2026, 11, 31, 12), offset: 0 };
+const rowsOf = (name: string) => linesOf(sample(`${name}-5a639497.txt`)).map((line) => line.split(' '));
+
+/** Somebody who has read every main section and passed every check of that release. */
+async function graduate() {
+  const learner = createLearner(content, now);
+  learner.goTo(1);
+  for (const path of new Set(rowsOf('steps').map(([first = '']) => first))) {
+    const [module = '', section = ''] = path.split('/');
+    await learner.append({ kind: 'sectionRead', module, section });
+  }
+  for (const module of new Set(rowsOf('questions').map(([first = '']) => first)))
+    await learner.append(
+      { kind: 'checkStarted', attempt: module, module, items: [] },
+      { kind: 'checkFinished', attempt: module, module, right: 8, of: 10, passed: true },
+    );
+  return learner;
+}
+
+test('no card starts again', async () => {
+  const learner = await graduate();
+  const majors = new Map(rowsOf('cards').map(([card = '', major]) => [card, Number(major)]));
+  for (const [card, major] of majors) await learner.grade(card, major, 'recall', 'easy');
+  learner.goTo(0);
+  const { entries, toStart, cards } = await valueOf(todaysQueue(learner.services));
+  expect([...majors.keys()].filter((card) => !cards.has(card))).toEqual([]);
+  expect([...toStart, ...entries.map(({ card }) => card)].filter((card) => majors.has(card))).toEqual([]);
+});
+
+test('no section or check reopens', async () => {
+  const { progress } = (await graduate()).services;
+  const { modules } = files.get('track') as TrackIndex;
+  const [read, checks] = [await valueOf(progress.rows('section')), await valueOf(progress.rows('check'))];
+  const sections = modules.flatMap((module) => module.sections);
+  expect(sections.map(({ id }) => id).toSorted()).toEqual(read.map(({ section }) => section).toSorted());
+  expect(sections.filter((section) => isAddedSince(section, now.at))).toEqual([]);
+  expect(nextStep(modules, standingFrom(modules, read, checks))).toBeNull();
+});
+
+test('every question that an open check can hold is still in its bank', () => {
+  const isInBank = ([module, id]: readonly string[]) =>
+    (files.get(`check-${module}`) as CheckBank).items.some((item) => item.id === id);
+  expect(rowsOf('questions').filter((row) => !isInBank(row))).toEqual([]);
+});
+
+test('a design review keeps the tick of every trap, under the same question', async () => {
+  const traps = rowsOf('traps').map(([question, id = '', ...words]) => ({ question, id, text: words.join(' ') }));
+  const texts = Object.fromEntries(traps.map(({ id }) => [`trap:${id}`, TRAP_RULED_OUT]));
+  const learner = createLearner(content, now);
+  await learner.append(...textsWritten('designReview', [{ key: 'review', texts }], 'v1'));
+  const [review] = await valueOf(learner.services.progress.rows('designReview'));
+  const { questions } = summaryOfReview(review!, (files.get('questions') as QuestionPages).questions);
+  expect(questions.flatMap(({ question, traps: { ruledOut } }) => ruledOut.map(() => question.id))).toEqual(
+    traps.map(({ question }) => question),
+  );
+  // Another course may still write a trap as a plain text, and that has to give the same id as before.
+  expect(traps.map(({ text }) => trapWithId(text).id)).toEqual(traps.map(({ id }) => id));
+});
