@@ -102,8 +102,11 @@ const HEAVY_FOLDERS = /^src\/(simulation\/simulator|view\/figures\/(pictures|tim
 /** The packages that the daily path loads anyway. A module that imports any other is not small. */
 const LOADED_PACKAGES = /^(preact|@preact\/signals|idb$)/;
 
-/** The worker of an import would be too large as one file, so its copy of what reads the log has a file of its own. */
-const LOG_READER = { name: 'import-log', test: (id: string) => id.endsWith(`/storage/log-reader.ts${WORKER_COPY}`) };
+/** The import worker would be too large as one file, so its copies of these modules, with their imports, get their own. */
+const IMPORT_WORKER_PARTS = Object.entries({
+  'import-log': '/storage/log-reader.ts',
+  'import-rows': '/card-files/custom-separator.ts',
+}).map(([name, file]) => ({ name, test: (id: string) => id.endsWith(file + WORKER_COPY) }));
 
 /** Throws if a path of a chunk does not exist, because the modules meant by it would go astray. */
 export function chunkGroups(root: string, wanted: typeof chunks): Rolldown.CodeSplittingGroup[] {
@@ -136,7 +139,7 @@ export function chunkGroups(root: string, wanted: typeof chunks): Rolldown.CodeS
           : !id.endsWith(WORKER_COPY) && files.has(normalizePath(id).replace(prefix, '').replace(/\?.*$/, '')),
     };
   });
-  return [...groups, LOG_READER];
+  return [...groups, ...IMPORT_WORKER_PARTS];
 }
 
 const modulesIn = (root: string, folders: readonly string[]): readonly string[] =>
