@@ -23,6 +23,18 @@ const cards = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRol
 /** Each release misreads the first cards of its file. `added` counts those that it takes for a part of another. */
 const files = [
   {
+    release: LAST_RELEASE,
+    name: 'folds.md',
+    text: [
+      ['Lease?', 'Lock'],
+      ['Quorum?', 'Majority'],
+      ['What is a WAL?', 'A log'],
+    ]
+      .map(([question, answer]) => `<details>\n<summary>Q: ${question}</summary>\n\nA: ${answer}\n\n</details>`)
+      .join('\n\n'),
+    answers: ['Lock', 'Majority', 'My log'],
+  },
+  {
     release: CONCEPT_CARDS_RELEASE,
     name: 'slides.md',
     text: '---\ntitle: x\n---\n\n# Lease?\n\n. . .\n\nLock\n\n# Quorum?\n\n. . .\n\nMajority\n\n---\n\nWhat is a WAL?\n\n. . .\n\nA log',
