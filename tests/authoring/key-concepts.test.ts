@@ -108,7 +108,7 @@ async function cardsInPlace() {
     .flatMap((file) => file!.conceptCards)
     .map(({ id, summary, section }) => {
       const read = sections.slice(0, sections.findIndex((each) => each.id === section) + 1);
-      return { id, text: Object.values(summary).join(' ').toLowerCase(), read, ended: read.at(-1)! };
+      return { id, text: Object.values(summary!).join(' ').toLowerCase(), read, ended: read.at(-1)! };
     });
 }
 
