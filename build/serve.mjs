@@ -46,7 +46,7 @@ export async function serve({
       answer(site, request, response);
     } catch (error) {
       // The reason may name folders of this computer, so other devices do not get it.
-      console.error(`${JSON.stringify(request.url)} could not be answered: ${String(error)}`);
+      console.error(`Failed to serve ${JSON.stringify(request.url)}: ${String(error)}`);
       response.writeHead(500, { 'content-type': 'text/plain' }).end('Server error');
     }
   });

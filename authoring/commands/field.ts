@@ -17,7 +17,7 @@ export function main(root: string): number {
   const missing = missingPackages(process.argv.includes('--zsh'));
   if (missing.length > 0) {
     console.error(
-      `Some servers or tools are missing. This installs them:\n\n  apt-get install -y ${missing.join(' ')}\n`,
+      `Some servers or tools are missing. To install them, run:\n\n  apt-get install -y ${missing.join(' ')}\n`,
     );
     return 1;
   }

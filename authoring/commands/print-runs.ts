@@ -10,7 +10,7 @@ import { runSimulation } from '../parse/run-simulation.ts';
 export function main(): number {
   const [file] = process.argv.slice(3);
   if (file === undefined) {
-    console.error('Name a content file: npm run content:runs -- content/…/sections/….json');
+    console.error('Specify a content file: npm run content:runs -- content/…/sections/….json');
     return 1;
   }
   const printAndRun: RunSimulation = (simulation) => {

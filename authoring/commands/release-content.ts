@@ -27,7 +27,7 @@ export function main(root: string): number {
   for (const { file, value } of edits) console.log(`${file}: ${value.id} is now at revision ${nextMinor(value)}`);
   if (edits.length > 0)
     console.log(
-      'That is right for a new wording. A check question with a new answer needs a new id, and a card with a new fact a major revision.',
+      "That's right for a wording change. A check question with a new answer needs a new id, and a card with a new fact needs a major revision.",
     );
   const ledger = nextLedger(course);
   writeContent(resolve(root, course.ledger.file), JSON.stringify(ledger));

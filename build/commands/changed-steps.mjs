@@ -52,8 +52,8 @@ export function plannedStages(stages, { unaffected, postponed, filesOf }) {
 /** @param {TestPlan} plan */
 export function descriptionOf({ unaffected, postponed, filesOf, releaseParts }) {
   const quoted = (names) => names.map((name) => `"${name}"`).join(', ');
-  const lines = Object.entries(filesOf).map(([name, files]) => `Files that "${name}" looks at: ${files.length}.`);
-  if (unaffected.length > 0) lines.push(`The changes cannot affect ${quoted(unaffected)}.`);
+  const lines = Object.entries(filesOf).map(([name, files]) => `Files that "${name}" checks: ${files.length}.`);
+  if (unaffected.length > 0) lines.push(`The changes can't affect ${quoted(unaffected)}.`);
   const left = ['all steps of "npm run test:long"'];
   if (postponed.length > 0) left.unshift(quoted(postponed));
   if (filesOf.lint !== undefined) left.unshift('the lint of the other files');

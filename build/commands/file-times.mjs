@@ -38,5 +38,5 @@ export function dearestFiles(times) {
   for (const { file, ms } of times) totals.set(file, (totals.get(file) ?? 0) + ms);
   const dearest = [...totals].toSorted(([, one], [, other]) => other - one).slice(0, SHOWN_FILES);
   const lines = dearest.map(([file, ms]) => `${(ms / 1000).toFixed(1).padStart(14)} s  ${file}`);
-  return ['\nThe files that took longest:', ...lines];
+  return ['\nSlowest files:', ...lines];
 }

@@ -9,7 +9,7 @@ import { markAsInstalled, root, run, setUp } from './set-up.mjs';
 // npm would report success here, but leave only a link to its temporary clone, which it then deletes.
 if (process.env['_PACOTE_NO_PREPARE_'] && process.env.npm_config_global === 'true') {
   console.error(
-    'npm cannot install Quorum globally from a Git URL. Leave out --global, ' +
+    'npm cannot install Quorum globally from a Git URL. Omit --global, ' +
       'or run "npm pack" with the URL and install the file that it writes.',
   );
   process.exit(1);

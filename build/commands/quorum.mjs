@@ -7,7 +7,7 @@ import { packagedSite } from '../hosting/packaged-site.mjs';
 
 if (process.env['COURSE'])
   console.warn(
-    'COURSE is ignored, because this package holds one built course. To pack another, run "npm pack" with COURSE in a clone.',
+    'COURSE is ignored, because this package contains one built course. To pack another, run "npm pack" with COURSE in a clone.',
   );
 
 await runCommandLine(process.argv.slice(2), () => {

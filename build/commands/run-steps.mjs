@@ -66,7 +66,7 @@ export function refusalOf(stages, wanted) {
   const unknown = wanted.filter((word) => chosenSteps(stages, [word]).length === 0);
   if (unknown.length === 0) return undefined;
   const names = stages.flat(2).map(({ name }) => name);
-  return `No step is called ${unknown.join(' or ')}. There are:\n  ${names.join('\n  ')}`;
+  return `Unknown step ${unknown.join(' or ')}. Available steps:\n  ${names.join('\n  ')}`;
 }
 
 /**
@@ -148,7 +148,7 @@ function summaryOf(outcomes, startedMs) {
   const [passed, failed, skipped] = [namesWith('passed'), namesWith('FAILED'), namesWith('skipped')];
   const lines = [
     ...dearestFiles(outcomes.flatMap(({ times }) => times)),
-    `\nThe steps took ${timeSince(startedMs)} from start to end.`,
+    `\nThe steps took ${timeSince(startedMs)} in total.`,
   ];
   if (failed.length > 0) lines.push(`Failed: ${failed.join(', ')}`);
   const counts = [`${passed.length} passed`, `${failed.length} failed`];

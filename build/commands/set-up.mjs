@@ -31,7 +31,7 @@ export const localProgram = (name) => join(root, 'node_modules', '.bin', name);
 export function run(command, args, env) {
   const options = { stdio: 'inherit', env: Object.assign({}, process.env, env) };
   const { status, error } = spawnSync(...launchOf(command, args, options));
-  if (error) console.error(`${command} could not be started: ${error.message}`);
+  if (error) console.error(`Couldn't start ${command}: ${error.message}`);
   return status === null ? 1 : status;
 }
 
@@ -65,11 +65,11 @@ export function markAsInstalled() {
 
 function requirePackages() {
   if (existsSync(mark) && readFileSync(mark, 'utf8') === installation()) return;
-  console.log('Installing the packages…');
+  console.log('Installing packages…');
   // The build needs its tools here, whatever NODE_ENV or the npm command that has called us says.
   const status = run('npm', ['ci', '--include=dev', '--no-global', '--no-dry-run', '--no-audit', '--no-fund']);
   if (status !== 0) {
-    console.error('npm ci failed: the packages could not be installed. Is the network there?');
+    console.error('npm ci failed: the packages could not be installed. Check your network connection.');
     process.exit(status);
   }
   markAsInstalled();

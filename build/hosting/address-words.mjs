@@ -17,15 +17,15 @@ export function addressWords(url, interfaces, hasColours) {
   const at = (host) => url.replace(hostname, host);
   const here = `Quorum is at ${isEverywhere ? at('localhost') : url}`;
   const [first, ...others] = isEverywhere ? networkAddresses(interfaces).map(at) : [url];
-  if (first === undefined) return `${here}\nThis computer is in no network, so no other device can reach it.`;
+  if (first === undefined) return `${here}\nThis computer isn't on a network, so no other device can reach it.`;
   const code = encodeQR(first, 'ascii', { ecc: 'low', border: 2 }).replace(/\n$/, '');
   return [
     here,
-    `\nOn a phone in the same network, open ${first}\n`,
+    `\nOn a phone on the same network, open ${first}\n`,
     // White on black, so that the code is not inverted in a light terminal.
     hasColours ? code.replace(/.+/g, '\u001B[97;40m$&\u001B[0m') : code,
-    ...others.map((other) => `If that does not answer, try ${other}`),
-    '\nReading, reviews and checks work at this address. Installing the app and using it offline need HTTPS:',
+    ...others.map((other) => `If that doesn't work, try ${other}`),
+    '\nReading, reviews and checks work at this URL. Installing the app and using it offline need HTTPS:',
     'export the site and put it on a static host, as docs/hosting.md describes.',
   ].join('\n');
 }

@@ -31,21 +31,21 @@ const version = () => JSON.parse(readFileSync(new URL('../../package.json', impo
 
 function writeExport(root, { folder, base }) {
   const count = exportSite({ root, folder, base });
-  console.log(`Wrote ${count} files to ${resolve(folder)}. Serve them over HTTPS at ${base} of a host.`);
-  if (base !== '/') console.log('A host reads _headers only in its top folder, so add the lines of that file there.');
+  console.log(`Wrote ${count} files to ${resolve(folder)}. Serve them over HTTPS at ${base} on your host.`);
+  if (base !== '/') console.log("A host reads _headers only in its top folder, so add that file's lines there.");
 }
 
 async function startServing(root, { port, host, base }) {
   const { url } = await serve({ root, base, port, host, readFile: readerFor(root, base) }).catch((error) => {
-    const noSuchHost = `${host} is not an address of this computer. --host without an address uses all of them.`;
+    const noSuchHost = `${host} isn't one of this computer's addresses. --host without an address uses all of them.`;
     const reasons = {
-      EADDRINUSE: `port ${port} is taken. Choose another one with --port or PORT.`,
-      EACCES: `you may not use port ${port}. Choose another one with --port or PORT.`,
+      EADDRINUSE: `port ${port} is already in use. Choose another one with --port or PORT.`,
+      EACCES: `you don't have permission to use port ${port}. Choose another one with --port or PORT.`,
       EADDRNOTAVAIL: noSuchHost,
       ENOTFOUND: noSuchHost,
       EAI_AGAIN: noSuchHost,
     };
-    throw new Error(`Quorum cannot be served, because ${reasons[error.code] ?? error.message}`);
+    throw new Error(`Can't serve Quorum: ${reasons[error.code] ?? error.message}`);
   });
   console.log(addressWords(url, networkInterfaces(), process.stdout.hasColors?.() ?? false));
 }

@@ -24,11 +24,11 @@ export function exportSite({ root, folder, base }) {
 /** A folder may hold an earlier export, and what a host or Git keeps beside it. */
 function refuseOthersFiles(folder) {
   if (!existsSync(folder)) return;
-  if (!statSync(folder).isDirectory()) throw new Error(`${folder} is a file. Name a folder for the export.`);
+  if (!statSync(folder).isDirectory()) throw new Error(`${folder} is a file. Specify a folder for the export.`);
   const names = readdirSync(folder).filter((name) => !name.startsWith('.') && name !== 'CNAME');
   const isExport = ['shell.html', 'repair.js', 'version.json'].every((name) => names.includes(name));
   if (names.length === 0 || isExport) return;
   throw new Error(
-    `${folder} holds other files, such as ${names[0]}. Name a new or empty folder, or an earlier export.`,
+    `${folder} contains other files, such as ${names[0]}. Specify a new or empty folder, or an earlier export.`,
   );
 }

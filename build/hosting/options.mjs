@@ -5,12 +5,12 @@ export const help = `Usage:
   quorum [--port <number>] [--host [<address>]] [--base </path/>]
   quorum export <folder> [--base </path/>]
 
-Without a command, Quorum serves the course. "export" writes it into a folder for any static host.
+Without a command, Quorum serves the course. "export" writes it to a folder for any static host.
 
-  --port <number>     the port to serve on (default: $PORT or 4173; 0 takes a free one)
-  --host [<address>]  let other devices connect, at one address or at all (default: only this computer)
-  --base </path/>     the folder of the host that the site is in (default: $BASE_PATH or /)
-  -h, --help          show this text
+  --port <number>     the port to serve on (default: $PORT or 4173; 0 picks a free one)
+  --host [<address>]  let other devices connect, on one address or all of them (default: only this computer)
+  --base </path/>     the path the site is served under (default: $BASE_PATH or /)
+  -h, --help          show this help
   -v, --version       show the version`;
 
 const options = /** @type {const} */ ({
@@ -40,7 +40,7 @@ export function readOptions(words, env) {
   const unknown = parseArgs({ args, options, strict: false, tokens: true }).tokens.find(
     (token) => token.kind === 'option' && !Object.hasOwn(options, token.name),
   );
-  if (unknown) throw new Error(`There is no option ${args[unknown.index]}. --help lists the options.`);
+  if (unknown) throw new Error(`Unknown option ${args[unknown.index]}. Use --help to list the options.`);
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
   if (values.help) return { command: 'help' };
   if (values.version) return { command: 'version' };
@@ -50,20 +50,21 @@ export function readOptions(words, env) {
     const port = portOf(values.port ?? (env.PORT || '4173'));
     return { command: 'serve', port, host: values.host || 'localhost', base };
   }
-  if (command !== 'export') throw new Error(`There is no command ${command}. --help lists the commands.`);
+  if (command !== 'export') throw new Error(`Unknown command ${command}. Use --help to list the commands.`);
   if (!folder || more.length > 0) throw new Error('The export needs one folder, as in "quorum export site".');
-  if (values.port ?? values.host) throw new Error('The export serves nothing, so it takes neither --port nor --host.');
+  if (values.port ?? values.host)
+    throw new Error("The export doesn't start a server, so it doesn't accept --port or --host.");
   return { command, folder, base };
 }
 
 function portOf(text) {
   if (/^\s*\d+\s*$/.test(text) && Number(text) <= 65_535) return Number(text);
-  throw new Error(`The port must be a whole number from 0 to 65535, unlike "${text}".`);
+  throw new Error(`The port must be a whole number from 0 to 65535, not "${text}".`);
 }
 
 /** The slashes at both ends may be left out. */
 function baseOf(text) {
   const names = text.split('/').filter((name) => name !== '');
   if (names.every((name) => /^[\w.~-]+$/.test(name) && !/^\.+$/.test(name))) return ['', ...names, ''].join('/');
-  throw new Error(`The base must be a path such as /quorum/, made of letters, digits and . _ ~ -, unlike "${text}".`);
+  throw new Error(`The base must be a path such as /quorum/, made of letters, digits and . _ ~ -, not "${text}".`);
 }

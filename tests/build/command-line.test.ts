@@ -31,14 +31,14 @@ describe('the arguments', () => {
   });
 
   test.each([
-    ['--port http', 'unlike "http"'],
+    ['--port http', 'not "http"'],
     ['--port 65536', 'from 0 to 65535'],
     ['--port', 'argument missing'],
-    ['--prot 80', 'no option --prot'],
-    ['exprot site', 'no command exprot'],
+    ['--prot 80', 'Unknown option --prot'],
+    ['exprot site', 'Unknown command exprot'],
     ['export', 'needs one folder'],
     ['export my site', 'needs one folder'],
-    ['export site --host', 'serves nothing'],
+    ['export site --host', "doesn't start a server"],
     ['export site --base https://example.com/', 'must be a path'],
     ['export site --base /../', 'must be a path'],
     ['export site --base /a"b/', 'must be a path'],
@@ -79,7 +79,7 @@ describe('the address', () => {
   });
 
   test('says so if there is no network', () => {
-    expect(addressWords('http://0.0.0.0:4173/', { lo: interfaces.lo }, false)).toContain('is in no network');
+    expect(addressWords('http://0.0.0.0:4173/', { lo: interfaces.lo }, false)).toContain("isn't on a network");
   });
 });
 
@@ -110,7 +110,7 @@ describe('an export', () => {
 
   test('changes nothing in a folder with other files, and does not replace a file', () => {
     const folder = folderWith({ 'index.html': 'mine' });
-    expect(() => exportSite({ root, folder, base: '/' })).toThrow('holds other files, such as index.html');
+    expect(() => exportSite({ root, folder, base: '/' })).toThrow('contains other files, such as index.html');
     expect(() => exportSite({ root, folder: join(folder, 'index.html'), base: '/' })).toThrow('is a file');
     expect(filesOf(folder)).toEqual({ 'index.html': 'mine' });
   });

@@ -48,7 +48,7 @@ test('a step gets one line, and a failure also its details, before the next step
     'FAILED wrong',
     '1 is not 2',
     'passed next',
-    'The steps took from start to end.',
+    'The steps took in total.',
     'Failed: wrong',
     '2 passed, 1 failed',
   ]);
@@ -82,13 +82,13 @@ test('words choose steps by their names, including those that run only on reques
   expect((await run(stages, 'ext')).lines.at(-1)).toBe('0 passed, 1 failed');
   expect(await run(stages, 'typo')).toEqual({
     status: 1,
-    lines: ['No step is called typo. There are:', '  types', '  extra'],
+    lines: ['Unknown step typo. Available steps:', '  types', '  extra'],
   });
 });
 
 test('a word that names no step is refused beside one that does, also after "changed"', async () => {
   const stages = [[[ends('format', 'passed')]]];
-  const lines = ['No step is called typecheck. There are:', '  format'];
+  const lines = ['Unknown step typecheck. Available steps:', '  format'];
   expect(await run(stages, 'typecheck', 'format')).toEqual({ status: 1, lines });
   const error = vi.spyOn(console, 'error').mockReturnValue();
   expect(await runChangedSteps(stages, ['typecheck', 'format'])).toBe(1);
@@ -122,7 +122,7 @@ test('the run ends with the ten files that took longest, with the times of their
   const cheap = Array.from({ length: 11 }, (_, index) => [`${index}.test.ts`, index * 1000] as const);
   const twice = [['twice.spec.ts', 6000] as const, ['twice.spec.ts', 6000] as const];
   const { lines } = await run([[[noting('node', cheap), noting('browser', twice)]]]);
-  const listed = lines.slice(lines.indexOf('The files that took longest:') + 1, -2).map((line) => line.trim());
+  const listed = lines.slice(lines.indexOf('Slowest files:') + 1, -2).map((line) => line.trim());
   expect(listed).toEqual(['twice.spec.ts', ...[10, 9, 8, 7, 6, 5, 4, 3, 2].map((index) => `${index}.test.ts`)]);
 });
 

@@ -94,7 +94,7 @@ test('the packed file installs, serves and exports a course that works offline',
     const site = await start(folder, quorum, ['--port', '0', '--host', '127.0.0.1']);
     const second = await run(folder, quorum, '--port', new URL(site.url).port, '--host', '127.0.0.1').catch(String);
     await studyOffline(page, site);
-    expect(second).toMatch(/port \d+ is taken/);
+    expect(second).toMatch(/port \d+ is already in use/);
   });
 
   await test.step('an export works offline at its base path', async () => {
