@@ -73,7 +73,7 @@
       Promise.resolve(self.__NEEDS_FALLBACKS && import('./fallbacks.js'))
         .then(() => import(late[0].href))
         .catch(() => import('./repair.js'))
-        .catch(() => say('Quorum cannot start. Your progress is safe. Reload this page once you are online.'));
+        .catch(() => say('Quorum can’t start. Your progress is safe. Reload this page once you’re online.'));
   };
   // Files that are on the device do not compete with the page, so they are all read at once.
   const isKept = navigator.serviceWorker && navigator.serviceWorker.controller;

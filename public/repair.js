@@ -49,15 +49,14 @@ function say(words) {
   document.body.prepend(notice);
 }
 
-const safe =
-  'Your progress is safe on this device. Please do not clear the data of this site, because that would delete it.';
+const safe = 'Your progress is safe on this device. Please don’t clear this site’s data, because that would delete it.';
 // Firefox and Safari also load this file if somebody leaves the page while it starts. Waiting is enough in that case,
 // because the page is gone in a moment.
 await new Promise((resolve) => setTimeout(resolve, 2000));
 if (!(await isNetworkThere()))
-  say(`Quorum cannot start, because a part of it is missing on this device and the network does not answer. ${safe}`);
+  say(`Quorum can’t start, because part of it’s missing from this device and the network isn’t responding. ${safe}`);
 else if (isFirstTry()) await repair();
 else
   say(
-    `Quorum still cannot start after it has fetched itself again. ${safe} A new version may just be on its way, so try again in a few minutes. If that does not help, update your browser.`,
+    `Quorum still can’t start after downloading its files again. ${safe} A new version may just be on its way, so try again in a few minutes. If that doesn’t help, update your browser.`,
   );

@@ -22,7 +22,7 @@ test('the review and Today say how many more cards are due, and the learner can 
     .locator('input[type=file]')
     .first()
     .setInputFiles({ name: 'ops.apkg', mimeType: 'application/zip', buffer: ankiPackage(notes, 3) });
-  await page.getByRole('radio', { name: /^Yes, go on/ }).check();
+  await page.getByRole('radio', { name: /^Yes, continue/ }).check();
   await button(page, 'Import 17 cards').click();
   await page.getByRole('link', { name: 'See your cards' }).waitFor();
   await open(page, 'you/settings/');

@@ -111,7 +111,7 @@ test('progress can be sent to another device as a file, and the import there can
   await there.getByText('Earlier copies on this device').click();
   await expect(there.getByText('Before a restore · 1 answer or change')).toBeVisible();
   await there.getByRole('button', { name: 'Undo this restore' }).click();
-  await expect(there.locator('main').getByText('The restore is undone.')).toBeVisible();
+  await expect(there.locator('main').getByText('Restore undone.')).toBeVisible();
   expect((await stored(there)).events).toEqual(own);
 });
 
@@ -127,8 +127,8 @@ test('an answer that an older app has kept outside the log moves into it when th
 test('a large video is refused from its size or its first bytes', async ({ page }) => {
   await open(page, 'you/settings/');
   for (const [bytes, words] of [
-    [1e9, 'This file has 1,000 MB, and a Quorum backup has at most 400 MB.'],
-    [3e8, 'This file is not a Quorum backup'],
+    [1e9, 'This file is 1,000 MB, and a Quorum backup can be at most 400 MB.'],
+    [3e8, 'This file isn’t a Quorum backup'],
   ] as const) {
     const path = test.info().outputPath(`${bytes}.mp4`);
     // The file is sparse, so it takes no room on the disk.

@@ -93,8 +93,8 @@ test('a double tap on a grade does not give away the next card’s answer', asyn
 test('a button that stays as it is can be tapped twice in a row', async ({ page }) => {
   await open(page, 'you/settings/');
   // These come later and move the fold down, away from the spot that is tapped.
-  await expect(page.getByLabel('New cards a day')).toBeEnabled();
-  await expect(page.getByText('This device is not ready for offline use')).toBeVisible();
+  await expect(page.getByLabel('New cards per day')).toBeEnabled();
+  await expect(page.getByText('This device isn’t ready for offline use')).toBeVisible();
   await expect(page.getByText('Saved answers and changes')).toBeAttached();
   const fold = page.locator('summary', { hasText: 'Report a mistake' });
   const field = page.getByLabel('What is wrong?');

@@ -114,9 +114,9 @@ test('the picture of a draft is not unused, and the draft is gone once it is sav
   await expect(side(page, 'Answer')).toHaveValue(/\(image:/);
   await page.keyboard.press('Escape');
   await open(page, 'you/settings/');
-  await page.locator('details:has(button:text("Remove unused pictures")) > summary').first().tap();
-  await button(page, 'Remove unused pictures').tap();
-  await expect(page.getByText('Every picture is on a card.').first()).toBeVisible();
+  await page.locator('details:has(button:text("Remove unused images")) > summary').first().tap();
+  await button(page, 'Remove unused images').tap();
+  await expect(page.getByText('Every image is on a card.').first()).toBeVisible();
   await newCard(page);
   await continueDraft(page);
   await saveCard(page);
@@ -201,7 +201,7 @@ test('pasted rows survive Back and a reload until they are imported, and return 
   await page.getByRole('link', { name: /^Import/ }).click();
   await page.getByText('Paste text instead').click();
   await field.fill(rows);
-  await button(page, 'Preview the rows').click();
+  await button(page, 'Preview rows').click();
   await button(page, 'Import 2 cards').waitFor();
   await page.goBack();
   await expect(button(page, 'Import 2 cards')).toBeHidden();
@@ -209,11 +209,11 @@ test('pasted rows survive Back and a reload until they are imported, and return 
   await expect(field).toHaveValue(rows);
   await open(page, 'cards/import/');
   await expect(field).toHaveValue(rows);
-  for (const name of ['Preview the rows', 'Import 2 cards', 'Undo the import']) await button(page, name).click();
-  await expect(page.getByRole('main')).toContainText('The import is undone');
+  for (const name of ['Preview rows', 'Import 2 cards', 'Undo import']) await button(page, name).click();
+  await expect(page.getByRole('main')).toContainText('Import undone');
   await open(page, 'cards/import/');
-  for (const name of ['Preview the rows', 'Import 2 cards']) await button(page, name).click();
-  await button(page, 'Undo the import').waitFor();
+  for (const name of ['Preview rows', 'Import 2 cards']) await button(page, name).click();
+  await button(page, 'Undo import').waitFor();
   await open(page, 'cards/import/');
   await expect(field).toHaveValue('');
 });

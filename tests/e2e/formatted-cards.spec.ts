@@ -200,15 +200,15 @@ test('a backup brings the pictures to another device, and undoing the restore ta
       mimeType: 'application/zip',
       buffer: readFileSync(await download.path()),
     });
-    await expect(there.getByRole('dialog')).toContainText('with all your own cards and 1 picture.');
+    await expect(there.getByRole('dialog')).toContainText('with all your own cards and 1 image.');
     await button(there, 'Restore progress').tap();
-    await expect(there.locator('main')).toContainText('Added 1 picture.');
+    await expect(there.locator('main')).toContainText('Added 1 image.');
   };
   await restore();
-  await expect(there.locator('main')).toContainText('This device holds 1 picture');
+  await expect(there.locator('main')).toContainText('This device stores 1 image');
   await button(there, 'Undo this restore').tap();
-  await expect(there.locator('main')).toContainText('The restore is undone.');
-  await expect(there.locator('main')).not.toContainText('This device holds');
+  await expect(there.locator('main')).toContainText('Restore undone.');
+  await expect(there.locator('main')).not.toContainText('This device stores');
   await restore();
   await expectPicture(await openCard(there, 'Which log?'), 4);
 });

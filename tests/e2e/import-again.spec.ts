@@ -30,12 +30,12 @@ async function preview(page: Page, rows: string): Promise<void> {
   // That release does not fold the field.
   if (!(await page.getByLabel('paste rows').isVisible())) await page.getByText('Paste text instead').click();
   await page.getByLabel('paste rows').fill(rows);
-  await button(page, 'Preview the rows').tap();
+  await button(page, /^Preview (the )?rows$/).tap();
 }
 
 async function apply(page: Page, name: string): Promise<void> {
   await button(page, name).tap();
-  await button(page, 'Undo the import').waitFor();
+  await button(page, /^Undo (the )?import$/).waitFor();
 }
 
 async function openCard(page: Page, question: string) {
@@ -74,7 +74,7 @@ test(
       await preview(page, sheet(1));
       await sayNewer(page);
       await expect(result(page)).toHaveText(
-        'Found 5 cards: 1 changed, 2 unchanged, 1 that you have edited and 1 that you have deleted.',
+        'Found 5 cards: 1 changed, 2 unchanged, 1 edited by you and 1 deleted by you.',
       );
       await apply(page, 'Import 1 card');
       await exchange(page, old);

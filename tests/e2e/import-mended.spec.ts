@@ -39,7 +39,7 @@ async function choose(page: Page, name: string, content: string | Buffer): Promi
 
 async function apply(page: Page): Promise<void> {
   await button(page, /^Import \d/).tap();
-  await button(page, 'Undo the import').waitFor();
+  await button(page, /^Undo (the )?import$/).waitFor();
 }
 
 test(
@@ -76,7 +76,7 @@ test(
     await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
     await page.getByText('No longer in the file').tap();
     await expect(page.getByRole('list', { name: 'No longer in the file' }).getByRole('listitem')).toHaveCount(2);
-    await page.getByLabel('Style of the cards').selectOption({ label: 'Obsidian’s ::, ? and == (2 cards)' });
+    await page.getByLabel('Card style').selectOption({ label: 'Obsidian’s ::, ? and == (2 cards)' });
     await expect(page.locator('main').getByText(/^Found/)).toContainText('Found 2 cards: 2 unchanged.');
     expect(await overflow(page)).toEqual([]);
 
@@ -95,7 +95,7 @@ test(
 test('a schedule from Obsidian gets the same question as one from Anki', async ({ page }) => {
   const date = new Date(Number(firstMorning) + 40 * DAY_MS).toISOString().slice(0, 10);
   await choose(page, 'notes.md', `Lease?::A lock\n<!--SR:!${date},50,270-->`);
-  await page.getByRole('radio', { name: /^Yes, go on/ }).check();
+  await page.getByRole('radio', { name: /^Yes, continue/ }).check();
   await apply(page);
   await open(page, 'cards/?from=mine');
   await expect(listed(page)).toContainText([/Lease\?.*in 6 weeks/s]);

@@ -48,10 +48,10 @@ test('a package brings the chosen decks with their pictures and history, and a d
   await expect(page.getByRole('list', { name: 'Preview' }).locator('img')).toHaveJSProperty('naturalWidth', 40);
   await page.getByLabel('German (1)').tap();
   await expect(button(page, 'Import 1 card')).toBeVisible();
-  await page.getByRole('radio', { name: /^Yes, go on/ }).check();
+  await page.getByRole('radio', { name: /^Yes, continue/ }).check();
   expect(await overflow(page)).toEqual([]);
   await button(page, 'Import 1 card').tap();
-  await expect(result(page)).toHaveText('Added 1 card to your reviews. Took over the history of 1 card.');
+  await expect(result(page)).toHaveText('Added 1 card to your reviews. Imported the history of 1 card.');
   await open(page, 'cards/?q=tag:ops');
   await expect(listed(page)).toContainText([/Lease\?.*in 6 weeks/s]);
 });
@@ -72,7 +72,7 @@ test('a large sheet that is dropped on a full device changes nothing, and comes 
   await expect(result(page)).toHaveText('Found 2500 new cards.');
   const [worker] = await Promise.all([page.waitForEvent('worker'), button(page, 'Import 2500 cards').tap()]);
   expect(worker.url()).toContain('log-worker');
-  await expect(result(page)).toContainText('Nothing was changed, because this device has no room left.');
+  await expect(result(page)).toContainText('Nothing was changed, because this device is out of space.');
   expect((await stored(page)).events).toEqual([]);
   await devtools.send('Storage.overrideQuotaForOrigin', { origin });
   await button(page, 'Import 2500 cards').tap();
@@ -88,10 +88,10 @@ test('several Markdown files come with their picture, and a single line of prose
     'b.md': Buffer.from('Q: Shard?\nA: A slice'),
     'lock.png': pngOf(1),
   });
-  await expect(page.getByText('1 picture comes along.')).toBeVisible();
+  await expect(page.getByText('1 image is included.')).toBeVisible();
   await button(page, 'Import 2 cards').tap();
-  await button(page, 'Undo the import').tap();
-  await expect(result(page)).toContainText('The import is undone');
+  await button(page, 'Undo import').tap();
+  await expect(result(page)).toContainText('Import undone');
 });
 
 test(
@@ -111,7 +111,7 @@ test(
     await choose(page, { 'collection.colpkg': deck });
     await expect(result(page)).toHaveText('Found 2 cards: 1 new and 1 changed.');
     await button(page, 'Import 2 cards').tap();
-    await expect(result(page)).toContainText('Took over the history of 1 card.');
+    await expect(result(page)).toContainText('Imported the history of 1 card.');
     // The old phone keeps the event that it does not know, and shows the Markdown as it is written.
     await exchange(page, old);
     await open(old, 'cards/?from=mine');

@@ -72,7 +72,7 @@ async function importFile(page: Page, name: string, text: string, answer?: RegEx
   await headline(page).waitFor();
   if (answer) await page.getByRole('radio', { name: answer }).check();
   await button(page, /^Import( \d|$)/).tap();
-  await button(page, /^Undo the/).waitFor();
+  await button(page, /^Undo (the )?(import|update)$/).waitFor();
 }
 
 async function reviewFirstOf(page: Page, name: string): Promise<void> {

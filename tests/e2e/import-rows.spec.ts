@@ -26,7 +26,7 @@ async function choose(page: Page, name: string, text: string): Promise<void> {
 
 async function apply(page: Page): Promise<void> {
   await button(page, /^Import \d|^Update$/).tap();
-  await button(page, /^Undo the/).waitFor();
+  await button(page, /^Undo (the )?(import|update)$/).waitFor();
 }
 
 async function importFile(page: Page, name: string, text: string): Promise<void> {
@@ -76,7 +76,7 @@ test('Update asks again about another deck with the same questions, which then g
   await choose(page, 'german.csv', 'Question,Answer\ndog,der Hund\ncat,die Katze');
   await expect(page.getByRole('group', { name: /No card matches.*“french.csv”/ })).toBeVisible();
   await expect(button(page, 'Import 2 cards')).toBeDisabled();
-  await page.getByRole('radio', { name: 'No, it is another deck' }).check();
+  await page.getByRole('radio', { name: 'No, it’s a different deck' }).check();
   await apply(page);
   await page.getByRole('link', { name: 'See your cards' }).tap();
   await expect(rows(page)).toContainText(['german.csv 2 cards', 'french.csv 2 cards']);
@@ -86,7 +86,7 @@ test('Update asks again about another deck with the same questions, which then g
 test('the preview says that pictures on a website are only linked to', async ({ page }) => {
   await open(page, 'cards/import/');
   await choose(page, 'ring.txt', '#html:true\nRing?\t<img src="https://example.org/ring.png">\nWhy?\tSo');
-  await expect(page.locator('main')).toContainText('1 row has pictures on a website');
+  await expect(page.locator('main')).toContainText('1 row has images on a website');
 });
 
 test(
@@ -110,7 +110,7 @@ test(
     await choose(page, 'locks.md', locks('lock'));
     await expect(headline(page)).toHaveText('Found 2 cards: 1 new or changed and 1 unchanged.');
     await expect(button(page, 'Import 1 card')).toBeDisabled();
-    await page.getByRole('radio', { name: 'No, it is another deck' }).check();
+    await page.getByRole('radio', { name: 'No, it’s a different deck' }).check();
     await expect(headline(page)).toHaveText('Found 2 cards: 1 new and 1 unchanged.');
     await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
     await expect(headline(page)).toHaveText('Found 2 cards: 1 changed and 1 unchanged.');

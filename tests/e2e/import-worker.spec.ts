@@ -14,7 +14,7 @@ async function importTwice(page: Page): Promise<boolean> {
   page.on('request', (request) => requested.push(request.url()));
   const file = { name: 'team.csv', mimeType: 'text/csv', buffer: Buffer.from(sheet) };
   await page.locator('[type=file]').setInputFiles(file);
-  await expect(result(page)).toHaveText('Found 600 new cards. 600 rows are left out.');
+  await expect(result(page)).toHaveText('Found 600 new cards. 600 rows are skipped.');
   await page.getByRole('button', { name: 'Import 600 cards' }).tap();
   await expect(result(page)).toHaveText('Added 600 cards to your reviews.');
   await page.getByRole('button', { name: 'Import other cards' }).tap();

@@ -47,10 +47,10 @@ test('somebody imports a team’s sheet, reviews it the next day and passes it o
     await choose(page, 'on-call.xlsx', Buffer.from('PK\x03\x04\0\0'));
     await expect(result(page)).toContainText('save or download the sheet as CSV');
     await choose(page, 'on-call.csv', sheet('900'));
-    await expect(result(page)).toHaveText('Found 3 new cards. 2 rows are left out.');
+    await expect(result(page)).toHaveText('Found 3 new cards. 2 rows are skipped.');
     await expect(rows(page, 'Preview')).toContainText(['900 €', 'Zoë first; then <b>everybody</b>', '=SUM(A1:A9)']);
-    await page.getByRole('heading', { name: 'Left out' }).tap();
-    await expect(rows(page, 'Left out')).toContainText(['Row 1 looks like a title', 'Row 6 has no answer']);
+    await page.getByRole('heading', { name: 'Skipped' }).tap();
+    await expect(rows(page, 'Skipped')).toContainText(['Row 1 looks like a title', 'Row 6 has no answer']);
     expect(await overflow(page)).toEqual([]);
     expect((await stored(page)).events).toEqual([]);
     await button(page, 'Import 3 cards').tap();
@@ -71,7 +71,7 @@ test('somebody imports a team’s sheet, reviews it the next day and passes it o
   await test.step('the corrected sheet changes one card, which keeps its schedule', async () => {
     await open(page, 'cards/import/');
     await choose(page, 'on-call (1).csv', sheet('1200'));
-    await expect(result(page)).toHaveText('Found 3 cards: 1 new or changed and 2 unchanged. 2 rows are left out.');
+    await expect(result(page)).toHaveText('Found 3 cards: 1 new or changed and 2 unchanged. 2 rows are skipped.');
     await expect(button(page, 'Import 1 card')).toBeDisabled();
     await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
     await expect(page.getByText('This updates your import “on-call.csv”.')).toBeVisible();

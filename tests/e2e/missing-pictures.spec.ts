@@ -65,13 +65,13 @@ test('an unpacked backup and an interrupted restore each say what is missing, an
   const main = phone.locator('main');
   await open(phone, 'you/settings/');
   await choose(phone, { 'quorum.jsonl': Buffer.from(text) });
-  const missing = '1 picture is missing, because this file holds only text. Choose the backup’s ZIP file instead.';
+  const missing = '1 image is missing, because this file contains only text. Choose the backup’s ZIP file instead.';
   await expect(phone.getByRole('dialog')).toContainText(missing);
   await button(phone, 'Restore progress').tap();
   await expect(main).toContainText(`Progress restored (1 answer or change). ${missing}`);
   await saveBackup(phone);
-  await expect(main).toContainText('The backup lacks 1 picture');
-  await expect(main).toContainText('1 picture of your cards is not on this device.');
+  await expect(main).toContainText('The backup is missing 1 image');
+  await expect(main).toContainText('1 image on your cards isn’t on this device.');
 
   await choose(phone, { 'quorum.zip': zip });
   await button(phone, 'Restore progress').waitFor();
@@ -79,12 +79,12 @@ test('an unpacked backup and an interrupted restore each say what is missing, an
   await button(phone, 'Restore progress').tap();
   await workNoted(phone);
   await open(phone, '');
-  await expect(main).toContainText('The restore of quorum.zip was interrupted, and 1 picture is still missing');
+  await expect(main).toContainText('The restore of quorum.zip was interrupted, and 1 image is still missing');
   await phone.getByRole('link', { name: 'Restore again' }).tap();
   await choose(phone, { 'quorum.zip': zip });
   await button(phone, 'Restore progress').tap();
-  await expect(main).toContainText('Your progress was here already. Added 1 picture.');
-  await expect(main).not.toContainText(/interrupted|not on this device/);
+  await expect(main).toContainText('Your progress was already here. Added 1 image.');
+  await expect(main).not.toContainText(/interrupted|(not|n’t) on this device/);
   await expectPicture(await openCard(phone, 'Which log?'), 4);
 });
 
@@ -99,7 +99,7 @@ test('the start after a killed import says so, until the learner dismisses it', 
     await expect.poll(databases).toContain('quorum-images');
     await open(page, `${site.url}cards/import/`);
     await choose(page, { 'deck.apkg': Buffer.from('Too many downloads, so try again tomorrow.') });
-    await expect(page.locator('main')).toContainText('is named like a package but holds only text');
+    await expect(page.locator('main')).toContainText('is named like a package but contains only text');
     await choose(page, deckWith(pngOf(1), pngOf(2)));
     await button(page, 'Import 2 cards').waitFor();
     await holdPictures(page);
@@ -111,7 +111,7 @@ test('the start after a killed import says so, until the learner dismisses it', 
     page = await browser.context.newPage();
     await open(page, site.url);
     await expect(page.locator('main')).toContainText(
-      'The import of raft.md was interrupted, and 2 pictures are still missing',
+      'The import of raft.md was interrupted, and 2 images are still missing',
     );
     await button(page, 'Dismiss').click();
     await expect(page.locator('main')).not.toContainText('interrupted');
@@ -134,13 +134,13 @@ test('behind a proxy with a limit, the picture that is too large is named and th
   await open(page, 'cards/import/');
   await choose(page, deckWith(pngOf(1, 950, 950), pngOf(2, 200, 200)));
   await button(page, 'Import 2 cards').tap();
-  await button(page, 'Undo the import').waitFor();
+  await button(page, 'Undo import').waitFor();
   await enterAccess(page, (await github.newStorage()).access);
   await expect(status(page)).toContainText('Quorum will try again soon');
   expect([...github.repositories.values()].flatMap((files) => [...files.keys()]).join()).toContain('.img');
   await syncNow(page);
-  await expect(status(page)).toContainText('1 picture seems too large for your storage');
-  await expect(status(page)).toContainText('A picture of 0.9 MB on the card “Which log 0?”');
+  await expect(status(page)).toContainText('1 image seems too large for your storage');
+  await expect(status(page)).toContainText('An image of 0.9 MB on the card “Which log 0?”');
 });
 
 test('a picture whose upload is dropped twice is not blamed, and goes with the next sync', async ({
@@ -154,13 +154,13 @@ test('a picture whose upload is dropped twice is not blamed, and goes with the n
   await open(page, 'cards/import/');
   await choose(page, deckWith(pngOf(1, 400, 400), pngOf(2, 420, 420)));
   await button(page, 'Import 2 cards').tap();
-  await button(page, 'Undo the import').waitFor();
+  await button(page, 'Undo import').waitFor();
   await open(page, 'you/sync/');
   await expect(status(page)).toContainText('Quorum will try again soon');
   await expect(status(page)).not.toContainText('too large');
   github.interfere = () => undefined;
   await page.evaluate(() => dispatchEvent(new Event('online')));
-  await expect(status(page)).toContainText('Sent 2 pictures.');
+  await expect(status(page)).toContainText('Sent 2 images.');
 });
 
 test('a new answer is sent while the upload of a picture stalls', async ({ page, github, code }) => {
@@ -170,7 +170,7 @@ test('a new answer is sent while the upload of a picture stalls', async ({ page,
   await open(page, 'cards/import/');
   await choose(page, deckWith(pngOf(1, 900, 900), pngOf(2)));
   await button(page, 'Import 2 cards').tap();
-  await button(page, 'Undo the import').waitFor();
+  await button(page, 'Undo import').waitFor();
   await open(page, 'you/sync/');
   await page.getByLabel('Or paste the code').fill(code);
   await button(page, 'Join').tap();

@@ -48,7 +48,7 @@ test('a first visit that has to repair itself leaves the service worker of the s
     await releaseServiceWorker(page);
     await page.evaluate(() => navigator.serviceWorker.register('/other.js').then(() => {}));
     await page.goto(`${host.url}quorum/`);
-    await expect(page.getByRole('alert')).toContainText('Quorum still cannot start');
+    await expect(page.getByRole('alert')).toContainText('Quorum still can’t start');
     const scopes = await page.evaluate(async () =>
       (await navigator.serviceWorker.getRegistrations()).map(({ scope }) => scope),
     );

@@ -51,10 +51,10 @@ test('Settings says that the device is not ready for offline use while a file is
     site.stall(/shell\.html/);
     await loseFiles(page, 'shell.html');
     await open(page, `${site.url}you/settings/`);
-    await expect(part).toContainText('not ready for offline use yet, because Quorum is still downloading');
+    await expect(part).toContainText('isn’t ready for offline use yet, because Quorum is still downloading');
     await expect.poll(site.stalled).not.toEqual([]);
   } finally {
     await site.close();
   }
-  await expect(part).toContainText('not ready for offline use, because some of Quorum’s files are missing');
+  await expect(part).toContainText('isn’t ready for offline use, because some of Quorum’s files are missing');
 });

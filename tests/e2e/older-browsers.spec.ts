@@ -110,11 +110,11 @@ test.describe('without a service worker', () => {
     test('the installed app asks for the progress from the browser, and its reminder has no link', async ({ page }) => {
       await page.addInitScript('navigator.standalone = true;');
       await open(page, '');
-      await expect(page.getByText('If you have used Quorum in the browser')).toBeVisible();
+      await expect(page.getByText('If you’ve used Quorum in the browser')).toBeVisible();
       await page.getByRole('link', { name: 'Restore a backup' }).first().click();
       await page.getByText('Daily reminder').click();
       const download = page.waitForEvent('download');
-      await page.getByRole('button', { name: 'Make a calendar file' }).click();
+      await page.getByRole('button', { name: 'Create calendar file' }).click();
       expect(readFileSync(await (await download).path(), 'utf8')).not.toContain('http');
     });
   });

@@ -33,7 +33,7 @@ test('without HTTPS, a learner reads, reviews and takes a check, and is told wha
   ]);
   expect(features).toEqual([]);
 
-  const notice = page.getByText(/^This address has no HTTPS\..* cannot install the app, use it offline/);
+  const notice = page.getByText(/^This site doesn’t use HTTPS\..* can’t install the app, use it offline/);
   await page.getByRole('button', { name: 'See why' }).click();
   await expect(notice).toBeVisible();
   await page.getByRole('button', { name: 'Close' }).click();
@@ -54,7 +54,7 @@ test('without HTTPS, a learner reads, reviews and takes a check, and is told wha
   await open(page, 'you/settings/');
   await page.getByText('Install Quorum').click();
   await expect(notice).toBeVisible();
-  await expect(page.getByText('Without HTTPS, the browser cannot promise')).toBeVisible();
+  await expect(page.getByText('Without HTTPS, the browser can’t promise')).toBeVisible();
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save a backup', exact: true }).click();
   expect(await (await download).failure()).toBeNull();

@@ -37,7 +37,7 @@ test('an import asks for protection, and an empty log does not', async ({ page }
   await open(page, 'cards/import/');
   await page.getByText('Paste text instead').click();
   await page.getByLabel('paste rows').fill('Lease?\tA lock\nWAL?\tA log');
-  await button(page, 'Preview the rows').tap();
+  await button(page, 'Preview rows').tap();
   await button(page, 'Import 2 cards').tap();
   await expect.poll(requests).toBe(1);
 });

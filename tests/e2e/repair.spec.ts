@@ -57,7 +57,7 @@ test('if a version cannot start, the app loads it once more and then explains th
   page.on('framenavigated', () => visits++);
   await page.route(`**${startScript(thisVersion)}`, (route) => route.fulfill({ status: 404 }));
   await page.goto(site.url);
-  await expect(page.getByRole('alert')).toContainText('Quorum still cannot start');
+  await expect(page.getByRole('alert')).toContainText('Quorum still can’t start');
   expect(visits).toBe(2);
 });
 
@@ -100,7 +100,7 @@ test('if a script is modified on its way, the app runs from the network, and the
       const note = await caches.match('/refused-file');
       return note === undefined ? 0 : (await note.json()).failures;
     });
-  const notice = page.getByText('New versions of Quorum cannot be saved on this device, because boot.js arrives');
+  const notice = page.getByText('New versions of Quorum can’t be saved on this device, because boot.js was modified');
   try {
     for (const failed of [1, 2, 3]) {
       await open(page, `${site.url}you/settings/`);

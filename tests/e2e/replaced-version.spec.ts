@@ -57,7 +57,7 @@ test.describe(() => {
     await page.route(/qr-scanner-|content\/optional\//, (route) => route.fulfill({ status: 404 }));
     await page.route('**/version.json', (route) => route.fulfill({ json: { id: 'newer' } }));
     await open(page, 'you/sync/');
-    await button(page, 'Scan the code').tap();
+    await button(page, 'Scan code').tap();
     await expect(page.getByRole('dialog')).toContainText(PUBLISHED);
     await open(page, 'design/');
     await page.locator('main a[href^="/design/"]').first().dispatchEvent('click');

@@ -56,15 +56,15 @@ test('with a weekly review, the reminder comes only on its day', async ({ page, 
   await restoreFinished(page, site.url);
   await chooseWeekly(page, 'On Mondays');
   await page.locator('summary', { hasText: 'reminder' }).tap();
-  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Make a calendar file').tap()]);
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Create calendar file').tap()]);
   expect(readFileSync(await file.path(), 'utf8')).toMatch(/DTSTART:20260323T190000\r\n.*\r\nRRULE:FREQ=WEEKLY/);
   await expect(page.getByLabel('On Mondays at')).toBeVisible();
 });
 
 test('the limit of new cards holds under a second filter, and the review says so', async ({ page }) => {
   await open(page, 'you/settings/');
-  await page.getByLabel('New cards a day').fill('3');
-  await page.getByLabel('New cards a day').blur();
+  await page.getByLabel('New cards per day').fill('3');
+  await page.getByLabel('New cards per day').blur();
   await expect.poll(async () => (await storedRows(page, 'settings'))[0]?.newCardsPerDay).toBe(3);
   await open(page, 'cards/import/');
   const rows = Array.from({ length: 9 }, (_, index) => `Port ${index}?,Number ${index},net`);

@@ -19,13 +19,13 @@ async function previewRows(page: Page, rows: string): Promise<void> {
   await open(page, 'cards/import/');
   await page.getByText('Paste text instead').click();
   await page.getByLabel('paste rows').fill(rows);
-  await button(page, 'Preview the rows').tap();
+  await button(page, 'Preview rows').tap();
 }
 
 async function importRows(page: Page, rows: string): Promise<void> {
   await previewRows(page, rows);
   await page.getByRole('button', { name: /^Import \d/ }).tap();
-  await button(page, 'Undo the import').waitFor();
+  await button(page, 'Undo import').waitFor();
 }
 
 /** How far the lightest and the darkest pixel inside an element lie apart on the screen, as a contrast ratio. */

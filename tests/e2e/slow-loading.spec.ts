@@ -28,7 +28,7 @@ test('no control of Settings moves while the page loads', async ({ page, site })
   const link = page.getByRole('navigation', { name: 'Progress and settings' }).getByRole('link', { name: 'Settings' });
   await page.evaluate(watchControls);
   await link.tap();
-  await expect(page.getByLabel('New cards a day')).toBeVisible();
+  await expect(page.getByLabel('New cards per day')).toBeVisible();
   await expect(page.getByText(/ready for offline use/)).toBeVisible();
   expect(await page.evaluate('movedControls()')).toEqual([]);
 });

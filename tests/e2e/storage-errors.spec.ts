@@ -97,7 +97,9 @@ async function gradeWhileFull(page: Page, origin: string): Promise<void> {
   await openReview(page);
   const before = (await stored(page)).events.length;
   await expect(counter(page)).toHaveText(/^1 of /);
-  const words = page.locator('main').getByText('This device has no room left, so the last answer is not saved yet.');
+  const words = page
+    .locator('main')
+    .getByText('This device is out of space, so your last answer hasn’t been saved yet.');
   await showAnswer(page);
   await gradeButton(page, 'Good').click();
   await expect(words).toBeVisible();

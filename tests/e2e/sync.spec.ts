@@ -77,7 +77,7 @@ test('a second device joins from its first visit by scanning the code', async ({
   await storeStudiedWeeks(page, site.url);
   await join(page, code);
   await shownCode(page);
-  const picture = await page.getByRole('img', { name: 'The code as a QR code' }).screenshot();
+  const picture = await page.getByRole('img', { name: 'Sync QR code' }).screenshot();
 
   const phone = await browser.newPage({ baseURL: site.url });
   // The camera sees the first device's screen, small, tilted and a little out of focus.
@@ -96,7 +96,7 @@ test('a second device joins from its first visit by scanning the code', async ({
   }, picture.toString('base64'));
   await open(phone, '');
   await phone.getByRole('link', { name: 'Join your other device' }).click();
-  await phone.getByRole('button', { name: 'Scan the code' }).click();
+  await phone.getByRole('button', { name: 'Scan code' }).click();
   await expect(phone.getByLabel('Or paste the code')).toHaveValue(code);
   expect(await phone.evaluate(() => Reflect.get(globalThis, 'camera').active)).toBe(false);
   await phone.getByRole('button', { name: 'Join', exact: true }).click();
@@ -170,15 +170,15 @@ test('missing CORS, a server that is down and an expired token each get their se
   const main = page.locator('main');
   github.hasCors = false;
   await enterAccess(page, access);
-  await expect(main).toContainText('answers, but does not let this site read the answer');
+  await expect(main).toContainText('responds, but doesn’t let this site read the response');
   github.hasCors = true;
-  await page.getByRole('button', { name: 'Test and switch on' }).click();
+  await page.getByRole('button', { name: 'Test and enable' }).click();
   await expect(status(page)).toContainText('Synced');
 
   github.hasCors = false;
   github.interfere = () => ({ status: 502 });
   await syncNow(page);
-  await expect(status(page)).toContainText('may be down, because it has worked before');
+  await expect(status(page)).toContainText('may be down, because it worked before');
   github.hasCors = true;
   github.interfere = () => undefined;
 
@@ -187,16 +187,16 @@ test('missing CORS, a server that is down and an expired token each get their se
   await expect(status(page)).toContainText('Quorum will try again soon');
   await syncNow(page);
   await expect(status(page)).toContainText('The server says: Bad credentials');
-  await expect(status(page)).toContainText('does not accept the token, which may be mistyped, expired or revoked');
+  await expect(status(page)).toContainText('rejected the token, which may be mistyped, expired or revoked');
   github.tokens.set('a-new-token', 'write');
-  await page.getByRole('button', { name: 'Change token or address' }).click();
+  await page.getByRole('button', { name: 'Change token or URL' }).click();
   await page.getByLabel('Token', { exact: true }).fill('a-new-token');
   await page.getByRole('button', { name: 'Test and save' }).click();
-  await expect(status(page)).toContainText('There was nothing new');
+  await expect(status(page)).toContainText('Nothing new to sync');
 
   await github.stop();
   await syncNow(page);
-  await expect(status(page)).toContainText('does not answer');
+  await expect(status(page)).toContainText('isn’t responding');
 });
 
 for (const [status, message] of [
@@ -280,7 +280,7 @@ test('an uploaded restore cannot be undone, and deleting everything unpairs the 
   await page.getByRole('link', { name: 'Settings' }).click();
   await page.getByRole('button', { name: 'Restore a backup' }).waitFor();
   await restoreFile(page);
-  await expect(page.getByRole('dialog')).toContainText('the restore cannot be undone');
+  await expect(page.getByRole('dialog')).toContainText('the restore can’t be undone');
   await page.getByRole('button', { name: 'Restore progress' }).click();
   await page.getByRole('button', { name: 'Undo this restore' }).waitFor();
   const { events } = await stored(page);

@@ -77,6 +77,6 @@ test(
     await goBack(screen);
     await screen.waitFor('heading', 'Design review');
     await expect.poll(() => kindsIn(screen)).toEqual(['textsWritten']);
-    expect(await screen.text()).not.toContain('Saving did not work');
+    expect(await screen.text()).not.toContain('Couldn’t save');
   },
 );

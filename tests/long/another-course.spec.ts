@@ -136,7 +136,7 @@ test('no screen offers what the course does not have', otherCourses, async ({ pa
   await open(page, 'you/sources/');
   await expect(page.locator('main')).toContainText('MIT licence');
   await expect.soft(page.locator('main')).not.toContainText('The sources');
-  await expect.soft(page.getByRole('navigation', { name: 'Kinds of sources' })).toHaveCount(0);
+  await expect.soft(page.getByRole('navigation', { name: 'Source types' })).toHaveCount(0);
   await readSection(page, 'learn/1.1/changing-shape/');
   await page.locator('[data-summary] summary', { hasText: 'Go deeper' }).click();
   await expect(page.getByRole('link', { name: /^Read as one page/ })).toHaveText('Read as one page');

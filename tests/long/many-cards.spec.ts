@@ -14,7 +14,7 @@ const choose = (page: Page, count: number) =>
 test('20,000 own cards are imported, backed up, restored and found', largestImport, async ({ page, browser, site }) => {
   await open(page, 'cards/import/');
   await choose(page, MOST_CARDS + 1);
-  await expect(page.getByText(/more than the 20,000 cards/)).toBeFocused();
+  await expect(page.getByText(/more than 20,000 cards/)).toBeFocused();
   await choose(page, MOST_CARDS);
   await button(page, 'Import 20000 cards').click();
   await expect(page.getByText('Added 20000 cards to your reviews.')).toBeFocused();

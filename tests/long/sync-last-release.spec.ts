@@ -83,8 +83,8 @@ for (const [release, name] of [
 
       // The bucket now moves into a folder, which only the older release has to refuse.
       if (access.kind !== 's3' || release !== PLAIN_TEXT_RELEASE) return;
-      await laptop.getByRole('button', { name: 'Change access key or address' }).click();
-      await laptop.getByLabel('Bucket address').fill(`${access.address}/apps`);
+      await laptop.getByRole('button', { name: 'Change access key or URL' }).click();
+      await laptop.getByLabel('Bucket URL').fill(`${access.address}/apps`);
       await laptop.getByRole('button', { name: 'Test and save' }).click();
       await expect(status(laptop)).toContainText(`Sent ${events.length} answers and changes`);
       await phone.getByRole('button', { name: 'Enter another code' }).click();
@@ -137,9 +137,9 @@ async function editAnswer(
 async function importRows(page: Page, count: number): Promise<void> {
   await open(page, 'cards/import/');
   await page.getByLabel('paste rows').fill('Lease?\tA lock\nWAL?\tA log\n# of nodes?\ta*b*c <br> $5 or $6');
-  await button(page, 'Preview the rows').tap();
+  await button(page, /^Preview (the )?rows$/).tap();
   await button(page, `Import ${count} cards`).tap();
-  await button(page, 'Undo the import').waitFor();
+  await button(page, /^Undo (the )?import$/).waitFor();
 }
 
 test(
@@ -234,7 +234,9 @@ for (const release of [LAST_RELEASE, CONCEPT_CARDS_RELEASE, EXTRA_STEPS_RELEASE,
           await open(page, 'you/sync/');
           await syncNow(page);
           await expect(status(page)).toContainText('Synced');
-          await expect(status(page)).not.toContainText(/damaged|newer version|another key|larger than|cannot use/);
+          await expect(status(page)).not.toContainText(
+            /damaged|newer version|another key|larger than|(cannot|can’t) use/,
+          );
         }
         await expectPicture(await openCard(to, `Which term ${seed}?`), seed);
       }

@@ -37,7 +37,7 @@ const teamSheet = [
 async function pasteSheet(page: Page): Promise<void> {
   await page.getByText('Paste text instead').click();
   await page.getByLabel('paste rows').fill(teamSheet);
-  await press(page, 'Preview the rows');
+  await press(page, 'Preview rows');
 }
 
 /** Has imported an earlier version of the sheet, and then edited one of its cards and deleted the other. */
@@ -103,7 +103,7 @@ export const cardScenes: readonly Scene[] = [
       const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(page, 'Choose a file')]);
       await chooser.setFiles({ name: 'locks.md', mimeType: 'text/markdown', buffer });
     },
-    shows: 'Style of the cards',
+    shows: 'Card style',
   },
   {
     name: 'cards-import-columns',
@@ -111,7 +111,7 @@ export const cardScenes: readonly Scene[] = [
     study: asUsual,
     act: async (page) => {
       await pasteSheet(page);
-      await page.getByText('Choose the columns').click();
+      await page.getByText('Choose columns').click();
     },
     shows: 'Below the answer',
   },

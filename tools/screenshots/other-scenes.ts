@@ -60,7 +60,7 @@ export const otherScenes: readonly Scene[] = [
     study: asUsual,
     act: async (page) => {
       // These come late and move the button.
-      await page.getByLabel('New cards a day').waitFor();
+      await page.getByLabel('New cards per day').waitFor();
       await page.getByText(/ready for offline use/).waitFor();
       await press(page, 'Delete everything…');
     },

@@ -29,20 +29,20 @@ export const syncScenes: readonly Scene[] = [
     name: 'sync-bucket',
     path: 'you/sync/',
     act: async (page) => {
-      await page.getByRole('radio', { name: 'An S3-compatible bucket' }).check();
-      await page.getByLabel('Bucket address').fill('http://storage.example/my-bucket');
-      await press(page, 'Test and switch on');
+      await page.getByRole('radio', { name: 'S3-compatible bucket' }).check();
+      await page.getByLabel('Bucket URL').fill('http://storage.example/my-bucket');
+      await press(page, 'Test and enable');
     },
     shows: /^Quorum syncs only over HTTPS/,
   },
-  { name: 'sync-expired', path: 'you/sync/', study: asUsual, act: switchOn, shows: /does not accept the token/ },
+  { name: 'sync-expired', path: 'you/sync/', study: asUsual, act: switchOn, shows: /rejected the token/ },
   {
     name: 'sync-code',
     path: 'you/sync/',
     study: asUsual,
     act: async (page) => {
       await switchOn(page);
-      await press(page, 'Show the code');
+      await press(page, 'Show code');
     },
     shows: /^Scan it in Quorum/,
   },

@@ -93,8 +93,8 @@ function whyNoHeader(line: string, others: readonly string[]): string {
   if (opensBrackets && [line, ...nextLines].some((one) => one.includes(FORMAT)))
     return 'it was reformatted, and a backup needs each answer or change on a line of its own, without brackets around them';
   if (nextLines.some((one) => one.includes(`"${FORMAT}"`)))
-    return `other text stands before the line that says "${FORMAT}", so remove that text`;
-  return `its first line does not say "${FORMAT}"`;
+    return `there’s other text before the line that says "${FORMAT}", so remove that text`;
+  return `its first line doesn’t say "${FORMAT}"`;
 }
 
 function versionErrorOf({ version }: Partial<Header>): Result<never, BackupFileError> | null {
@@ -103,7 +103,7 @@ function versionErrorOf({ version }: Partial<Header>): Result<never, BackupFileE
 }
 
 function describe(header: Partial<Header>): Result<Description, BackupFileError> {
-  if (!isCount(header.events)) return notABackup('its first line does not say how many lines follow');
+  if (!isCount(header.events)) return notABackup('its first line doesn’t say how many lines follow');
   if (header.events > MOST_EVENTS) return notABackup(`it has more than ${MOST_EVENTS} lines`);
   const savedAt = Date.parse(header.exportedAt ?? '');
   return ok({

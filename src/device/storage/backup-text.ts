@@ -160,8 +160,8 @@ function readEvent(
 
 function parseEvent(line: string, validate: Validate): Result<LogEvent, string> {
   const value = line.length > LONGEST_LINE_CHARACTERS ? null : parseJson(line);
-  const read = value === undefined ? failed('it is cut off or garbled') : validate(value);
+  const read = value === undefined ? failed('it’s truncated or corrupted') : validate(value);
   const longest = 2 * LONGEST_EVENT_CHARACTERS;
   const isTooLong = line.length > longest && (!read.ok || JSON.stringify(read.value).length > longest);
-  return isTooLong ? failed('it is longer than anything that Quorum saves') : read;
+  return isTooLong ? failed('it’s longer than anything Quorum saves') : read;
 }

@@ -1,26 +1,26 @@
 /** Says in a learner's words what is wrong with a line of a backup. Each reason follows "Line 7 was left out:". */
 import type { core } from 'zod/mini';
 
-export const NO_PROGRESS = 'it holds nothing that Quorum has saved';
+export const NO_PROGRESS = 'it doesn’t contain anything saved by Quorum';
 
 /** By how the kind of an event starts, so that a new kind of a known family needs no words of its own. */
 const subjects: readonly (readonly [RegExp, string])[] = [
-  [/^(?:cardGraded|gradeUndone)/, 'a review of a card'],
+  [/^(?:cardGraded|gradeUndone)/, 'a card review'],
   [/^card/, 'a change to a card'],
   [/^(?:section|prompt)/, 'your progress in a section'],
   [/^concept/, 'your choice of a concept'],
-  [/^check/, 'a part of a check'],
+  [/^check/, 'part of a check'],
   [/^(?:question|drill)/, 'an answer to a question'],
   [/^puzzle/, 'your progress in a puzzle'],
   [/^texts/, 'your own cards or notes'],
-  [/^(?:rows|schedules|import)/, 'an import of cards'],
+  [/^(?:rows|schedules|import)/, 'a card import'],
   [/^design/, 'a design review'],
   [/^setting/, 'a setting'],
 ];
 
 /** What the fields of events stand for. */
 const parts: readonly (readonly [RegExp, string])[] = [
-  [/^(?:id|device|seq|seen)$/, 'the mark of the device that saved it'],
+  [/^(?:id|device|seq|seen)$/, 'the id of the device that saved it'],
   [/^(?:at|tick|offset|elapsedMs)$/, 'its time'],
   [/^(?:day|dueDay|lastDay|until)$/, 'a date'],
   [/^(?:grade|score|isRight|right|passed)$/, 'the result'],
@@ -28,7 +28,7 @@ const parts: readonly (readonly [RegExp, string])[] = [
   [/^(?:response|choice|answers|path)$/, 'the answer'],
   [/^(?:texts|prompt|answer|system|tags)$/, 'a text'],
   [/^(?:key|card|concept|section|module|item|puzzle|round|row|name|kind)$/, 'a name'],
-  [/^(?:edits|rows|cards|items)$/, 'the list of its entries'],
+  [/^(?:edits|rows|cards|items)$/, 'its list of entries'],
 ];
 
 const wordsIn = (table: typeof parts, key: unknown): string | undefined =>
@@ -41,7 +41,7 @@ export function damageWords(event: unknown, field: string, fault: string): strin
 
 function sentenceOf(event: unknown, faults: readonly string[]): string {
   const subject = wordsIn(subjects, valueAt(event, ['kind'])) ?? 'an answer or change';
-  return `it holds ${subject}, but ${faults.join(' and ')}`;
+  return `it contains ${subject}, but ${faults.join(' and ')}`;
 }
 
 const MOST_FAULTS = 2;

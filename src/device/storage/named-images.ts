@@ -47,7 +47,7 @@ export async function* imagesNamed(
 ): AsyncGenerator<CardImage> {
   for (const [index, { name, id }] of images.entries()) {
     const image = await imageNamed(name, read);
-    if (image?.id !== id) throw new Error('A picture has changed since the preview.');
+    if (image?.id !== id) throw new Error('An image has changed since the preview.');
     onProgress(index / images.length);
     yield image;
   }

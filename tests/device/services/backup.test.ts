@@ -193,13 +193,13 @@ test('a damaged line is left out and reported, and all other lines are restored'
 });
 
 test.each([
-  ['no JSON', () => '{"id":', 'it is cut off or garbled'],
+  ['no JSON', () => '{"id":', 'it’s truncated or corrupted'],
   [
     'no event',
     (line: string) => edited(line, { concept: 7 }),
-    'it holds your choice of a concept, but a name cannot be read',
+    'it contains your choice of a concept, but a name cannot be read',
   ],
-  ['too long', () => 'x'.repeat(200_001), 'it is longer than anything that Quorum saves'],
+  ['too long', () => 'x'.repeat(200_001), 'it’s longer than anything Quorum saves'],
 ])('a line of an older backup that is %s is left out, and the report says why', async (_name, change, reason) => {
   const { lines } = await sample();
   const changed = change(lines[2] ?? '');

@@ -70,22 +70,22 @@ test('an event of an unknown kind is kept if its common fields are valid, and un
 });
 
 test.each([
-  ['a text', 'hello', 'nothing that Quorum has saved'],
-  ['nothing', null, 'nothing that Quorum has saved'],
-  ['a list', [], 'nothing that Quorum has saved'],
-  ['an event without an id', { ...kept, id: undefined }, 'the mark of the device that saved it is missing'],
-  ['an id of another shape', { ...kept, id: 'phone' }, 'the mark of the device that saved it cannot be read'],
-  ['an id of another device', { ...kept, id: 'laptop-3-x' }, 'the mark of the device that saved it cannot be read'],
-  ['an id of another seq', { ...kept, id: 'phone-4-x' }, 'the mark of the device that saved it cannot be read'],
+  ['a text', 'hello', 'anything saved by Quorum'],
+  ['nothing', null, 'anything saved by Quorum'],
+  ['a list', [], 'anything saved by Quorum'],
+  ['an event without an id', { ...kept, id: undefined }, 'the id of the device that saved it is missing'],
+  ['an id of another shape', { ...kept, id: 'phone' }, 'the id of the device that saved it cannot be read'],
+  ['an id of another device', { ...kept, id: 'laptop-3-x' }, 'the id of the device that saved it cannot be read'],
+  ['an id of another seq', { ...kept, id: 'phone-4-x' }, 'the id of the device that saved it cannot be read'],
   [
     'a seq that no device reaches',
     { ...kept, id: 'phone-999999999999999-x', seq: 999_999_999_999_999 },
-    'the mark of the device that saved it is impossible',
+    'the id of the device that saved it is impossible',
   ],
   [
     'a correction of everything',
     { ...head, kind: 'clockCorrected', seen: 'all' },
-    'the mark of the device that saved it cannot be read',
+    'the id of the device that saved it cannot be read',
   ],
   ['a time before 1970', { ...kept, at: -1, tick: 5 }, 'its time is impossible'],
   ['a time after the last date', { ...kept, at: 9e15 }, 'its time is impossible'],
@@ -93,7 +93,7 @@ test.each([
   ['a tick before its time', { ...kept, tick: 999 }, 'its time is impossible'],
   ['a tick years after its time', { ...kept, tick: 1000 + 2 * 86_400_000 }, 'its time is impossible'],
   ['a known kind that lacks its subject', { ...head, kind: 'conceptKept' }, 'a name is missing'],
-  ['an unknown grade', { ...graded, grade: 'perfect' }, 'it holds a review of a card, but the result cannot be read'],
+  ['an unknown grade', { ...graded, grade: 'perfect' }, 'it contains a card review, but the result cannot be read'],
   ['a due day that is no day', { ...graded, dueDay: 1e12 }, 'a date is impossible'],
   ['an answer without a response', answered, 'the answer is missing'],
   ['an answer that chose nothing', { ...answered, response: { kind: 'single' } }, 'the answer is missing'],
@@ -118,7 +118,7 @@ test('data that is nested too deeply is rejected before it can do harm', () => {
   for (let depth = 0; depth < 10_000; depth++) nested = [nested];
   expect(validateEvent({ ...head, kind: 'cardSung', nested })).toEqual({
     ok: false,
-    error: 'it holds nothing that Quorum has saved',
+    error: 'it doesn’t contain anything saved by Quorum',
   });
 });
 
@@ -131,5 +131,5 @@ test('whichever field is damaged, the reason has only plain words', () => {
     )
     .flatMap((checked) => (checked.ok ? [] : [checked.error]));
   expect(reasons.length).toBeGreaterThan(Object.keys(graded).length);
-  for (const reason of reasons) expect(reason).toMatch(/^it holds [a-z ]+, but [a-z ]+$/);
+  for (const reason of reasons) expect(reason).toMatch(/^it contains [a-z ]+, but [a-z ]+$/);
 });

@@ -108,7 +108,9 @@ describe.each(groups)('%s', (_source, kind, refusals) => {
     const refusal = await refusedWith(kind, call, status, kind === 's3' ? xml : JSON.stringify({ message }));
     expect(refusal.kind).toBe(cause);
     expect(refusal.serverMessage ?? '').toBe(said.replace(/\s+/g, ' '));
-    const isCalledPassing = /usually passes|can go on after that/.test(problemWords(refusal, accesses[kind], true));
+    const isCalledPassing = /usually temporary|can continue after that/.test(
+      problemWords(refusal, accesses[kind], true),
+    );
     expect(isCalledPassing).toBe(isPassing(refusal));
   });
 });

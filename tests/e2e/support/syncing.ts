@@ -6,9 +6,9 @@ import { open } from './app-test.ts';
 import { stored } from './stored.ts';
 
 const kinds = {
-  github: 'A repository on GitHub',
-  gitea: 'A repository on Gitea, Forgejo or Codeberg',
-  s3: 'An S3-compatible bucket',
+  github: 'GitHub repository',
+  gitea: 'Gitea, Forgejo or Codeberg repository',
+  s3: 'S3-compatible bucket',
 };
 
 /** Fills the form of the first device, and sends it. */
@@ -18,17 +18,17 @@ export async function enterAccess(page: Page, access: RemoteAccess): Promise<voi
   await page.getByRole('radio', { name: kinds[access.kind] }).check();
   const typed =
     access.kind === 's3'
-      ? { 'Bucket address': address, 'Access key ID': access.accessKeyId, 'Secret access key': access.secret }
+      ? { 'Bucket URL': address, 'Access key ID': access.accessKeyId, 'Secret access key': access.secret }
       : { Repository: address, Token: access.token };
   for (const [label, text] of Object.entries(typed)) await page.getByLabel(label, { exact: true }).fill(text);
-  await page.getByRole('button', { name: 'Test and switch on' }).click();
+  await page.getByRole('button', { name: 'Test and enable' }).click();
 }
 
 /** The part of the screen that says how sync goes. */
 export const status = (page: Page) => page.getByRole('region', { name: 'Sync is on' });
 
 export async function shownCode(page: Page): Promise<string> {
-  await page.getByRole('button', { name: 'Show the code' }).click();
+  await page.getByRole('button', { name: /^Show (the )?code$/ }).click();
   return page.getByRole('dialog').getByRole('textbox', { name: 'Code' }).inputValue();
 }
 

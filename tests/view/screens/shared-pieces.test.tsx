@@ -65,10 +65,10 @@ test('the address of a paragraph is in its section or on the page of its concept
 const errors: readonly [StorageError, RegExp][] = [
   [{ kind: 'blocked' }, /Close the other Quorum tabs/],
   [{ kind: 'newer', found: 3, known: 2 }, /Reload to get that version/],
-  [{ kind: 'quota' }, /no room left/],
+  [{ kind: 'quota' }, /is out of space/],
   [{ kind: 'denied' }, /private window/],
   [{ kind: 'lost' }, /connection to this device’s storage was lost/],
-  [{ kind: 'unknown', message: 'Odd' }, /Saving did not work: Odd/],
+  [{ kind: 'unknown', message: 'Odd' }, /Couldn’t save: Odd/],
 ];
 
 test.each(errors)('a storage error is explained in words that say what to do: %o', async (error, words) => {
@@ -100,6 +100,6 @@ test('if a reload would lose answers, the notice warns against it', async () => 
       <StorageNotice error={{ kind: 'newer', found: 3, known: 2 }} onRetry={() => {}} />
     </ServicesContext.Provider>,
   );
-  expect(await screen.findByText(/Do not reload before this device has room again/)).toBeTruthy();
+  expect(await screen.findByText(/Don’t reload until you’ve freed up some space/)).toBeTruthy();
   expect(screen.getByRole('button').textContent).toBe('Try again');
 });

@@ -22,7 +22,7 @@ import type {
 export class ContentUnavailable extends Error {
   override readonly name = 'ContentUnavailable';
   constructor(readonly file: string) {
-    super(`The file ${file} is not on this device, and could not be loaded from the network.`);
+    super(`The file ${file} isn’t on this device and couldn’t be downloaded.`);
   }
 }
 

@@ -32,7 +32,7 @@ export function AddQuestion({ model }: { readonly model: BackupModel }) {
         <p>
           {chosen.savedAt !== null && `This file was saved ${dateAndTimeWords(chosen.savedAt, clock.now())}. `}
           It has your progress on {counted(chosen.sections, 'section')} and {counted(chosen.cards, 'card')}
-          {alsoWords(chosen.hasOwnCards, chosen.images)}. Everything on this device is kept, and only what is missing is
+          {alsoWords(chosen.hasOwnCards, chosen.images)}. Everything on this device is kept, and only what’s missing is
           added.
         </p>
       )}

@@ -108,7 +108,8 @@ export function createBackupModel({
   /** A backup can only hold the pictures that this device has. */
   const withMissingPictures = async (words: string): Promise<Partial<BackupState>> => {
     const missing = await countMissingImages({ images, progress });
-    const lack = missing > 0 ? ` The backup lacks ${counted(missing, 'picture')} that this device does not have.` : '';
+    const lack =
+      missing > 0 ? ` The backup is missing ${counted(missing, 'image')} that this device doesn’t have.` : '';
     return { outcome: { isGood: true, isPartial: missing > 0, words: words + lack } };
   };
 
@@ -176,7 +177,7 @@ export function createBackupModel({
           return undone.error.kind === 'uploaded'
             ? bad(UPLOADED)
             : { ...bad(backupErrorWords(undone.error)), addedIds, addedImages };
-        return good('The restore is undone. Nothing else was changed.');
+        return good('Restore undone. Nothing else was changed.');
       });
     },
     saveLeftOut: () => {

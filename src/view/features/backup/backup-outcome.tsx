@@ -20,7 +20,7 @@ export function BackupOutcome({ model, onDismiss }: BackupOutcomeProps) {
   if (progress !== null)
     return (
       <div class="stack tight">
-        <p>Restoring… Keep this page open until it is done.</p>
+        <p>Restoring… Keep this page open until it’s done.</p>
         <Rail value={progress} label="Restore" />
       </div>
     );

@@ -14,7 +14,7 @@ export const answersAndChanges = (count: number): string => counted(count, 'answ
 
 /** What a backup holds beside the progress, as in ", with all your own cards and 3 pictures". */
 export function alsoWords(hasOwnCards: boolean, images: number): string {
-  const parts = [hasOwnCards && 'all your own cards', images > 0 && counted(images, 'picture')].filter(Boolean);
+  const parts = [hasOwnCards && 'all your own cards', images > 0 && counted(images, 'image')].filter(Boolean);
   return parts.length > 0 ? `, with ${parts.join(' and ')}` : '';
 }
 
@@ -27,16 +27,16 @@ export function savedWords(name: string, summary: Partial<BackupSummary> = {}, i
 
 /** Says what has changed after a file or a copy was added. The lines that were left out are listed separately. */
 export function mergeWords(report: RestoreReport, hasAddedPictures = false): string {
-  if (hasAddedPictures && report.added === 0 && report.alreadyInLog > 0) return 'Your progress was here already.';
-  const cut = ` The file was cut off, so its last ${answersAndChanges(report.missing)} ${report.missing === 1 ? 'is' : 'are'} missing.`;
+  if (hasAddedPictures && report.added === 0 && report.alreadyInLog > 0) return 'Your progress was already here.';
+  const cut = ` The file was truncated, so its last ${answersAndChanges(report.missing)} ${report.missing === 1 ? 'is' : 'are'} missing.`;
   return `${addedWords(report)}${report.missing > 0 ? cut : ''}`;
 }
 
 function addedWords({ added, alreadyInLog, ofUnknownKind }: RestoreReport): string {
   if (added + alreadyInLog === 0) return 'Nothing was added, because the file has no usable progress.';
-  if (added === 0) return 'Nothing was added, because everything in it was here already.';
-  const rest = alreadyInLog > 0 ? ' The rest was here already.' : '';
-  const newer = ` Quorum will use ${ofUnknownKind} of the new ones once it is updated, because a newer version wrote them.`;
+  if (added === 0) return 'Nothing was added, because everything in it was already here.';
+  const rest = alreadyInLog > 0 ? ' The rest was already here.' : '';
+  const newer = ` Quorum will use ${ofUnknownKind} of the new ones once it’s updated, because a newer version wrote them.`;
   return `Progress restored (${answersAndChanges(added)}).${rest}${ofUnknownKind > 0 ? newer : ''}`;
 }
 
@@ -44,7 +44,7 @@ function addedWords({ added, alreadyInLog, ofUnknownKind }: RestoreReport): stri
 export const reasonWords: Readonly<Record<SnapshotReason, string>> = {
   restore: 'Before a restore',
   upgrade: 'Before an app update',
-  deletion: 'Before everything was deleted',
+  deletion: 'Before deleting everything',
   week: 'Weekly copy',
 };
 
@@ -63,14 +63,14 @@ export function restoreErrorWords(error: BackupError | ImageError | ArchiveError
     case 'archive-damaged':
       return 'This ZIP file is damaged or incomplete, so copy or download it again. Nothing was changed.';
     case 'archive-encrypted':
-      return 'This ZIP file has a password, so Quorum cannot open it. Unpack it, and compress its folder again without a password. Nothing was changed.';
+      return 'This ZIP file is password-protected, so Quorum can’t open it. Unzip it, and compress its folder again without a password. Nothing was changed.';
     case 'archive-with-several':
-      return `This ZIP file holds ${error.names.length} backups (${someNames(error.names)}), and Quorum restores one at a time. Unpack it, and choose each backup by itself or in a ZIP file with its folder “pictures”. Nothing was changed.`;
+      return `This ZIP file contains ${error.names.length} backups (${someNames(error.names)}), and Quorum restores one at a time. Unzip it, and choose each backup by itself or in a ZIP file with its “pictures” folder. Nothing was changed.`;
     case 'archive-without-text': {
       const archives = error.names.filter((name) => /\.zip$/i.test(name));
       return archives.length > 0
-        ? `This ZIP file holds another one (${someNames(archives)}). Unpack it once, and choose the ZIP file inside. Nothing was changed.`
-        : 'This ZIP file is not a Quorum backup, because it has no file that ends in “.jsonl”. Nothing was changed.';
+        ? `This ZIP file contains another ZIP file (${someNames(archives)}). Unzip it once, and choose the ZIP file inside. Nothing was changed.`
+        : 'This ZIP file isn’t a Quorum backup, because it has no file ending in “.jsonl”. Nothing was changed.';
     }
     default:
       return backupErrorWords(error);
@@ -89,21 +89,21 @@ function someNames(paths: readonly string[]): string {
 export function backupErrorWords(error: BackupError | ImageError): string {
   switch (error.kind) {
     case 'not-a-backup':
-      return `This file is not a Quorum backup: ${error.reason}. Nothing was changed.`;
+      return `This file isn’t a Quorum backup: ${error.reason}. Nothing was changed.`;
     case 'too-large':
-      return `This file has ${megabytes(error.bytes)}, and a Quorum backup has at most ${megabytes(LARGEST_BACKUP_BYTES)}. Nothing was changed.`;
+      return `This file is ${megabytes(error.bytes)}, and a Quorum backup can be at most ${megabytes(LARGEST_BACKUP_BYTES)}. Nothing was changed.`;
     case 'newer-backup':
-      return `This backup has format ${error.found}, from a newer version of Quorum; this version reads up to ${error.known}. Update Quorum first. Nothing was changed.`;
+      return `This backup uses format ${error.found}, from a newer version of Quorum; this version reads up to ${error.known}. Update Quorum first. Nothing was changed.`;
     case 'unreadable-file':
-      return 'This file could not be read. Nothing was changed.';
+      return 'Couldn’t read this file. Nothing was changed.';
     case 'too-many-images':
-      return `Quorum keeps at most ${MOST_IMAGES.toLocaleString('en')} pictures with ${megabytes(MOST_IMAGE_BYTES)} on a device, and this would make ${error.count.toLocaleString('en')} with ${megabytes(error.bytes)}. Nothing was changed.`;
+      return `Quorum can store up to ${MOST_IMAGES.toLocaleString('en')} images totalling ${megabytes(MOST_IMAGE_BYTES)} on a device, and this would make ${error.count.toLocaleString('en')} totalling ${megabytes(error.bytes)}. Nothing was changed.`;
     case 'quota':
-      return 'This device has no room left for that. Free some space, then try again. Nothing was changed.';
+      return 'This device doesn’t have enough space. Free up some space, then try again. Nothing was changed.';
     case 'lost':
       return 'The connection to this device’s storage was lost. Try again. Nothing was changed.';
     case 'denied':
-      return 'This browser cannot save progress, because this is a private window or storage is off. Nothing was changed.';
+      return 'This browser can’t save progress, because this is a private window or storage is disabled. Nothing was changed.';
     case 'unknown':
       return `Something went wrong: ${error.message}. Nothing was changed.`;
     case 'newer':

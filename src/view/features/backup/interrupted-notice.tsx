@@ -39,7 +39,7 @@ function interruptionWords({ kind, fileName, missingImages }: Interruption): str
   const work = fileName === '' ? `Your last ${kind}` : `The ${kind} of ${fileName}`;
   const loss =
     missingImages > 0
-      ? `and ${counted(missingImages, 'picture is', 'pictures are')} still missing. Its ${content} may be missing too`
+      ? `and ${counted(missingImages, 'image is', 'images are')} still missing. Its ${content} may be missing too`
       : `so its ${content} may be missing`;
-  return `${work} was interrupted, ${loss}. ${advice}, which only adds what is not here.`;
+  return `${work} was interrupted, ${loss}. ${advice}, which only adds what’s missing.`;
 }

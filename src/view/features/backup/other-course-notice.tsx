@@ -9,12 +9,12 @@ import { Notice } from '#ui/layout/notice.tsx';
 type Words = Partial<Record<ForeignShare, string>>;
 
 const onToday: Words = {
-  all: 'Another course has used this address, so the progress that you see here is from that course. To keep the two apart, open each at an address of its own.',
+  all: 'Another course has used this URL, so the progress you see here is from that course. To keep the two apart, open each at its own URL.',
 };
 
 const beforeDeleting: Words = {
-  all: 'Another course has used this address, and its progress will be deleted too.',
-  some: 'Some of your progress is on sections or questions that this course does not have. If another course has used this address, its progress will be deleted too.',
+  all: 'Another course has used this URL, and its progress will be deleted too.',
+  some: 'Some of your progress is on sections or questions that this course doesn’t have. If another course has used this URL, its progress will be deleted too.',
 };
 
 /** All courses at one address share the log, whose storage does not know the course. */

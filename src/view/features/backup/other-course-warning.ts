@@ -17,5 +17,5 @@ export async function otherCourseWarning(
   if (!hasOtherName && (await foreignShareOf(studied, content)) !== 'all') return null;
   const title = name === null ? course.title : titleIn(name).slice(0, LONGEST_TITLE_CHARACTERS);
   const other = title === course.title ? 'another course' : `the course “${title}”`;
-  return `This backup is from ${other}, but you are in “${course.title}”. Restoring it mixes the two, so modules that you have not studied may count as passed.`;
+  return `This backup is from ${other}, but you’re in “${course.title}”. Restoring it mixes the two, so modules you haven’t studied may count as passed.`;
 }

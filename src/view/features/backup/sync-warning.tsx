@@ -5,8 +5,8 @@ export function SyncWarning() {
   if (!useServices().sync.isOn()) return null;
   return (
     <p>
-      Sync is on, so what you restore is uploaded at the next sync and reaches your other devices. After that, the
-      restore cannot be undone.
+      Sync is on, so the next sync will upload what you restore and send it to your other devices. After that, the
+      restore can’t be undone.
     </p>
   );
 }

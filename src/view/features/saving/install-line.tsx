@@ -55,7 +55,7 @@ const readinessWords: Readonly<Record<OfflineReadiness, string>> = {
   'no-worker': 'Saving for offline use…',
   downloading: 'Saving for offline use…',
   incomplete: 'Only partly saved so far',
-  unsupported: 'No offline use here',
+  unsupported: 'Offline use unavailable',
 };
 
 function Readiness(): VNode {

@@ -39,15 +39,15 @@ export function InstallSteps({ hasProgress }: InstallProps): VNode {
     case 'needsHttps':
       return (
         <p>
-          This address has no HTTPS. You can study here, but you cannot install the app, use it offline or copy with a
-          button. Your progress gets no automatic copies, so keep a backup.
+          This site doesn’t use HTTPS. You can study here, but you can’t install the app, use it offline or use the copy
+          buttons. Your progress isn’t copied automatically, so keep a backup.
         </p>
       );
     case 'unavailable':
       return (
         <p>
           Open your browser’s menu, and choose “Install” or “Add to Home screen”. If it has neither, a bookmark will do,
-          because Quorum does not have to be installed to work offline.
+          because Quorum doesn’t have to be installed to work offline.
         </p>
       );
     case 'installed':
@@ -70,9 +70,9 @@ function AppleSteps({ browser, hasProgress }: InstallProps & { readonly browser:
   return (
     <>
       <p>
-        This browser deletes your progress if you do not open Quorum for seven days, but it leaves an app on your{' '}
-        {launcher} alone. That app starts empty, so{' '}
-        {hasProgress ? 'take your progress along.' : 'install it before you begin.'}
+        This browser deletes your progress if you don’t open Quorum for seven days, but not if you use the app from your{' '}
+        {launcher}. That app starts empty, so{' '}
+        {hasProgress ? 'bring your progress with you.' : 'install it before you start.'}
       </p>
       <ol class={css.steps}>
         {hasProgress && (
@@ -87,7 +87,7 @@ function AppleSteps({ browser, hasProgress }: InstallProps & { readonly browser:
           </li>
         )}
         <li>{install}</li>
-        <li>Open Quorum from its new icon while you are still online.</li>
+        <li>Open Quorum from its new icon while you’re still online.</li>
         {hasProgress && <li>Choose “Restore a backup” there, and pick the file from your downloads.</li>}
       </ol>
     </>

@@ -8,7 +8,7 @@ export function ProgressFromSafari() {
   if (!hasSeparateStorage()) return null;
   return (
     <Notice actions={<Button href={href('/you/settings/#backup')}>Restore a backup</Button>}>
-      If you have used Quorum in the browser, your progress is still there. Save a backup there, and restore it here.
+      If you’ve used Quorum in the browser, your progress is still there. Save a backup there, and restore it here.
     </Notice>
   );
 }

@@ -8,14 +8,14 @@ export function storageErrorWords(error: StorageError): string {
     case 'newer':
       return 'Your progress was written by a newer version of Quorum. Reload to get that version. Any unsaved answers will then be saved. If this site no longer has that version, you can still save a backup.';
     case 'quota':
-      return 'This device has no room left, so the last answer is not saved yet. Free some space, then try again.';
+      return 'This device is out of space, so your last answer hasn’t been saved yet. Free up some space, then try again.';
     case 'denied':
-      return 'This browser cannot save progress, because this is a private window or storage is off. You can read and answer, but your answers will be lost when the window closes.';
+      return 'This browser can’t save progress, because this is a private window or storage is disabled. You can read and answer, but your answers will be lost when the window closes.';
     case 'lost':
-      return 'The connection to this device’s storage was lost, so the last answer is not saved yet. Try again.';
+      return 'The connection to this device’s storage was lost, so your last answer hasn’t been saved yet. Try again.';
     case 'interrupted':
       return 'This was interrupted when you left the page, so it may not have finished. If you still want it, try again.';
     case 'unknown':
-      return `Saving did not work: ${error.message}. Try again.`;
+      return `Couldn’t save: ${error.message}. Try again.`;
   }
 }

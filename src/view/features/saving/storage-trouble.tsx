@@ -17,9 +17,7 @@ export function StorageTrouble({ error, onRetry }: StorageTroubleProps) {
   const { journal, navigation } = useServices();
   // If storage is denied, the notice already says that everything is lost when the window is closed.
   const wouldLose = error.kind !== 'denied' && !journal.survivesReload();
-  const warning = wouldLose
-    ? ' Do not reload before this device has room again, because that would lose your last answers.'
-    : '';
+  const warning = wouldLose ? ' Don’t reload until you’ve freed up some space, or you’ll lose your last answers.' : '';
   const words = storageErrorWords(error) + warning;
   useEffect(() => announce(words), [words]);
   const action =

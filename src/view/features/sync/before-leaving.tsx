@@ -21,7 +21,7 @@ export function BeforeLeaving() {
       <Notice tone={isCodeKept ? 'plain' : 'bad'} actions={<KeepCodeButtons pairing={pairing} />}>
         {isCodeKept
           ? 'You need your sync code to join this storage again.'
-          : 'Keep your sync code first. Unless another device has it, nothing else can decrypt what is in your storage.'}
+          : 'Save your sync code first. Unless another device has it, nothing else can decrypt what’s in your storage.'}
       </Notice>
     </>
   );
@@ -60,7 +60,7 @@ function Unsent({ sync, pairing }: { readonly sync: SyncService; readonly pairin
   );
   return (
     <Notice tone={unsent === null ? 'plain' : countedTone} actions={button || undefined}>
-      {unsent === null ? 'Counting what has not been synced…' : unsentWords(unsent, failed !== undefined)}
+      {unsent === null ? 'Counting unsynced changes…' : unsentWords(unsent, failed !== undefined)}
       {isAsked && failed && !isRunning && (
         <>
           {` ${failureWords(failed, pairing.access)}`}
@@ -72,10 +72,10 @@ function Unsent({ sync, pairing }: { readonly sync: SyncService; readonly pairin
 }
 
 function unsentWords(unsent: number | 'unknown', hasFailed: boolean): string {
-  if (unsent === 'unknown') return 'Quorum cannot tell whether everything on this device has reached your storage.';
+  if (unsent === 'unknown') return 'Quorum can’t tell whether everything on this device has reached your storage.';
   if (unsent > 0)
-    return `${answersAndChanges(unsent)} on this device ${unsent === 1 ? 'has' : 'have'} not reached your storage.`;
+    return `${answersAndChanges(unsent)} on this device ${unsent === 1 ? 'hasn’t' : 'haven’t'} reached your storage.`;
   return hasFailed
-    ? 'Everything was sent, but the last sync failed, so Quorum cannot tell whether your storage still has it.'
+    ? 'Everything was sent, but the last sync failed, so Quorum can’t tell whether your storage still has it.'
     : 'Everything on this device has reached your storage.';
 }

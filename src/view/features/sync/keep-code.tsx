@@ -11,14 +11,14 @@ const FILE_NAME = 'quorum-sync-code.txt';
 export function KeepCodeButtons({ pairing }: { readonly pairing: Pairing }) {
   const { device } = useServices();
   const save = () => {
-    const about = 'To get your progress back, open Quorum, go to You, Sync, and paste this code. Keep it secret.';
+    const about = 'To get your progress back, open Quorum, go to Progress, Sync, and paste this code. Keep it secret.';
     device.saveFile(FILE_NAME, 'text/plain', `${about}\n\n${codeOf(pairing)}\n`);
     announce(`Saved as ${FILE_NAME}.`);
   };
   return (
     <>
       <CopyButton text={() => codeOf(pairing)} instead="Save the code as a file instead.">
-        Copy the code
+        Copy code
       </CopyButton>
       <Button onClick={save}>Save as a file</Button>
     </>

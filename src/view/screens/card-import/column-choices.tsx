@@ -66,7 +66,7 @@ export function ColumnChoices({ model, guesses }: { readonly model: ImportModel;
       {table.separators.length > 0 && <SeparatorFields model={model} table={table} />}
       {!table.doubtfulRow && !table.hasKeys && (
         <Tick
-          label="The first row names the columns"
+          label="First row contains column names"
           isOn={chosen.hasNames}
           onChange={(hasNames) => choose({ hasNames })}
         />
@@ -79,7 +79,7 @@ export function ColumnChoices({ model, guesses }: { readonly model: ImportModel;
 export function HtmlChoice({ model, table }: { readonly model: ImportModel; readonly table: TableGuesses['table'] }) {
   return (
     <Tick
-      label="The cells are formatted with HTML"
+      label="Cells contain HTML"
       isOn={model.choices.value.isHtml ?? table.isHtml}
       onChange={(isHtml) => void model.choose({ isHtml })}
     />
@@ -114,9 +114,9 @@ export function tableWords({ table, columns, unused }: TableGuesses): string {
       answerKey &&
       `Questions come from ${quoted(questionKey)} and answers from ${quoted(answerKey)}.`,
     table.hasKeys && remarkKey && `${quoted(remarkKey)} goes below the answer.`,
-    table.hasNames && !table.hasKeys && !table.doubtfulRow && 'The first row of the table names its columns.',
-    names.length === 1 && `Column ${names[0]} is not imported.`,
-    names.length > 1 && `Columns ${listed(names)} are not imported.`,
+    table.hasNames && !table.hasKeys && !table.doubtfulRow && 'The first row of the table contains the column names.',
+    names.length === 1 && `Column ${names[0]} isn’t imported.`,
+    names.length > 1 && `Columns ${listed(names)} aren’t imported.`,
     table.hasMoreColumns && `Only the first ${MOST_COLUMNS} columns are read.`,
   ];
   return sentences.filter(Boolean).join(' ');

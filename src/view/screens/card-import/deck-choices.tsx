@@ -38,7 +38,7 @@ export function DeckChoices({ model, decks, isNeeded }: DeckChoicesProps) {
       </div>
       {decks.length > 2 && (
         <Button onClick={() => leaveOut(leftOut.size > 0 ? [] : decks.map(({ name }) => name))}>
-          {leftOut.size > 0 ? 'Choose all' : 'Choose none'}
+          {leftOut.size > 0 ? 'Select all' : 'Select none'}
         </Button>
       )}
     </FoldRow>

@@ -23,10 +23,10 @@ export function HistoryChoice({ cards, origin, outlook, isTaken, onChange }: His
   });
   return (
     <OptionList
-      legend={`${counted(cards, 'card has', 'cards have')} a history ${origin}. Is it yours?`}
+      legend={`${counted(cards, 'card has', 'cards have')} review history ${origin}. Is it yours?`}
       options={[
-        option('mine', 'Yes, go on where I left off', outlook),
-        option('new', 'No, start them as new', 'A shared deck often holds the reviews of its author.'),
+        option('mine', 'Yes, continue where I left off', outlook),
+        option('new', 'No, start them as new', 'A shared deck often includes its author’s reviews.'),
       ]}
       chosen={isTaken ? 'mine' : 'new'}
       onChoose={(id) => onChange(id === 'mine')}

@@ -15,7 +15,7 @@ export async function outlookWords(
 ): Promise<string> {
   const active = schedules.flatMap(({ after }) => (after.memory && !after.isSuspended ? after.memory : []));
   const away = schedules.filter(({ after }) => after.isSuspended).length;
-  const kept = `Each card keeps its due day${away > 0 ? `, and ${counted(away, 'suspended card is', 'suspended cards are')} put away` : ''}.`;
+  const kept = `Each card keeps its due date${away > 0 ? `, and ${counted(away, 'card stays', 'cards stay')} suspended` : ''}.`;
   const due = active.filter(({ dueDay }) => dueDay <= today).length;
   if (due === 0) return kept;
   const pause = pauses();
@@ -29,7 +29,8 @@ export async function outlookWords(
 
 /** Says how fast the imported cards that are new join the reviews. */
 export function newCardsWords(settings: Settings, today: StudyDay): string {
-  if (settings.newCardsPerDay === 0) return 'Your reviews bring in no new cards, because your limit in Settings is 0.';
+  if (settings.newCardsPerDay === 0)
+    return 'Your reviews won’t include any new cards, because your limit in Settings is 0.';
   const period = isWeekly(settings, today) ? 'week' : 'day';
-  return `Your reviews bring in up to ${counted(settings.newCardsPerDay, 'new card')} a ${period}.`;
+  return `Your reviews include up to ${counted(settings.newCardsPerDay, 'new card')} a ${period}.`;
 }

@@ -58,7 +58,7 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
         {updated > 0 && (
           <p>
             Changed cards keep their schedules and your edits
-            {changesGaps && ', but a gap with another answer starts anew'}.
+            {changesGaps && ', but a blank with a different answer starts over'}.
           </p>
         )}
         {updated === 0 && kept > 0 && <p>Your edits and tags stay as they are.</p>}
@@ -67,13 +67,13 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
           {lossWords(remarks, pictures, source, new Set(preview.largeImages))}
           {source.kind !== 'package' &&
             source.legacyEncoding !== '' &&
-            ' If letters look wrong, choose another encoding below.'}
+            ' If characters look wrong, choose another encoding below.'}
         </p>
       </div>
       <ContinuedChoice model={model} plan={plan} />
       {unmatched > 0 && (
         <Tick
-          label={`Put away ${counted(unmatched, 'card')} that this version no longer has`}
+          label={`Suspend ${counted(unmatched, 'card')} no longer in this version`}
           isOn={putsAway}
           onChange={setPutsAway}
         />
@@ -97,7 +97,7 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
         <Rows>
           {decks.length > 1 && <DeckChoices model={model} decks={decks} isNeeded={isTooMany} />}
           {guesses && (
-            <FoldRow title="Choose the columns" isOpen={startsOpen}>
+            <FoldRow title="Choose columns" isOpen={startsOpen}>
               <ColumnChoices model={model} guesses={guesses} />
               <FileChoices model={model} step={step} />
             </FoldRow>

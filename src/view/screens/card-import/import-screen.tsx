@@ -49,7 +49,7 @@ function ImportView() {
       {step.kind === 'imported' && <Imported model={model} step={step} />}
       {step.kind === 'undone' && (
         <>
-          <Spoken>{`The ${model.updates.value ? 'update' : 'import'} is undone, so your cards are as they were before.`}</Spoken>
+          <Spoken>{`${model.updates.value ? 'Update' : 'Import'} undone. Your cards are back as they were.`}</Spoken>
           <Foot>
             <Button variant="go" onClick={model.startAgain}>
               {model.updates.value ? 'Choose another file' : 'Import other cards'}
@@ -94,7 +94,7 @@ function Imported({ model, step }: { readonly model: ImportModel; readonly step:
         </Button>
         <div class={`buttons ${styles.actions}`}>
           <Button variant="quiet" isOff={isBusy} onClick={() => void model.undo(step)}>
-            {isUpdate ? 'Undo the update' : 'Undo the import'}
+            {isUpdate ? 'Undo update' : 'Undo import'}
           </Button>
           {!model.updates.value && (
             <Button variant="quiet" onClick={model.startAgain}>

@@ -12,11 +12,11 @@ import styles from './import-screen.module.css';
 import { ImportStatus } from './import-status.tsx';
 
 const sources = [
-  ['Anki', 'indigo', 'A package (.apkg or .colpkg) with its pictures and your history, or a text export.'],
+  ['Anki', 'indigo', 'A package (.apkg or .colpkg) with its images and your history, or a text export.'],
   [
     'Markdown',
     'amber',
-    'Questions as headings, Q: and A:, or Obsidian’s ::, ? and ==gaps==. Choose several files at once, together with their pictures.',
+    'Questions as headings, Q: and A:, or Obsidian’s ::, ? and ==blanks==. Choose several files at once, together with their images.',
   ],
   [
     'Sheets',
@@ -26,7 +26,7 @@ const sources = [
 ] as const;
 
 const drawing: Drawing = {
-  meaning: 'Anki, Markdown and sheets all lead to your cards.',
+  meaning: 'Anki, Markdown and spreadsheets can all be imported as cards.',
   isWide: true,
   nodes: [
     ...sources.map(([id, hue], index) => ({ id, label: id, hue, at: [62, 18 + 32 * index] as [number, number] })),
@@ -47,15 +47,15 @@ export function ImportStart({ model }: { readonly model: ImportModel }) {
         <DrawingView drawing={drawing} />
       </Banner>
       <div class="stack tight">
-        <h2 class={styles.result}>{model.updates.value ? 'Choose the newer version' : 'Bring your decks along'}</h2>
+        <h2 class={styles.result}>{model.updates.value ? 'Choose the newer version' : 'Import your decks'}</h2>
         <p class="read">
           {model.updates.value
-            ? 'Changed and reworded cards keep their schedules and your edits. You see a preview before anything changes.'
-            : 'You see the cards before anything is added, and your files stay on this device.'}
+            ? 'Changed and reworded cards keep their schedules and your edits. You’ll see a preview before anything changes.'
+            : 'You’ll see the cards before anything is added, and your files stay on this device.'}
         </p>
       </div>
       <Rows>
-        <FoldRow title="Which files work">
+        <FoldRow title="Supported files">
           {sources.map(([name, , words]) => (
             <p key={name}>
               <strong>{name}.</strong> {words}
@@ -74,7 +74,7 @@ export function ImportStart({ model }: { readonly model: ImportModel }) {
             />
           </label>
           <Button isOff={isOff || pasted.trim() === ''} onClick={() => void model.open(pasted)}>
-            Preview the rows
+            Preview rows
           </Button>
         </FoldRow>
       </Rows>

@@ -35,13 +35,13 @@ export function MergeChoices({ plan, taken, onChange }: MergeChoicesProps) {
   const areAllTaken = conflicts.every(({ key }) => taken.has(key));
   const chooseAll = (): void => {
     choose(conflicts, !areAllTaken);
-    announce(areAllTaken ? 'Your version is chosen for all.' : 'The file’s version is chosen for all.');
+    announce(areAllTaken ? 'Your version is selected for all.' : 'The file’s version is selected for all.');
   };
   return (
     <>
       {deleted.length > 0 && (
         <Tick
-          label={`Bring back ${counted(countCards(deleted).deleted, 'deleted card')}`}
+          label={`Restore ${counted(countCards(deleted).deleted, 'deleted card')}`}
           isOn={deleted.every(({ key }) => taken.has(key))}
           onChange={(isOn) => choose(deleted, isOn)}
         />
@@ -49,8 +49,8 @@ export function MergeChoices({ plan, taken, onChange }: MergeChoicesProps) {
       {shorter.length > 0 && (
         <div class="stack tight">
           <p>
-            This file makes {counted(countCards(shorter).updated, 'card')} much shorter. Is it older than the one that
-            you imported before?
+            This file makes {counted(countCards(shorter).updated, 'card')} much shorter. Is it older than the one you
+            imported before?
           </p>
           <Tick
             label="Keep the longer text"
@@ -63,14 +63,14 @@ export function MergeChoices({ plan, taken, onChange }: MergeChoicesProps) {
         <section class="stack loose">
           <h2 class={styles.heading}>Which version do you want to keep?</h2>
           {conflicts.length > 1 && (
-            <Button onClick={chooseAll}>{areAllTaken ? 'Choose mine for all' : 'Choose the file’s for all'}</Button>
+            <Button onClick={chooseAll}>{areAllTaken ? 'Keep mine for all' : 'Use the file’s for all'}</Button>
           )}
           {conflicts.slice(0, shown).map((text) => (
             <Conflict key={text.key} text={text} isTaken={taken.has(text.key)} onChoose={(is) => choose([text], is)} />
           ))}
           {conflicts.length > shown && (
             <Button onClick={() => setShown(shown + CONFLICTS_AT_ONCE)}>
-              Show more of the other {conflicts.length - shown}
+              Show more ({conflicts.length - shown} left)
             </Button>
           )}
         </section>
@@ -110,7 +110,7 @@ function Conflict({ text: { mine = {}, conflict = {}, outcome }, isTaken, onChoo
       legend={<bdi>{shortened(plainWordsOf(filledIn(parseClozes(question.text)), question.markup), 200)}</bdi>}
       options={[
         { id: 'mine', text: isDeleted ? <strong>Leave it deleted</strong> : version('Mine', mine, files) },
-        { id: 'file', text: version(isDeleted ? 'Bring it back, changed' : 'The file’s', files, mine) },
+        { id: 'file', text: version(isDeleted ? 'Restore with changes' : 'The file’s', files, mine) },
       ]}
       chosen={isTaken ? 'file' : 'mine'}
       onChoose={(id) => onChoose(id === 'file')}

@@ -17,7 +17,7 @@ export function PreviewCards({ step }: { readonly step: PreviewStep }) {
   if (firstCards.length === 0) return null;
   return (
     <section class="stack">
-      <h2 class={styles.heading}>{hasMoreCards ? 'The first cards' : 'The cards'}</h2>
+      <h2 class={styles.heading}>{hasMoreCards ? 'First cards' : 'Cards'}</h2>
       <WithFilePictures step={step}>
         <ul class="stack" aria-label="Preview">
           {firstCards.map((card, index) => (
@@ -57,7 +57,7 @@ function withImagesOf({ source, preview }: PreviewStep, services: Services): Ser
 function PreviewCard({ card: { text } }: { readonly card: FileCard }) {
   const parts = partsOfText(text);
   const about = [
-    parts.length > 1 ? `Gives ${parts.length} cards` : '',
+    parts.length > 1 ? `Creates ${parts.length} cards` : '',
     text.tags.length > 0 ? `Tags: ${text.tags.join(', ')}` : '',
   ];
   const shown = { ...text, prompt: beginning(text.prompt, 1000), answer: beginning(text.answer, 500) };

@@ -41,7 +41,7 @@ function labelOf(plan: ImportPlan): string | null {
   const { texts, putsAway = [] } = plan;
   const { added, restored, updated } = countCards(texts);
   if (added + restored + updated > 0) return `Import ${counted(added + restored + updated, 'card')}`;
-  if (schedulesOf(plan).length > 0) return 'Import the history';
+  if (schedulesOf(plan).length > 0) return 'Import history';
   if (texts.some(({ conflict, outcome }) => conflict && outcome.kind === 'kept')) return 'Keep mine';
   return putsAway.length > 0 || changesHoldings(plan) || texts.some(({ pair }) => pair) ? 'Import' : null;
 }

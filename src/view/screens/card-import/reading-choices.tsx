@@ -18,8 +18,8 @@ const styleNames: Readonly<Record<MarkdownStyle, string>> = {
   labels: 'Q: and A:',
   obsidian: 'Obsidian’s ::, ? and ==',
   tagged: 'Lines with #card',
-  tables: 'Rows of tables',
-  folds: 'Folded answers',
+  tables: 'Table rows',
+  folds: 'Collapsible answers',
   pairs: 'Lines with =',
   slides: 'Slides',
   paragraphs: 'First lines of paragraphs',
@@ -36,7 +36,7 @@ export function ReadingChoices({ model, preview }: { readonly model: ImportModel
       {guesses?.table.isHtmlGuessed && <HtmlChoice model={model} table={guesses.table} />}
       {unanswered > 0 && (
         <Tick
-          label={`Bring along ${counted(unanswered, 'card')} without an answer, put away`}
+          label={`Import ${counted(unanswered, 'card')} without an answer (suspended)`}
           isOn={model.choices.value.takesUnanswered === true}
           onChange={(takesUnanswered) => void model.choose({ takesUnanswered })}
         />
@@ -52,10 +52,10 @@ function StyleChoice({ model, styles }: { readonly model: ImportModel; readonly 
   return (
     <>
       {guessed.length === 0 && !model.choices.value.style && (
-        <p>This reads like a document. If it does hold cards, choose their style.</p>
+        <p>This reads like a document. If it does contain cards, choose their style.</p>
       )}
       <ChoiceField
-        label="Style of the cards"
+        label="Card style"
         value={model.choices.value.style ?? only ?? ''}
         options={[
           ...(only ? [] : [['', without] as const]),
@@ -84,7 +84,7 @@ function DoubtfulLinesChoice({
   const lines = doubtful.length === 1 ? example : `${counted(doubtful.length, 'line')}, such as ${example},`;
   return (
     <OptionList
-      legend={`${doubtful.length > 0 ? `${lines} could start a card or continue an answer. ` : ''}How should such lines be read?`}
+      legend={`${doubtful.length > 0 ? `${lines} could start a card or continue an answer. ` : ''}How should lines like this be read?`}
       options={[
         { id: '', text: 'As listed under “Worth checking”' },
         { id: 'questions', text: 'Always as a question' },
@@ -102,7 +102,7 @@ function FirstRowChoice({ model, table }: { readonly model: ImportModel; readonl
     <OptionList
       legend={`What is the first row, “${shortened(filledCells(table.doubtfulRow).join(', '), 60)}”?`}
       options={[
-        { id: 'names', text: 'The names of the columns' },
+        { id: 'names', text: 'Column names' },
         { id: 'card', text: 'A card' },
       ]}
       chosen={(model.choices.value.hasNames ?? table.hasNames) ? 'names' : 'card'}

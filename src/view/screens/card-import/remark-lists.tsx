@@ -35,7 +35,7 @@ export function RemarkLists({ step, plan, startsOpen }: RemarkListsProps) {
   ];
   return (
     <>
-      <Remarks title="Left out" remarks={remarks.filter(isLeftOut)} itemOf={itemOf} isOpen={startsOpen} />
+      <Remarks title="Skipped" remarks={remarks.filter(isLeftOut)} itemOf={itemOf} isOpen={startsOpen} />
       <Remarks title="Worth checking" remarks={worthChecking(remarks)} itemOf={itemOf} />
       <Remarks
         title="Much shorter"

@@ -27,7 +27,7 @@ export function ContinuedChoice({ model, plan }: { readonly model: ImportModel; 
       legend={`${reasonsOf(doubt)}Is this a newer version of “${nameInLabel(doubt.label)}”?`}
       options={[
         { id: doubt.id, text: 'Yes, update those cards' },
-        { id: '', text: 'No, it is another deck' },
+        { id: '', text: 'No, it’s a different deck' },
       ]}
       chosen={continues ?? null}
       onChoose={(id) => {
@@ -46,12 +46,12 @@ function reasonsOf({
   hasIds,
   hasMatch,
 }: NonNullable<ImportPlan['doubt']>): string {
-  const change = hasIds ? 'the same id or question but other words' : 'the same question but another answer';
+  const change = hasIds ? 'the same ID or question but different text' : 'the same question but a different answer';
   const reasons = [
     !hasMatch && 'No card matches exactly. ',
     changed + changedById > 0 && `${counted(changed + changedById, 'card has', 'cards have')} ${change}. `,
     reworded > 0 && `${counted(reworded, 'card looks', 'cards look')} reworded. `,
-    hasMatch && lacking > 0 && `The file lacks ${counted(lacking, 'card')} of an earlier import. `,
+    hasMatch && lacking > 0 && `The file is missing ${counted(lacking, 'card')} from an earlier import. `,
   ];
   return reasons.filter(Boolean).join('');
 }
@@ -78,7 +78,7 @@ export function PairChoices({ reworded, parted, onChange }: PairChoicesProps) {
       <h2 class={styles.heading}>{counted(reworded.length, 'reworded card')}</h2>
       <p class="quiet">
         {doubtful.length > 0 && 'A pair starts unticked if it may well be two different cards. '}
-        Without a tick, your card stays as it is, and the file’s card is added.
+        If a pair is unticked, your card stays as it is, and the file’s card is added.
       </p>
       {doubtful.length > 1 && (
         <Button onClick={tickAll}>{`${areAllTicked ? 'Untick' : 'Tick'} those ${doubtful.length} pairs`}</Button>
@@ -124,9 +124,7 @@ function LongList({ name, texts, children }: LongListProps) {
         ))}
       </ul>
       {texts.length > shown && (
-        <Button onClick={() => setShown(shown + 5 * TEXTS_AT_ONCE)}>
-          Show more of the other {texts.length - shown}
-        </Button>
+        <Button onClick={() => setShown(shown + 5 * TEXTS_AT_ONCE)}>Show more ({texts.length - shown} left)</Button>
       )}
     </>
   );
@@ -145,7 +143,7 @@ function Pair({ text: { pair, outcome }, isSame, onChoose }: PairProps) {
   return (
     <>
       <Versions before={last} now={now} isDeleted={outcome.kind === 'deleted'} />
-      {isShared && <p class="quiet">Another import has this card too, so a tick also changes it there.</p>}
+      {isShared && <p class="quiet">Another import has this card too, so ticking it also changes it there.</p>}
       <div role="group" aria-label={question}>
         <Tick label="This is the same card" isOn={isSame} onChange={onChoose} />
       </div>
@@ -173,7 +171,7 @@ function Versions({ before, now, isDeleted = false }: VersionsProps) {
   );
   return (
     <>
-      {compared(isDeleted ? 'Before, which you have deleted' : 'Before', before, now)}
+      {compared(isDeleted ? 'Before (deleted by you)' : 'Before', before, now)}
       {compared(hasSameAnswer && now['answer'] ? 'Now, with the same answer' : 'Now', now, before)}
     </>
   );

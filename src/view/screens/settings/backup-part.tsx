@@ -106,7 +106,7 @@ function ForOtherPrograms({ model }: { readonly model: KeepingModel }) {
         )}
       </div>
       <OutcomeNotice outcome={exported} />
-      <p class="quiet">These files cannot restore your progress, so they are not backups.</p>
+      <p class="quiet">These files can’t restore your progress, so they aren’t backups.</p>
       {toExport && (
         <Deferred
           load={loadExportDialog}

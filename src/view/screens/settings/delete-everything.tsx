@@ -61,15 +61,15 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
       >
         <p>This deletes from this device:</p>
         <ul class={styles.goes}>
-          <li>what you have read, and where you left off</li>
-          <li>your review history, and which cards you reworded or put away</li>
+          <li>what you’ve read, and where you left off</li>
+          <li>your review history, and which cards you reworded or suspended</li>
           <li>your check results and confidence ratings</li>
           <li>your own cards, notes{hasDesignReviews && ', design reviews'} and written answers</li>
-          {!import.meta.env.WITHOUT_LAB && <li>your puzzles and saved lab set-ups</li>}
-          <li>settings{sync.isOn() && ', and the sync code, which switches sync off here'}</li>
+          {!import.meta.env.WITHOUT_LAB && <li>your puzzles and saved lab configurations</li>}
+          <li>settings{sync.isOn() && ', and the sync code, which turns off sync here'}</li>
         </ul>
         <OtherCourseNotice isDeleting />
-        <p class="quiet">This does not affect the lessons, your backup files or your other devices.</p>
+        <p class="quiet">This doesn’t affect the lessons, your backup files or your other devices.</p>
         {sync.isOn() && (
           <Deferred load={loadBeforeLeaving} props={{}}>
             <p>Some of your progress may not have reached your storage yet.</p>
@@ -79,7 +79,7 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
           <span>
             Delete this device’s earlier copies too
             <span class={`quiet ${styles.under}`}>
-              Otherwise Quorum keeps a last copy under Backup, and your pictures, in case you change your mind.
+              Otherwise Quorum keeps a last copy under Backup, and your images, in case you change your mind.
             </span>
           </span>
           <input

@@ -17,7 +17,7 @@ type DeletionError = StorageError | { readonly kind: 'no-copy' };
 const DELETED = 'Everything has been deleted from this device.';
 const COPIES_REMAIN = ' Sync is off here, and whatever was synced remains in your storage and on your other devices.';
 const NO_COPY =
-  'Nothing was deleted, because this device could not keep a last copy. Save a backup first, or delete the earlier copies as well.';
+  'Nothing was deleted, because this device couldn’t keep a last copy. Save a backup first, or delete the earlier copies as well.';
 const INTERRUPTED =
   'The deletion was interrupted when you left the page, so your data may still be here. If you still want it deleted, try again.';
 

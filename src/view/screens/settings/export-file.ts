@@ -29,7 +29,7 @@ async function reviewsFile({ progress }: Dependencies): Promise<Result<ExportFil
   const events = await progress.events();
   if (!events.ok) return events;
   const name = 'quorum-reviews.csv';
-  const words = `Saved your grades as ${name}, one per line.`;
+  const words = `Saved your ratings as ${name}, one per line.`;
   return ok({ name, type: 'text/csv', text: reviewLogCsv(events.value), words });
 }
 
@@ -39,7 +39,7 @@ async function designReviewsFile({ progress, content }: Dependencies): Promise<R
   const reviews = rows.value.filter(isPresent).sort((one, other) => other.changedAt - one.changedAt);
   const name = 'quorum-design-reviews.md';
   const type = 'text/markdown';
-  if (reviews.length === 0) return ok({ name, type, text: '', words: 'There is no design review to save yet.' });
+  if (reviews.length === 0) return ok({ name, type, text: '', words: 'There’s no design review to save yet.' });
   const text = reviews.map((review) => designReviewMarkdown(review, pages.questions, fullHref)).join('\n');
   return ok({ name, type, text, words: `Saved ${counted(reviews.length, 'design review')} as ${name}.` });
 }

@@ -26,7 +26,7 @@ interface KeepingState {
 
 export type KeepingModel = ReturnType<typeof createKeepingModel>;
 
-const NOT_HERE = 'This part of the course is not on this device yet. Go online and try again.';
+const NOT_HERE = 'This part of the course hasn’t been downloaded yet. Go online and try again.';
 
 /** Where progress is stored, how other programs can get it, and how the learner can delete it. */
 export function createKeepingModel(services: Services) {

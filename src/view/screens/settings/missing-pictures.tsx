@@ -22,9 +22,9 @@ export function MissingPictures({ missing }: { readonly missing: number }) {
   if (missing === 0) return null;
   return (
     <Notice tone="bad">
-      {counted(missing, 'picture')} of your cards {missing === 1 ? 'is' : 'are'} not on this device.{' '}
-      {services.sync.isOn() && 'Sync brings pictures once the device that has them has sent them. '}
-      To get pictures back, restore a backup that is a ZIP file, or import their deck again.
+      {counted(missing, 'image')} on your cards {missing === 1 ? 'isn’t' : 'aren’t'} on this device.{' '}
+      {services.sync.isOn() && 'Images will sync once the device that has them uploads them. '}
+      To get images back, restore a ZIP backup, or import their deck again.
     </Notice>
   );
 }

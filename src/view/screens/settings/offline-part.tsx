@@ -16,13 +16,13 @@ export function OfflinePart() {
   );
 }
 
-const NOT_READY = 'This device is not ready for offline use';
+const NOT_READY = 'This device isn’t ready for offline use';
 
 const reasons: Readonly<Record<Exclude<OfflineReadiness, 'ready'>, string>> = {
   downloading: ' yet, because Quorum is still downloading some of its files.',
   incomplete: ', because some of Quorum’s files are missing. ',
-  'no-worker': ', because Quorum’s files have not been saved on it yet. That happens by itself while you are online.',
-  unsupported: ', because this browser does not let Quorum save its files here.',
+  'no-worker': ', because Quorum’s files haven’t been saved on it yet. That happens automatically while you’re online.',
+  unsupported: ', because this browser doesn’t let Quorum save its files here.',
 };
 
 /** Says whether the app would work without a network. */
@@ -37,7 +37,7 @@ function OfflineUse() {
       <strong>{NOT_READY}</strong>
       {reasons[reason]}
       {reason === 'incomplete' && (
-        <MissingPart offlineWords="Open Quorum with a connection, and it downloads them again." />
+        <MissingPart offlineWords="Open Quorum while you’re online to download them again." />
       )}
     </p>
   );
@@ -53,12 +53,12 @@ function RefusedFileNotice() {
   return (
     <Notice tone="bad">
       <p>
-        New versions of Quorum cannot be saved on this device, because <code>{file}</code> arrives changed. Quorum still
-        works while you are online, and your progress is safe.
+        New versions of Quorum can’t be saved on this device, because <code>{file}</code> was modified in transit.
+        Quorum still works while you’re online, and your progress is safe.
       </p>
       <p>
         Some company networks, VPNs and browser extensions change files, so try another network or another browser. If
-        you run this site, switch off everything that rewrites or bundles its scripts and styles.
+        you run this site, disable anything that rewrites or bundles its scripts and styles.
       </p>
     </Notice>
   );

@@ -27,7 +27,7 @@ export function PacePart({ model, settings }: { readonly model: SettingsModel; r
           most={60}
           {...field('reviewMinutesPerDay')}
         />
-        <NumberSetting label="New cards a day" unit="cards" least={0} most={50} {...field('newCardsPerDay')} />
+        <NumberSetting label="New cards per day" unit="cards" least={0} most={50} {...field('newCardsPerDay')} />
         <RetentionSetting plan={plan.value} {...field('retention')} />
         {plan.value && <Deadline plan={plan.value} model={model} />}
         {plan.value && <Weekly plan={plan.value} model={model} />}

@@ -41,7 +41,7 @@ export function ReadingPart({ model: { field } }: { readonly model: SettingsMode
           <label class={styles.switch}>
             <span>
               Single-key shortcuts{WORD_GAP}
-              <span class={`quiet ${styles.under}`}>1 to 4 to grade, Z to undo, / to search</span>
+              <span class={`quiet ${styles.under}`}>1 to 4 to rate, Z to undo, / to search</span>
             </span>
             <input
               type="checkbox"
@@ -60,8 +60,8 @@ export function ReadingPart({ model: { field } }: { readonly model: SettingsMode
 function ReadingSample() {
   return (
     <div class={`stack loose ${styles.sample}`} role="group" aria-label="Text preview">
-      <p class="read">This is how the text of a lesson looks.</p>
-      <p class="read">Choose a size and a spacing that you can read for ten minutes without effort.</p>
+      <p class="read">This is how lesson text looks.</p>
+      <p class="read">Choose a size and spacing you can read comfortably for ten minutes.</p>
     </div>
   );
 }

@@ -35,7 +35,7 @@ export function ReminderSetting({ settings }: ReminderSettingProps) {
   return (
     <Disclosure summary={settings.reviewOn === 'everyDay' ? 'Daily reminder' : 'Weekly reminder'}>
       <p>
-        Quorum does not send notifications, but your calendar can remind you to review.
+        Quorum doesn’t send notifications, but your calendar can remind you to review.
         {hasDeadlineFirst && ' Until your deadline, it reminds you every day.'}
       </p>
       <div class={styles.reminder}>
@@ -54,7 +54,7 @@ export function ReminderSetting({ settings }: ReminderSettingProps) {
             </option>
           ))}
         </select>
-        <Button onClick={() => void save()}>Make a calendar file</Button>
+        <Button onClick={() => void save()}>Create calendar file</Button>
       </div>
       {isSaved && (
         <p>

@@ -79,7 +79,7 @@ function Estimate({ plan, retention }: { readonly plan: StudyPlan; readonly rete
         </p>
       </div>
       <p>
-        Based on {counted(cards.length, 'card')} that you have started and {started - cards.length} still to come.{' '}
+        Based on {counted(cards.length, 'card')} you’ve started and {started - cards.length} still to come.{' '}
         {fullDays > 0
           ? `On ${counted(fullDays, 'day')}, you would reach your ${limit} limit.`
           : `You would stay within your ${limit} limit.`}

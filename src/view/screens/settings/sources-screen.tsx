@@ -45,7 +45,7 @@ function SourcesView({ data: { sources } }: { readonly data: TrackFront }) {
         </p>
       )}
       {sources.length > 0 && (
-        <nav class={styles.contents} aria-label="Kinds of sources">
+        <nav class={styles.contents} aria-label="Source types">
           {groups.map(({ kind, name, own }) => (
             <a key={kind} href={`#${kind}`}>
               <span>
@@ -85,9 +85,9 @@ const byAuthor = (one: Source, other: Source): number =>
 
 /** The packages that run in the learner's browser, and what each is for. */
 const builtWith: readonly (readonly [string, string])[] = [
-  ['preact', 'the page'],
-  ['@preact/signals', 'its state'],
-  ['idb', 'the storage'],
+  ['preact', 'the interface'],
+  ['@preact/signals', 'state'],
+  ['idb', 'storage'],
   ['ts-fsrs', 'the memory model, FSRS-6'],
   ['workbox', 'offline support'],
   ['zod', 'validating backups'],

@@ -66,9 +66,9 @@ export function StoragePart({ model, backup, missingPictures }: StoragePartProps
 
 const KEPT = 'The browser keeps your progress until you delete it.';
 const NOT_KEPT =
-  'The browser has not agreed yet. It often does once Quorum is installed or has been used for a few days. Until then, keep a backup.';
+  'The browser hasn’t agreed to keep it yet. It often does once Quorum is installed or has been used for a few days. Until then, keep a backup.';
 const SEVEN_DAYS =
-  'This browser deletes your progress and its automatic copies if you do not open Quorum for seven days, or if the device runs out of space. Install Quorum as described below, or keep a backup.';
+  'This browser deletes your progress and its automatic copies if you don’t open Quorum for seven days, or if the device runs out of space. Install Quorum as described below, or keep a backup.';
 
 function Persistence({ model, isPersisted }: { readonly model: KeepingModel; readonly isPersisted: boolean }) {
   const needsHttps = useServices().device.install.value === 'needsHttps';
@@ -80,7 +80,7 @@ function Persistence({ model, isPersisted }: { readonly model: KeepingModel; rea
   };
   if (isAtRisk) return <p>{SEVEN_DAYS}</p>;
   if (isPersisted) return <p>{KEPT}</p>;
-  if (needsHttps) return <p>Without HTTPS, the browser cannot promise to keep your progress, so keep a backup.</p>;
+  if (needsHttps) return <p>Without HTTPS, the browser can’t promise to keep your progress, so keep a backup.</p>;
   return (
     <>
       <p>The browser may clear your progress if the device runs out of space.</p>

@@ -26,7 +26,7 @@ export function StoredPictures({ isBusy }: StoredPicturesProps) {
   const tidy = async (): Promise<Outcome> => {
     const removed = await removeUnusedImages({ images, progress }, [...sizes.keys()]);
     if (!removed.ok) return { isGood: false, words: backupErrorWords(removed.error) };
-    const words = removed.value > 0 ? `Removed ${counted(removed.value, 'picture')}.` : 'Every picture is on a card.';
+    const words = removed.value > 0 ? `Removed ${counted(removed.value, 'image')}.` : 'Every image is on a card.';
     return { isGood: true, words };
   };
   return (
@@ -34,11 +34,11 @@ export function StoredPictures({ isBusy }: StoredPicturesProps) {
       {sizes.size > 0 && (
         <div class="stack">
           <p>
-            This device holds {counted(sizes.size, 'picture')} in at most{' '}
-            {megabytes([...sizes.values()].reduce((sum, bytes) => sum + bytes, 0))}. The pictures of deleted cards stay
-            until you remove them here. If you then restore such a card, it has no pictures.
+            This device stores {counted(sizes.size, 'image')} using at most{' '}
+            {megabytes([...sizes.values()].reduce((sum, bytes) => sum + bytes, 0))}. Images from deleted cards stay
+            until you remove them here. If you then restore such a card, its images will be missing.
           </p>
-          <Button onClick={() => void tidy().then(setOutcome)}>Remove unused pictures</Button>
+          <Button onClick={() => void tidy().then(setOutcome)}>Remove unused images</Button>
         </div>
       )}
       <OutcomeNotice outcome={outcome} />

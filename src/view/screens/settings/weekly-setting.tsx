@@ -38,7 +38,7 @@ export function WeeklySetting({ plan, value, onChange }: WeeklySettingProps) {
       <p class="quiet">
         New cards also come only on that day, and if you miss it, the review waits for you.
         {plan.readyBy >= plan.today && ' Until your deadline has passed, you still review every day.'} After a change,
-        make the calendar file of your reminder again.
+        create your reminder’s calendar file again.
       </p>
     </div>
   );
@@ -53,7 +53,7 @@ function nextWords(queue: TodaysQueue): string {
 }
 
 function costWords(plan: StudyPlan): string {
-  if (plan.cards.length === 0) return 'Once you have begun some cards, you will see here what a weekly review costs.';
+  if (plan.cards.length === 0) return 'Once you’ve started some cards, you’ll see here what a weekly review costs.';
   const outlook = rhythmOutlook(fsrs, plan);
   const [ifDaily, ifWeekly] = [Math.round(outlook.ifDaily), Math.round(outlook.ifWeekly)];
   const comparison = ifWeekly < ifDaily ? `instead of ${ifDaily}` : 'which is no fewer than';

@@ -26,9 +26,9 @@ interface Field {
 }
 
 const kinds: readonly { readonly id: Kind; readonly text: string }[] = [
-  { id: 'github', text: 'A repository on GitHub' },
-  { id: 'gitea', text: 'A repository on Gitea, Forgejo or Codeberg' },
-  { id: 's3', text: 'An S3-compatible bucket' },
+  { id: 'github', text: 'GitHub repository' },
+  { id: 'gitea', text: 'Gitea, Forgejo or Codeberg repository' },
+  { id: 's3', text: 'S3-compatible bucket' },
 ];
 
 const token: Field = { name: 'secret', label: 'Token' };
@@ -41,8 +41,8 @@ const fieldsByKind: Readonly<Record<Kind, readonly Field[]>> = {
   s3: [
     {
       name: 'address',
-      label: 'Bucket address',
-      hint: 'For example https://my-bucket.s3.eu-west-1.amazonaws.com, with a folder at its end if you like',
+      label: 'Bucket URL',
+      hint: 'For example https://my-bucket.s3.eu-west-1.amazonaws.com, optionally followed by a folder',
     },
     { name: 'region', label: 'Region', hint: 'You can usually leave this empty, because Quorum asks the server.' },
     { name: 'accessKeyId', label: 'Access key ID' },
@@ -53,19 +53,19 @@ const fieldsByKind: Readonly<Record<Kind, readonly Field[]>> = {
 const blank: AccessFields = { address: '', region: '', accessKeyId: '', secret: '' };
 
 const errorWords: Readonly<Record<FieldError['kind'], string>> = {
-  missing: 'Fill this in.',
+  missing: 'This field is required.',
   insecure: codeErrorWords.insecure,
-  malformed: 'This has a space or another character that does not belong in it. Copy it again.',
-  'has-password': 'This address contains a password or a token. Take it out, because it has a field of its own.',
-  'no-server': 'This does not say which server to use. Enter the whole address, which begins with https://.',
-  'no-repository': 'This address does not name a repository. Open the repository, and copy the address of its page.',
-  'is-github': 'This repository is on GitHub, so it needs that kind of storage.',
-  'is-gitea': 'This repository is on Gitea, Forgejo or Codeberg, so it needs that kind of storage.',
-  'unsupported-service': 'Quorum cannot sync with GitLab or Bitbucket. Use one of the kinds of storage that it offers.',
-  'other-server': 'Fill this in, because Quorum does not send the one that it has to another server.',
+  malformed: 'This contains a space or another invalid character. Copy it again.',
+  'has-password': 'This URL contains a password or a token. Remove it, because it has its own field.',
+  'no-server': 'This doesn’t say which server to use. Enter the full URL, starting with https://.',
+  'no-repository': 'This URL doesn’t point to a repository. Open the repository, and copy its URL.',
+  'is-github': 'This repository is on GitHub, so choose that storage type.',
+  'is-gitea': 'This repository is on Gitea, Forgejo or Codeberg, so choose that storage type.',
+  'unsupported-service': 'Quorum can’t sync with GitLab or Bitbucket. Use one of the supported storage types.',
+  'other-server': 'Enter this again, because Quorum won’t send the saved one to a different server.',
 };
 
-const KEEPS_SECRET = 'Leave it empty to keep the one that you have.';
+const KEEPS_SECRET = 'Leave it empty to keep the current one.';
 
 /** Asks where the storage is. With an `earlier` pairing, it changes that one and keeps its key. */
 export function AccessForm({ earlier, ...props }: ConnectingProps & { readonly earlier?: Pairing }) {
@@ -140,5 +140,5 @@ export function AccessForm({ earlier, ...props }: ConnectingProps & { readonly e
 
 function submitLabel(isBusy: boolean, isChange: boolean): string {
   if (isBusy) return 'Testing the connection…';
-  return isChange ? 'Test and save' : 'Test and switch on';
+  return isChange ? 'Test and save' : 'Test and enable';
 }

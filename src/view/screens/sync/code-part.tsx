@@ -22,12 +22,12 @@ export function CodePart({ sync, pairing }: { readonly sync: SyncService; readon
     <Part title="Your code">
       <Sheet tone={isCodeKept ? 'plain' : 'wash'}>
         <p>
-          {!isCodeKept && <b>Keep the code in your password manager. </b>}
-          It adds another device, and it is your recovery key: if you lose all your devices, nothing else can decrypt
+          {!isCodeKept && <b>Save the code in your password manager. </b>}
+          It adds another device, and it’s your recovery key: if you lose all your devices, nothing else can decrypt
           your progress.
         </p>
         <Button variant={isCodeKept ? 'plain' : 'go'} onClick={() => setShown(true)}>
-          Show the code
+          Show code
         </Button>
       </Sheet>
       <Dialog
@@ -39,13 +39,13 @@ export function CodePart({ sync, pairing }: { readonly sync: SyncService; readon
             <KeepCodeButtons pairing={pairing} />
             {!isCodeKept && (
               <Button variant="go" onClick={confirm}>
-                I have kept it
+                I’ve saved it
               </Button>
             )}
           </>
         }
       >
-        <p>Scan it in Quorum on your other device, under You, Sync. Anybody who sees it can use your storage.</p>
+        <p>Scan it in Quorum on your other device, under Progress, Sync. Anyone who sees it can use your storage.</p>
         <QrCode text={code} />
         <div class="field">
           <textarea
@@ -72,7 +72,7 @@ function QrCode({ text }: { readonly text: string }) {
       class={styles.qr}
       viewBox={`0 0 ${size} ${size}`}
       role="img"
-      aria-label="The code as a QR code"
+      aria-label="Sync QR code"
       shape-rendering="crispEdges"
     >
       <rect width={size} height={size} fill="#fff" />

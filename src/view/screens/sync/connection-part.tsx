@@ -41,32 +41,32 @@ export function ConnectionPart({ sync, pairing, onDisconnected }: ConnectionPart
       <Sheet>
         <p class={styles.long}>{webAddressOf(pairing.access)}</p>
         <div class="ways">
-          <Button onClick={() => setOpen('change')}>Change {token} or address</Button>
+          <Button onClick={() => setOpen('change')}>Change {token} or URL</Button>
           <Button onClick={() => setOpen('join')}>Enter another code</Button>
-          <Button onClick={() => setOpen('off')}>Switch sync off…</Button>
+          <Button onClick={() => setOpen('off')}>Turn off sync…</Button>
         </div>
       </Sheet>
-      <Dialog title={`Change ${token} or address`} isOpen={open === 'change'} onClose={close}>
+      <Dialog title={`Change ${token} or URL`} isOpen={open === 'change'} onClose={close}>
         <p>
-          This gives you a new code. Enter it on your other devices, and keep it in place of the old one. If another
+          This gives you a new code. Enter it on your other devices, and save it in place of the old one. If another
           device already has the new {token}, choose “Enter another code” instead.
         </p>
         <AccessForm sync={sync} earlier={pairing} onConnected={onConnected} />
       </Dialog>
       <Dialog title="Enter another code" isOpen={open === 'join'} onClose={close}>
-        <p>The new code takes the place of the one that this device has.</p>
+        <p>The new code replaces the one on this device.</p>
         <BeforeLeaving />
         <JoinForm sync={sync} onConnected={onConnected} />
       </Dialog>
       <Dialog
-        title="Switch sync off?"
+        title="Turn off sync?"
         isOpen={open === 'off'}
         onClose={close}
         actions={
           <>
             <Button onClick={close}>Cancel</Button>
             <Button variant="go" onClick={switchOff}>
-              Switch off
+              Turn off
             </Button>
           </>
         }

@@ -44,8 +44,8 @@ export function Instructions({ kind }: KindProps) {
           <a href={NEW_GITHUB_TOKEN} target="_blank" rel="noreferrer">
             Create a fine-grained token
           </a>
-          , and check that Expiration says <b>No expiration</b>. Sync stops on the day that a token expires, which is
-          after 30 days unless you change it, and Quorum cannot warn you beforehand.
+          , and check that Expiration says <b>No expiration</b>. Sync stops on the day a token expires, which is after
+          30 days unless you change it, and Quorum can’t warn you beforehand.
         </li>
         <li>
           Under Repository access, choose <b>Only select repositories</b> and pick the new one. Give the token one
@@ -61,12 +61,12 @@ export function Instructions({ kind }: KindProps) {
           Create a <b>private</b> repository. It can stay empty.
         </li>
         <li>
-          Under Settings, Applications, generate a token with one permission, <b>repository: Read and Write</b>. It
-          opens all repositories of its account, so an account just for Quorum is safest.
+          Under Settings, Applications, generate a token with one permission, <b>repository: Read and Write</b>. It can
+          access all of the account’s repositories, so an account just for Quorum is safest.
         </li>
         <li>
-          Ask the administrator to switch CORS on, unless it is on already. On a public server such as Codeberg, try it
-          without.
+          Ask the administrator to enable CORS if it isn’t already enabled. On a public server such as Codeberg, try
+          without this step first.
           <CorsSettings kind={kind} />
         </li>
       </ol>
@@ -78,17 +78,17 @@ export function Instructions({ kind }: KindProps) {
         Create a <b>private</b> bucket.
       </li>
       <li>
-        Create an access key that may only list this bucket, and get and put objects in its folder “quorum”.
-        <Disclosure summary="The policy for that">
+        Create an access key that can only list this bucket, and get and put objects in its “quorum” folder.
+        <Disclosure summary="Access policy">
           <CodeBlock
             language="json"
             lines={linesOf(policy)}
-            caption="Put in your bucket’s name, and your folder if you use one"
+            caption="Fill in your bucket’s name, and your folder if you use one"
           />
         </Disclosure>
       </li>
       <li>
-        Give the bucket this CORS rule, so that it answers this site.
+        Give the bucket this CORS rule, so that this site can access it.
         <CorsSettings kind={kind} />
         <Disclosure summary="How to do that on your service">
           <ul class={`bullets ${styles.long}`}>
@@ -98,8 +98,8 @@ export function Instructions({ kind }: KindProps) {
               </li>
             ))}
           </ul>
-          <CodeBlock language="text" lines={corsCommandFor(siteOrigin())} caption="The command" />
-          <p>The command replaces the CORS rules that the bucket has, so add those if other sites use it.</p>
+          <CodeBlock language="text" lines={corsCommandFor(siteOrigin())} caption="Command" />
+          <p>The command replaces the bucket’s existing CORS rules, so add those if other sites use it.</p>
         </Disclosure>
       </li>
     </ol>
@@ -120,7 +120,7 @@ export function CorsSettings({ kind }: KindProps) {
 export function FoldedCorsSettings({ kind }: KindProps) {
   if (kind === 'github') return null;
   return (
-    <Disclosure summary="The CORS settings that Quorum needs">
+    <Disclosure summary="Required CORS settings">
       <CorsSettings kind={kind} />
     </Disclosure>
   );

@@ -17,7 +17,7 @@ import { type ConnectingProps, useConnecting } from './use-connecting.ts';
 const loadScanner = async () => (await import('./qr-scanner.tsx')).QrScanner;
 const missingScanner = (
   <p>
-    <MissingPart offlineWords="The scanner is not on this device yet. Go online and reload the page, or paste the code instead." />
+    <MissingPart offlineWords="The scanner hasn’t been downloaded yet. Go online and reload the page, or paste the code instead." />
   </p>
 );
 
@@ -40,7 +40,7 @@ export function JoinForm(props: ConnectingProps) {
     const scanned = readCode(code);
     enter(code);
     setScanning(false);
-    if (scanned.ok) announce(`The code was read. Choose Join to sync with ${webAddressOf(scanned.value.access)}.`);
+    if (scanned.ok) announce(`Code scanned. Choose Join to sync with ${webAddressOf(scanned.value.access)}.`);
     else setRefusal({ isGood: false, words: codeErrorWords[scanned.error] });
   };
   const join = (event: Event) => {
@@ -51,7 +51,7 @@ export function JoinForm(props: ConnectingProps) {
   return (
     <>
       <form class="stack loose" onSubmit={join}>
-        <Button onClick={() => setScanning(true)}>Scan the code</Button>
+        <Button onClick={() => setScanning(true)}>Scan code</Button>
         <div class="field">
           <label for={id}>Or paste the code</label>
           <textarea
@@ -67,7 +67,8 @@ export function JoinForm(props: ConnectingProps) {
         </div>
         {read.ok && (
           <p class={styles.long} id={`${id}-place`}>
-            Your progress will be synced with <b>{webAddressOf(read.value.access)}</b>. What is on this device is kept.
+            Your progress will be synced with <b>{webAddressOf(read.value.access)}</b>. Everything on this device is
+            kept.
           </p>
         )}
         <Button
@@ -83,11 +84,11 @@ export function JoinForm(props: ConnectingProps) {
       {failure?.problem.kind === 'no-cors' && <FoldedCorsSettings kind={failure.pairing.access.kind} />}
       {failure && outdated.has(failure.problem.kind) && (
         <>
-          <p>The code also holds the key to your progress, so you can correct the rest here and still join.</p>
+          <p>The code also contains the key to your progress, so you can correct the rest here and still join.</p>
           <AccessForm {...props} earlier={failure.pairing} />
         </>
       )}
-      <Dialog title="Scan the code" isOpen={isScanning} onClose={() => setScanning(false)}>
+      <Dialog title="Scan code" isOpen={isScanning} onClose={() => setScanning(false)}>
         <Deferred load={loadScanner} props={{ onScanned }} ifMissing={missingScanner}>
           <p class="quiet">Loading the scanner…</p>
         </Deferred>

@@ -22,7 +22,7 @@ export function QrScanner({ onScanned }: { readonly onScanned: (text: string) =>
   if (failure) return <OutcomeNotice outcome={failure} />;
   return (
     <>
-      <p>Point the camera at the code on your other device. The picture stays on this device.</p>
+      <p>Point the camera at the code on your other device. The image stays on this device.</p>
       <video class={styles.camera} ref={video} muted playsInline aria-hidden="true" />
     </>
   );
@@ -65,5 +65,5 @@ function codeIn(video: HTMLVideoElement, canvas: HTMLCanvasElement): string | nu
 
 const cameraWords = (error: unknown): string =>
   error instanceof DOMException && error.name === 'NotAllowedError'
-    ? 'Quorum may not use the camera. Allow it in the browser’s settings for this site, or paste the code instead.'
-    : 'No camera could be started on this device. Paste the code instead.';
+    ? 'Quorum doesn’t have permission to use the camera. Allow it in the browser’s settings for this site, or paste the code instead.'
+    : 'Couldn’t start a camera on this device. Paste the code instead.';

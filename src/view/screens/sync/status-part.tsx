@@ -29,7 +29,7 @@ const steps = {
   download: { words: 'Downloading…', from: 0, share: 0.5 },
   merge: { words: 'Adding to your progress…', from: 0.5, share: 0.3 },
   upload: { words: 'Uploading…', from: 0.8, share: 0.2 },
-  images: { words: 'Syncing pictures…', from: 0, share: 1 },
+  images: { words: 'Syncing images…', from: 0, share: 1 },
 } as const;
 
 /** How many files with one kind of trouble are named. */
@@ -101,7 +101,7 @@ export function StatusPart({ sync, access, isNew }: StatusPartProps) {
             </Notice>
           );
         })}
-        <p class="quiet">Quorum syncs when you open it, after you have studied, and when the network comes back.</p>
+        <p class="quiet">Quorum syncs when you open it, after you’ve studied, and when you’re back online.</p>
       </Sheet>
     </Part>
   );
@@ -116,10 +116,10 @@ function transferWords({ worked }: SyncState): string {
       ['Sent', worked.images?.sent],
     ] as const
   )
-    .map(([verb, count]) => (count ? ` ${verb} ${counted(count, 'picture')}.` : ''))
+    .map(([verb, count]) => (count ? ` ${verb} ${counted(count, 'image')}.` : ''))
     .join('');
   if (received > 0)
     return ` Received ${answersAndChanges(received)}${sent > 0 ? `, and sent ${sent}` : ''}.${pictures}`;
   if (sent > 0) return ` Sent ${answersAndChanges(sent)}.${pictures}`;
-  return pictures === '' && !worked.images?.tooLarge ? ' There was nothing new.' : pictures;
+  return pictures === '' && !worked.images?.tooLarge ? ' Nothing new to sync.' : pictures;
 }

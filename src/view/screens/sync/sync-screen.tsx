@@ -30,7 +30,8 @@ function SyncView() {
   const onConnected = () => setDone('connected');
   if (sync === null) return <YouPage title="Sync" notice={null} children={null} />;
   if (!isSecureContext) {
-    const words = 'Sync needs this site to be served over HTTPS, because browsers offer encryption only there.';
+    const words =
+      'Sync needs this site to be served over HTTPS, because browsers only offer encryption on secure sites.';
     return <YouPage title="Sync" notice={<Notice tone="bad">{words}</Notice>} children={null} />;
   }
   const { pairing } = sync.state.value;
@@ -52,9 +53,9 @@ function SyncView() {
     <p tabIndex={-1} key={done} ref={done === 'disconnected' ? focusOnce : null}>
       {done === 'disconnected'
         ? 'Sync is off on this device. Your progress is still here, and whatever was synced is still in the storage.'
-        : 'Sync keeps your phone and your laptop in step, through storage that you already have. Your progress is encrypted before it leaves this device.'}{' '}
-      Join with a code, or <a href="#first-device">set up the first device</a>. To move your progress without any
-      set-up, <a href={href('/you/settings/#backup')}>use a backup</a>.
+        : 'Sync keeps your phone and your laptop up to date, using storage you already have. Your progress is encrypted before it leaves this device.'}{' '}
+      Join with a code, or <a href="#first-device">set up the first device</a>. To move your progress without setting
+      anything up, <a href={href('/you/settings/#backup')}>use a backup</a>.
     </p>
   );
   return (
@@ -73,7 +74,8 @@ function SyncView() {
         <Part title="Join with a code">
           <Sheet>
             <p>
-              If sync is on elsewhere, show the code on that device under You, Sync. A code that you saved works too.
+              If sync is on on another device, show the code on that device under Progress, Sync. A saved code works
+              too.
             </p>
             <JoinForm sync={sync} onConnected={onConnected} />
           </Sheet>

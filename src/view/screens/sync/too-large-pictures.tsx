@@ -24,7 +24,7 @@ export function TooLargePictures({ pictures }: { readonly pictures: readonly Too
         const card = cards.find((row) => imagesNamedBy([row]).has(id));
         return (
           <p key={id} class={styles.long}>
-            A picture of {(bytes / 1e6).toFixed(1)} MB{card && ` on the card “${nameOf(card)}”`}
+            An image of {(bytes / 1e6).toFixed(1)} MB{card && ` on the card “${nameOf(card)}”`}
           </p>
         );
       })}
@@ -40,6 +40,6 @@ function nameOf(card: WritingRow): string {
       .replaceAll(/!\[([^[\]]*)\]\(image:\w+\)/g, '$1')
       .trim(),
   );
-  const characters = Array.from(sides.find((side) => side !== '') ?? 'without words');
+  const characters = Array.from(sides.find((side) => side !== '') ?? 'without text');
   return characters.slice(0, LONGEST_NAME).join('') + (characters.length > LONGEST_NAME ? '…' : '');
 }

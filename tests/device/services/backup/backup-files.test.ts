@@ -90,11 +90,11 @@ function video(size: number): Blob {
 }
 
 test.each([
-  [video(1e9), 'This file has 1,000 MB, and a Quorum backup has at most 400 MB.'],
-  [video(3e8), 'its first line does not say "quorum-backup"'],
+  [video(1e9), 'This file is 1,000 MB, and a Quorum backup can be at most 400 MB.'],
+  [video(3e8), 'its first line doesn’t say "quorum-backup"'],
   [new Blob([`# My backup\n${today}`]), 'remove that text'],
-  [new Blob([]), 'it is empty'],
-  [new Blob(['PK\u0003\u0004quorum-backup.jsonl']), 'unpack it'],
+  [new Blob([]), 'it’s empty'],
+  [new Blob(['PK\u0003\u0004quorum-backup.jsonl']), 'extract it'],
   [new Blob([`[${linesOf(today).join(',')}]`]), 'each answer or change on a line of its own'],
 ])('a wrong file is refused with its cause, from its size or its first bytes (%#)', async (file, words) => {
   const { backup } = device();

@@ -147,11 +147,11 @@ test('an archive that cannot be restored is refused with its cause', async () =>
   const text = new TextEncoder().encode(file.text);
   const small = zipOf({ 'quorum.jsonl': text });
   const causes: readonly (readonly [Blob, RegExp])[] = [
-    [zipOf({ 'quorum.zip': new Uint8Array(await zip.arrayBuffer()) }), /holds another one \(quorum.zip\)/],
-    [zipOf({ 'a.jsonl': text, 'old/b.jsonl': text }), /holds 2 backups \(a.jsonl, b.jsonl\)/],
-    [zipOf({ 'letter.doc': text }), /has no file that ends in “.jsonl”/],
-    [await withDirectoryField(small, FLAGS_AT, ENCRYPTED), /has a password/],
-    [await withDirectoryField(small, UNPACKED_SIZE_AT, 401e6), /has 401 MB, and a Quorum backup has at most 400 MB/],
+    [zipOf({ 'quorum.zip': new Uint8Array(await zip.arrayBuffer()) }), /contains another ZIP file \(quorum.zip\)/],
+    [zipOf({ 'a.jsonl': text, 'old/b.jsonl': text }), /contains 2 backups \(a.jsonl, b.jsonl\)/],
+    [zipOf({ 'letter.doc': text }), /has no file ending in “.jsonl”/],
+    [await withDirectoryField(small, FLAGS_AT, ENCRYPTED), /is password-protected/],
+    [await withDirectoryField(small, UNPACKED_SIZE_AT, 401e6), /is 401 MB, and a Quorum backup can be at most 400 MB/],
     [zip.slice(0, -200), /damaged or incomplete/],
   ];
   for (const [chosen, cause] of causes)

@@ -5,19 +5,17 @@ import type { BackupError } from '#services/backup/backup-service.ts';
 test('the report of a restore distinguishes new entries, known ones and missing ones', () => {
   const report = { added: 0, alreadyInLog: 0, ofUnknownKind: 0, addedIds: [], leftOut: [], missing: 0 };
   expect(mergeWords({ ...report, added: 3, alreadyInLog: 12 })).toBe(
-    'Progress restored (3 answers and changes). The rest was here already.',
+    'Progress restored (3 answers and changes). The rest was already here.',
   );
   expect(mergeWords({ ...report, added: 1, alreadyInLog: 1 })).toBe(
-    'Progress restored (1 answer or change). The rest was here already.',
+    'Progress restored (1 answer or change). The rest was already here.',
   );
   expect(mergeWords({ ...report, alreadyInLog: 12 })).toBe(
-    'Nothing was added, because everything in it was here already.',
+    'Nothing was added, because everything in it was already here.',
   );
-  expect(mergeWords({ ...report, added: 3, ofUnknownKind: 2 })).toMatch(
-    /will use 2 of the new ones once it is updated/,
-  );
+  expect(mergeWords({ ...report, added: 3, ofUnknownKind: 2 })).toMatch(/will use 2 of the new ones once it’s updated/);
   expect(mergeWords({ ...report, added: 3, missing: 4 })).toMatch(
-    /cut off, so its last 4 answers and changes are missing/,
+    /truncated, so its last 4 answers and changes are missing/,
   );
   expect(mergeWords(report)).toMatch(/no usable progress/);
 });

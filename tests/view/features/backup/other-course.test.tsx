@@ -37,12 +37,12 @@ test.each([
   ['questions', pass('why-phases')],
 ])('Today says that another course has used this address if the log has only its %s', async (_, events) => {
   await renderScreen(todayScreen, {}, await device(ferries, ...events));
-  await within(screen.getByRole('main')).findByText(/^Another course has used this address, so the progress/);
+  await within(screen.getByRole('main')).findByText(/^Another course has used this URL, so the progress/);
 });
 
 test.each([
-  [[read('changing-shape')], /^Another course has used this address, and its progress will be deleted too/],
-  [[read('two-harbours'), ...pass('why-phases')], /If another course has used this address, its progress will be/],
+  [[read('changing-shape')], /^Another course has used this URL, and its progress will be deleted too/],
+  [[read('two-harbours'), ...pass('why-phases')], /If another course has used this URL, its progress will be/],
 ])('before everything is deleted, the app says that the progress of another course goes too', async (events, words) => {
   await renderScreen(settingsScreen, {}, await device(ferries, ...events));
   fireEvent.click(await screen.findByRole('button', { name: 'Delete everything…' }));
@@ -72,7 +72,7 @@ test('a changed name does not pass for the course of a backup', async () => {
 test('the backup of another course is restored only after a warning that names it', async () => {
   const here = await device(ferries);
   const dialog = await choose(here, (await backupOf({ id: 'moon', title: 'The <b>Moon' }, read('two-harbours'))).text);
-  expect(dialog.textContent).toContain('This backup is from the course “The <b>Moon”, but you are in “Ferries”.');
+  expect(dialog.textContent).toContain('This backup is from the course “The <b>Moon”, but you’re in “Ferries”.');
   expect(await valueOf(here.progress.events())).toEqual([]);
   fireEvent.click(within(dialog).getByRole('button', { name: 'Restore anyway' }));
   await within(screen.getByRole('main')).findByText('Progress restored (1 answer or change).');

@@ -27,7 +27,7 @@ async function paste(value: string): Promise<void> {
   cleanup();
   await renderScreen(importScreen, {}, services);
   fireEvent.input(await screen.findByLabelText(/Paste rows/), { target: { value } });
-  await press('Preview the rows');
+  await press('Preview rows');
 }
 
 async function pasteNewer(value: string): Promise<void> {
@@ -38,9 +38,9 @@ async function pasteNewer(value: string): Promise<void> {
 
 test('the learner can swap the sides, and take a row of names for a card', async () => {
   await paste('Term\tDefinition\tOwner\nLease\tA timed lock\tAna');
-  await screen.findByText(/Column “Owner” is not imported/);
+  await screen.findByText(/Column “Owner” isn’t imported/);
   fireEvent.change(screen.getByLabelText('Question'), { target: { value: '1' } });
-  fireEvent.click(screen.getByLabelText('The first row names the columns'));
+  fireEvent.click(screen.getByLabelText('First row contains column names'));
   await press('Import 2 cards');
   await screen.findByText('Added 2 cards to your reviews.');
   expect(await mine()).toEqual(['A timed lock → Lease', 'Definition → Term']);
@@ -49,8 +49,8 @@ test('the learner can swap the sides, and take a row of names for a card', async
 test('the learner says whether a first row in any language is a card, and can take all columns along', async () => {
   await paste('Neno,Maana,Mfano\nmbwa,dog,It barks');
   await screen.findByRole('radio', { name: 'A card', checked: true });
-  fireEvent.click(screen.getByRole('radio', { name: 'The names of the columns' }));
-  await screen.findByText(/Column “Mfano” is not imported/);
+  fireEvent.click(screen.getByRole('radio', { name: 'Column names' }));
+  await screen.findByText(/Column “Mfano” isn’t imported/);
   fireEvent.change(screen.getByLabelText('Below the answer'), { target: { value: '-2' } });
   await screen.findByText(/It barks/);
   await press('Import 1 card');
@@ -61,9 +61,9 @@ test('the learner says whether a first row in any language is a card, and can ta
 test('a row without an answer can come along put away, and joins the reviews once its file has the answer', async () => {
   const away = async () => (await valueOf(services.progress.rows('card'))).filter(({ isSuspended }) => isSuspended);
   await paste('Lease?,A lock\nShard?,');
-  fireEvent.click(await screen.findByLabelText('Bring along 1 card without an answer, put away'));
+  fireEvent.click(await screen.findByLabelText('Import 1 card without an answer (suspended)'));
   await press('Import 2 cards');
-  await screen.findByText('Added 1 card to your reviews. Added 1 card without an answer, and put it away.');
+  await screen.findByText('Added 1 card to your reviews. Added 1 card without an answer, and suspended it.');
   expect(await away()).toHaveLength(1);
   await pasteNewer('Lease?,A lock\nShard?,A slice');
   await press('Import 1 card');
@@ -92,7 +92,7 @@ test('a file that makes cards much shorter names them, and the learner can keep 
   screen.getByRole('button', { name: 'Import 2 cards' });
   fireEvent.click(screen.getByLabelText('Keep the longer text'));
   await press('Import 1 card');
-  await screen.findByRole('button', { name: 'Undo the import' });
+  await screen.findByRole('button', { name: 'Undo import' });
   expect(await mine()).toEqual([longer, 'Shard? → A part']);
 });
 
@@ -101,11 +101,11 @@ test('undoing an import removes its new cards and brings the earlier answers bac
   await press('Import 1 card');
   await screen.findByText('Added 1 card to your reviews.');
   await pasteNewer('Lease?,New\nShard?,A slice\nShard?,A part\nShard?,A slice');
-  await headline('Found 3 cards: 2 new and 1 changed. 1 row is left out.');
-  within(screen.getByRole('list', { name: 'Left out' })).getByText('Row 4 repeats an earlier row.');
+  await headline('Found 3 cards: 2 new and 1 changed. 1 row is skipped.');
+  within(screen.getByRole('list', { name: 'Skipped' })).getByText('Row 4 repeats an earlier row.');
   await press('Import 3 cards');
-  await press('Undo the import');
-  await screen.findByText(/^The import is undone/);
+  await press('Undo import');
+  await screen.findByText(/^Import undone/);
   expect(await mine()).toEqual(['Lease? → Old']);
 });
 
@@ -119,23 +119,23 @@ test('a second import names edits and deletions, and asks only about the card th
   const changed = 'Lease?,A lock\nShard?,A partition\nWAL?,A log\nTerm?,An epoch';
   await pasteNewer(changed);
   await headline(
-    'Found 4 cards: 1 unchanged, 1 that you have edited, 1 that you have deleted and 1 changed both here and in the file.',
+    'Found 4 cards: 1 unchanged, 1 edited by you, 1 deleted by you and 1 changed both here and in the file.',
   );
   const choice = within(screen.getByRole('group', { name: 'Shard?' }));
   choice.getByRole('radio', { name: 'Mine Answer: My slice', checked: true });
   fireEvent.click(choice.getByRole('radio', { name: 'The file’s Answer: A partition' }));
-  fireEvent.click(screen.getByLabelText('Bring back 1 deleted card'));
+  fireEvent.click(screen.getByLabelText('Restore 1 deleted card'));
   await press('Import 2 cards');
-  await screen.findByText('Brought back 1 card. Updated 1 card and kept its schedule. Kept your version of 1 card.');
+  await screen.findByText('Restored 1 card. Updated 1 card and kept its schedule. Kept your version of 1 card.');
   expect(await mine()).toEqual(['Lease? → My lock', 'Shard? → A partition', 'Term? → An epoch', 'WAL? → A log']);
 
-  await press('Undo the import');
-  await screen.findByText(/^The import is undone/);
+  await press('Undo import');
+  await screen.findByText(/^Import undone/);
   await pasteNewer(changed);
   await press('Keep mine');
   await screen.findByText('Kept your version of 2 cards. 1 card stays deleted.');
   await paste(changed);
-  await headline('Found 4 cards: 1 unchanged, 2 that you have edited and 1 that you have deleted.');
+  await headline('Found 4 cards: 1 unchanged, 2 edited by you and 1 deleted by you.');
   expect(await mine()).toEqual(['Lease? → My lock', 'Shard? → My slice', 'Term? → An epoch']);
 });
 
@@ -144,7 +144,7 @@ test('an import that finds no room changes nothing, and can be tried again', asy
   Object.assign(services.progress, { append: async () => failed({ kind: 'quota' }) });
   await paste('Lease?,A timed lock');
   await press('Import 1 card');
-  await screen.findByText(/^Nothing was changed, because this device has no room/);
+  await screen.findByText(/^Nothing was changed, because this device is out of space/);
   Object.assign(services.progress, { append });
   await press('Import 1 card');
   await screen.findByText('Added 1 card to your reviews.');
@@ -159,14 +159,14 @@ test('no export of Quorum’s, today’s or an earlier one, doubles a card, unle
   const others = [...queue.deck.cards, ...own.filter((card) => !gaps.includes(card))];
   const rowsOfGaps = gaps.map(({ id }) => `quorum-${id}\tQuorum\t[…] of ${id}\t<b>a</b> b\t\n`);
   await paste(exportCards(others, queue.rows).textWith(new Map()) + rowsOfGaps.join(''));
-  await headline('Found 1 card: 1 unchanged. 5 rows are left out.');
+  await headline('Found 1 card: 1 unchanged. 5 rows are skipped.');
   await paste(
     exportCards(
       cards.map(({ card }) => card),
       queue.rows,
     ).textWith(new Map()),
   );
-  await headline('Found 3 cards: 3 unchanged. 3 rows are left out.');
+  await headline('Found 3 cards: 3 unchanged. 3 rows are skipped.');
   fireEvent.click(screen.getByLabelText('Import copies of the course’s cards too'));
   await screen.findByRole('button', { name: 'Import 3 cards' });
 });
@@ -175,11 +175,11 @@ test('a sheet with the same questions waits for the learner’s word, and then s
   await importCards(services, [incoming({ prompt: 'dog', answer: 'le chien' })], 'mine', 'french.csv');
   await paste('Question,Answer\ndog,der Hund');
   await screen.findByText('First say whether this is a newer version.');
-  screen.getByRole('group', { name: /1 card has the same question but another answer.*“french.csv”/ });
+  screen.getByRole('group', { name: /1 card has the same question but a different answer.*“french.csv”/ });
   fireEvent.click(screen.getByRole('radio', { name: 'Yes, update those cards' }));
   await screen.findByText('This updates your import “french.csv”.');
   expect(screen.getByRole('list', { name: 'Changed cards' }).textContent).toMatch(/Before.*le chien.*Now.*der Hund/);
-  fireEvent.click(screen.getByRole('radio', { name: 'No, it is another deck' }));
+  fireEvent.click(screen.getByRole('radio', { name: 'No, it’s a different deck' }));
   await headline('Found 1 new card.');
   await press('Import 1 card');
   await screen.findByText('Added 1 card to your reviews.');
@@ -195,7 +195,7 @@ test('a pair that differs on both sides only takes the old card’s place if the
   fireEvent.click(await screen.findByRole('radio', { name: 'Yes, update those cards' }));
   const tick = await screen.findByRole('checkbox', { name: 'This is the same card', checked: false });
   await headline('Found 2 cards: 1 new and 1 unchanged.');
-  screen.getByLabelText('Put away 1 card that this version no longer has');
+  screen.getByLabelText('Suspend 1 card no longer in this version');
   fireEvent.click(tick);
   await headline('Found 2 cards: 1 changed and 1 unchanged.');
 });
@@ -229,7 +229,7 @@ test('the learner can type a separator', async () => {
 
 test('the preview of JSON names the keys that it uses and leaves out, and a syntax error names its place', async () => {
   await paste('[{"id": 1, "front": "Lease?", "back": "A lock"}]');
-  await screen.findByText(/Questions come from “front” and answers from “back”\. Column “id” is not imported\./);
+  await screen.findByText(/Questions come from “front” and answers from “back”\. Column “id” isn’t imported\./);
   await paste('[{"front": "Lease?"\n"back": "A lock"}]');
   await screen.findAllByText(/This JSON has a syntax error at line 2, column 1\./);
 });

@@ -20,6 +20,6 @@ test('missing pictures and lost words come before colours and scripts, in the su
   const found = worstFirst.toReversed();
   expect(found.toSorted((one, other) => rankOf(one) - rankOf(other))).toEqual(worstFirst);
   expect(lossWords(found, 0, { kind: 'package' } as ImportSource, new Set())).toMatch(
-    /^1 note has a picture that is missing.* words that do not.* sound.* colours.* scripts/,
+    /^1 note has an image that is missing.* text that isn’t.* sound.* colours.* scripts/,
   );
 });

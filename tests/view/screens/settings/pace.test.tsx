@@ -35,7 +35,7 @@ test('a date spreads the new cards, and once it has passed the usual number appl
   cleanup();
   services.pass({ days: 40 });
   await open(services);
-  screen.getByText(/Your date was yesterday, so you are back to 10 new cards a day/);
+  screen.getByText(/Your date was yesterday, so you’re back to 10 new cards a day/);
   fireEvent.click(screen.getByRole('button', { name: 'Clear' }));
   await screen.findByText(/If you have a deadline/);
 });
@@ -43,7 +43,7 @@ test('a date spreads the new cards, and once it has passed the usual number appl
 test('if a date does not fit the daily minutes, the page says so and offers one that does', async () => {
   await open();
   chooseDate('2026-11-24');
-  await screen.findByText(/With 15 minutes a day, you will probably not be ready by 24 November/);
+  await screen.findByText(/With 15 minutes a day, you probably won’t be ready by 24 November/);
   fireEvent.click(screen.getByRole('button', { name: /^Move it to/ }));
   await screen.findByText(/should fit your daily limit/);
 });

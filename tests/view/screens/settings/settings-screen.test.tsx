@@ -50,7 +50,7 @@ test('each change of a setting is saved at once', async () => {
 
 test('a number is saved when the learner leaves the field, and a number out of range is rejected with an explanation', async () => {
   await open();
-  const field = screen.getByRole<HTMLInputElement>('textbox', { name: 'New cards a day' });
+  const field = screen.getByRole<HTMLInputElement>('textbox', { name: 'New cards per day' });
   fireEvent.input(field, { target: { value: '51' } });
   fireEvent.change(field);
   await screen.findByText('Enter a whole number from 0 to 50. Until then it stays at 10.');
@@ -61,7 +61,7 @@ test('a number is saved when the learner leaves the field, and a number out of r
 
 test('a sample text shows the chosen spacing of lines and letters', async () => {
   await open();
-  expect(screen.getByRole('group', { name: 'Text preview' }).textContent).toMatch(/how the text of a lesson looks/);
+  expect(screen.getByRole('group', { name: 'Text preview' }).textContent).toMatch(/how lesson text looks/);
   const choice = (name: string) => within(screen.getByRole('group', { name })).getByRole('radio', { name: 'Wide' });
   fireEvent.click(choice('Line spacing'));
   fireEvent.click(choice('Letter spacing'));
@@ -77,7 +77,7 @@ test('a setting that could not be saved stays chosen, and is saved when the lear
   await open();
   services.breakStorage({ kind: 'quota' });
   fireEvent.click(screen.getByRole('radio', { name: 'Large' }));
-  await screen.findByText(/no room left/, { selector: 'main *' });
+  await screen.findByText(/is out of space/, { selector: 'main *' });
   expect(screen.getByRole<HTMLInputElement>('radio', { name: 'Large' }).checked).toBe(true);
   services.breakStorage(null);
   press('Try again');
@@ -111,7 +111,7 @@ test('one tap saves a backup, which another device can add after a confirmation'
   expect(await log()).toMatchObject([{ kind: 'cardGraded' }]);
   await choose(text);
   await add();
-  await part('Backup').findByText('Nothing was added, because everything in it was here already.');
+  await part('Backup').findByText('Nothing was added, because everything in it was already here.');
 });
 
 test('if another app has shared a file, the page asks at once whether to add it', async () => {
@@ -128,7 +128,7 @@ test('a restore can be undone, and keeps what the learner has done since then', 
   await part('Backup').findByText('Progress restored (2 answers and changes).');
   await append({ kind: 'conceptKept', concept: 'crossing' });
   press('Undo this restore');
-  await part('Backup').findByText('The restore is undone. Nothing else was changed.');
+  await part('Backup').findByText('Restore undone. Nothing else was changed.');
   expect(await log()).toMatchObject([{ kind: 'conceptKept' }]);
 });
 
@@ -162,7 +162,7 @@ test('cards, grades and design reviews can be exported for other programs', asyn
   press('Review log (CSV)');
   await waitFor(() => expect(services.savedFiles[1]?.text).toMatch(/ferry-needs-two/));
   press('Design reviews (Markdown)');
-  await part('Backup').findByText('There is no design review to save yet.');
+  await part('Backup').findByText('There’s no design review to save yet.');
   await append({ kind: 'designReviewSaved', review: 'r', system: 'Ferry desk', answers: {} });
   press('Design reviews (Markdown)');
   await waitFor(() => expect(services.savedFiles[2]?.text).toMatch(/# Design review: Ferry desk/));
@@ -199,7 +199,7 @@ test('if the device has no room for a last copy, nothing is deleted, unless the 
     return within(screen.getByRole('dialog', { name: 'Delete everything?' }));
   };
   fireEvent.click(remove().getByRole('button', { name: 'Delete everything' }));
-  await part('On this device').findByText(/Nothing was deleted, because this device could not keep a last copy/);
+  await part('On this device').findByText(/Nothing was deleted, because this device couldn’t keep a last copy/);
   expect(await log()).toHaveLength(1);
 
   const dialog = remove();
@@ -256,7 +256,7 @@ test('the learner can ask the browser to protect the storage, and a refusal is e
   await open({ device: { ...device, persist: async () => isPersisted } });
   await screen.findByText('1.2 MB');
   press('Ask the browser to keep it');
-  await part('On this device').findByText(/has not agreed yet/);
+  await part('On this device').findByText(/hasn’t agreed to keep it yet/);
   isPersisted = true;
   press('Ask the browser to keep it');
   await part('On this device').findByText('The browser keeps your progress until you delete it.');
@@ -266,7 +266,7 @@ test('a reminder is a calendar file, which is created on request', async () => {
   await open();
   expect(services.savedFiles).toEqual([]);
   fireEvent.change(screen.getByRole('combobox', { name: 'Every day at' }), { target: { value: '7' } });
-  press('Make a calendar file');
+  press('Create calendar file');
   await waitFor(() => expect(services.savedFiles[0]?.name).toBe('quorum-reminder.ics'));
   expect(services.savedFiles[0]?.text).toMatch(/DTSTART:20261122T070000\r\n/);
 });

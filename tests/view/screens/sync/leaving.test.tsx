@@ -42,7 +42,7 @@ async function deviceWithUnsent() {
 
 const tap = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
 
-test.each(['Delete everything…', 'Switch sync off…', 'Enter another code'])(
+test.each(['Delete everything…', 'Turn off sync…', 'Enter another code'])(
   '"%s" counts what is unsent, and offers to sync and to keep the code first',
   async (button) => {
     const { services, storage } = await deviceWithUnsent();
@@ -50,13 +50,13 @@ test.each(['Delete everything…', 'Switch sync off…', 'Enter another code'])(
     else await renderScreen(syncScreen, {}, services);
     await tap(button);
     const dialog = within(await screen.findByRole('dialog'));
-    await dialog.findByText('3 answers and changes on this device have not reached your storage.');
-    dialog.getByText(/^Keep your sync code first/);
+    await dialog.findByText('3 answers and changes on this device haven’t reached your storage.');
+    dialog.getByText(/^Save your sync code first/);
     fireEvent.click(dialog.getByRole('button', { name: 'Save as a file' }));
     expect(readCode(services.savedFiles[0]?.text ?? '')).toEqual({ ok: true, value: pairing });
 
     await tap('Sync first');
-    await dialog.findByText(/^3 answers and changes .* storage. github.com does not answer/);
+    await dialog.findByText(/^3 answers and changes .* storage. github.com isn’t responding/);
     storage.isDown = false;
     await tap('Sync first');
     await dialog.findAllByText('Everything on this device has reached your storage.');

@@ -52,19 +52,19 @@ test('the first device is asked to keep its code until it says so, and the saved
   const { show, keep, savedFiles, sync } = device();
   await keep('lease');
   await show();
-  await tap('Test and switch on');
+  await tap('Test and enable');
   await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText('Repository')));
   await type('Repository', 'you/progress');
   await type('Token', 'good');
-  await tap('Test and switch on');
+  await tap('Test and enable');
   await heard(/^Synced today at 12:00. Sent 1 answer or change.$/);
   expect(document.body.innerHTML).not.toContain('QUORUM1');
-  screen.getByText('Keep the code in your password manager.');
-  await tap('Show the code');
+  screen.getByText('Save the code in your password manager.');
+  await tap('Show code');
   await tap('Save as a file');
   expect(readCode(savedFiles[0]?.text ?? '')).toEqual({ ok: true, value: sync.service.state.value.pairing });
-  await tap('I have kept it');
-  await waitFor(() => expect(screen.queryByText('Keep the code in your password manager.')).toBeNull());
+  await tap('I’ve saved it');
+  await waitFor(() => expect(screen.queryByText('Save the code in your password manager.')).toBeNull());
 });
 
 test('an old code whose token has expired still brings the progress back', async () => {
@@ -74,7 +74,7 @@ test('an old code whose token has expired still brings the progress back', async
   await device(lost.remote).show();
   await type('Or paste the code', codeOf({ ...pairing, access: { ...access, token: 'expired' } }));
   await tap('Join');
-  await heard(/does not accept the token/);
+  await heard(/rejected the token/);
   fireEvent.input(screen.getAllByLabelText('Token')[0] as Element, { target: { value: 'good' } });
   await tap('Test and save');
   await heard(/Received 1 answer or change/);
@@ -87,7 +87,7 @@ test('setting up a storage a second time is refused, and leaves sync off', async
   await second.show();
   await type('Repository', 'you/progress');
   await type('Token', 'good');
-  await tap('Test and switch on');
+  await tap('Test and enable');
   await heard(/encrypted with another key. Join with the code/);
   expect([second.sync.isOn(), first.remote.files.size]).toEqual([false, 1]);
 });
@@ -99,7 +99,7 @@ test('a damaged file is named with its remedy', async () => {
   remote.put(name, Uint8Array.of(1, 2, 3));
   await show();
   await tap('Sync now');
-  await heard(/A file in the storage is damaged, and everything else was synced/);
+  await heard(/A file in the storage is damaged, but everything else was synced/);
   screen.getByText(`quorum/${name}`);
 });
 
@@ -219,8 +219,8 @@ test('switching off forgets the secrets, keeps the progress, and says so', async
   await keep('lease');
   await connect();
   await show();
-  await tap('Switch sync off…');
-  await tap('Switch off');
+  await tap('Turn off sync…');
+  await tap('Turn off');
   await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^Sync is off on this device/));
   expect([sync.kept.size, (await valueOf(progress.summary())).events]).toEqual([0, 1]);
 });
@@ -236,7 +236,7 @@ test('a renamed repository needs only its new address', async () => {
   const { connect, show, sync } = device();
   await connect();
   await show();
-  await tap('Change token or address');
+  await tap('Change token or URL');
   await type('Repository', 'https://github.com/you/renamed/settings');
   await tap('Test and save');
   await waitFor(() =>
@@ -263,8 +263,8 @@ test('another host under GitHub is questioned, and the words of a server are sho
   await show();
   await type('Repository', 'https://git.example/you/progress');
   await type('Token', 'good');
-  await tap('Test and switch on');
-  await heard(/^git.example is not github.com. If it runs Gitea or Forgejo/);
+  await tap('Test and enable');
+  await heard(/^git.example isn’t github.com. If it runs Gitea or Forgejo/);
   expect(screen.getByText('<img src=x> is missing').children).toHaveLength(0);
 });
 
