@@ -8,13 +8,13 @@ const subjectOf = <Threat extends string>(subject: DrillSubject<Threat>) => subj
 
 export const retrySubject = subjectOf({
   model: 'retry',
-  scene: 'An app retries a payment after a timeout. The shop’s one server charges a balance in its own database.',
+  scene: 'An app retries a payment after a timeout. The shop’s only server charges an account in its own database.',
   caption: 'The idempotency key',
   fixed: { retries: '2' },
   settings: [
     {
       id: 'key',
-      name: 'Made for each',
+      name: 'Generated per',
       choices: [
         { value: 'each', text: 'attempt' },
         { value: 'same', text: 'payment', proposal: 'Send the same key with every attempt' },
@@ -22,7 +22,7 @@ export const retrySubject = subjectOf({
     },
     {
       id: 'saved',
-      name: 'Saved as done',
+      name: 'Marked done',
       choices: [
         { value: 'memory', text: 'in memory', isFragile: true },
         { value: 'after', text: 'after the charge', proposal: 'Commit the key right after the charge' },
@@ -40,8 +40,8 @@ export const retrySubject = subjectOf({
       name: 'Kept for',
       choices: [
         { value: '600', text: '10 minutes' },
-        { value: '86400', text: '24 hours', proposal: 'Keep each key for a whole day' },
-        { value: '604800', text: '7 days', proposal: 'Keep each key for a whole week' },
+        { value: '86400', text: '24 hours', proposal: 'Keep each key for a full day' },
+        { value: '604800', text: '7 days', proposal: 'Keep each key for a full week' },
       ],
     },
     {
@@ -58,31 +58,31 @@ export const retrySubject = subjectOf({
     'lost-answer': {
       question: 'doneTwice',
       faults: ['lostMessage', 1],
-      rule: 'After a lost answer, the shop recognises a retry if it has the same key and that key is still kept.',
+      rule: 'After a lost response, the shop can deduplicate a retry if it carries the same key and the shop still has that key.',
     },
     overlap: {
       question: 'doneTwice',
       faults: ['pause', 1],
-      rule: 'A retry can arrive while the first attempt still runs, so the shop must hold its key from the start.',
+      rule: 'A retry can arrive while the first attempt is still running, so the shop must claim the key from the start.',
       // It is not shown when a key enters the memory, nor whether a slow attempt can outlast its key.
       isUnclearIn: ({ saved, lifetime, lastRetry }) => saved === 'memory' || Number(lastRetry) > Number(lifetime),
     },
     'crash-repeats': {
       question: 'doneTwice',
       faults: ['crash', 1],
-      rule: 'A crash leads to a second charge unless the retry’s key was committed no later than the charge and is still kept.',
+      rule: 'A crash leads to a second charge unless the retry’s key was committed no later than the charge and the shop still has it.',
     },
     'crash-skips': {
       question: 'lostWrite',
       faults: ['crash', 1],
-      rule: 'A payment is only confirmed without a charge if its retry finds a key that was saved as done too early.',
+      rule: 'The shop only confirms a payment without charging for it if the retry finds a key that was marked done too early.',
     },
   },
 });
 
 export const lockSubject = subjectOf({
   model: 'lock',
-  scene: 'Two clients take a lock before they work on a shared report.',
+  scene: 'Two clients use a lock to take turns on a shared report.',
   caption: 'The lock',
   fixed: { service: 'consensus' },
   settings: [
@@ -100,7 +100,7 @@ export const lockSubject = subjectOf({
       name: 'Lease in etcd',
       choices: [
         { value: '15', text: '15 seconds' },
-        { value: '600', text: '10 minutes', proposal: 'Lengthen the lease to ten minutes' },
+        { value: '600', text: '10 minutes', proposal: 'Extend the lease to ten minutes' },
       ],
     },
     {
@@ -117,43 +117,44 @@ export const lockSubject = subjectOf({
       name: 'Fencing token',
       choices: [
         { value: 'none', text: 'not checked' },
-        { value: 'checked', text: 'checked', proposal: 'Have the storage check a fencing token' },
+        { value: 'checked', text: 'checked', proposal: 'Have storage check the fencing token' },
       ],
     },
   ],
   threats: {
     'slow-overwrite': {
       question: 'lostWrite',
-      rule: 'If nothing fails, the report is safe as long as the lease outlasts the work, is renewed, or comes with a token that is checked.',
+      rule: 'If nothing fails, the report is safe as long as the lease outlasts the work, the lease is renewed, or storage checks the token.',
     },
     'slow-overlap': {
       question: 'doneTwice',
-      rule: 'A token only protects the storage. To keep a second client from starting, the lease has to outlast the work or be renewed.',
+      rule: 'A token only protects the storage service. To keep a second client from starting, the lease has to outlast the work or be renewed.',
     },
     'paused-overwrite': {
       question: 'lostWrite',
       faults: ['pause', 1],
-      rule: 'A pause can outlast any lease, and a paused client neither renews nor stops, so only the storage can refuse its late write.',
+      rule: 'A pause can outlast any lease, and a paused client can’t renew the lease or abort its work, so only the storage service can reject its late write.',
     },
     'cut-overwrite': {
       question: 'lostWrite',
       faults: ['cut', 1],
-      rule: 'A client that is cut off cannot renew its lease. So it has to finish or stop in time, or the storage has to refuse its write.',
+      rule: 'A client that’s cut off can’t renew its lease, so either it finishes or stops in time, or the storage service has to reject its write.',
     },
     'cut-overlap': {
       question: 'doneTwice',
       faults: ['cut', 1],
-      rule: 'A client that is cut off cannot renew its lease, and a token does not stop its work. So it has to finish or stop in time.',
+      rule: 'A client that’s cut off can’t renew its lease, and a token doesn’t stop it from working, so it has to finish or stop in time.',
     },
   },
 });
 
-const COMMIT_WAITS = 'A commit only waits for followers if some are named, and only with `on` or `remote_apply`.';
+const COMMIT_WAITS =
+  'A commit only waits for followers listed in the standby names, and only with `on` or `remote_apply`.';
 
 export const postgresSubject = subjectOf({
   model: 'postgresql',
   scene: 'PostgreSQL has a leader A and two followers (standbys), B and C.',
-  caption: 'The two synchronous_… settings, and the failover',
+  caption: 'The synchronous_… settings and failover',
   fixed: { standbys: '2', emptyVolume: 'refuses', reads: 'standby' },
   settings: [
     {
@@ -180,11 +181,11 @@ export const postgresSubject = subjectOf({
       id: 'failover',
       name: 'Failover',
       choices: [
-        { value: 'hand', text: 'by hand, to B or C' },
+        { value: 'hand', text: 'manual, to B or C' },
         {
           value: 'furthest',
           text: 'a tool compares logs',
-          proposal: 'Let a tool promote the follower furthest ahead',
+          proposal: 'Let a tool promote the most up-to-date follower',
         },
       ],
     },
@@ -192,7 +193,7 @@ export const postgresSubject = subjectOf({
       id: 'fencing',
       name: 'Old leader',
       choices: [
-        { value: 'none', text: 'left alone' },
+        { value: 'none', text: 'not fenced' },
         { value: 'fenced', text: 'fenced', proposal: 'Fence the old leader before a promotion' },
       ],
     },
@@ -206,16 +207,16 @@ export const postgresSubject = subjectOf({
     'disks-lose': {
       question: 'lostWrite',
       faults: ['lostDisk', 2],
-      rule: `${COMMIT_WAITS} To survive two lost disks, it must wait for both.`,
+      rule: `${COMMIT_WAITS} To survive two disk failures, it must wait for both followers.`,
     },
     'stale-read': {
       question: 'staleRead',
-      rule: 'Queries on either follower only see every confirmed write if commits wait for both with `remote_apply`.',
+      rule: 'A query on either follower is only guaranteed to see every acknowledged write if commits wait for both followers with `remote_apply`.',
     },
     'crash-stops': {
       question: 'writesStop',
       faults: ['crash', 1],
-      rule: 'Writing only goes on if the failover needs no person and commits do not wait for both followers.',
+      rule: 'Writes only continue if failover is automatic and commits don’t wait for both followers.',
     },
   },
 });
@@ -223,13 +224,15 @@ export const postgresSubject = subjectOf({
 const levelChoices = (request: string) =>
   ['ONE', 'QUORUM', 'ALL'].map((value) => ({ value, text: value, proposal: `Use \`${value}\` for every ${request}` }));
 
-const ENOUGH_UP = 'A request fails if fewer replicas are up than its level needs, and `QUORUM` needs a majority.';
-const ENOUGH_COPIES = 'A write may be only on the replicas that confirmed it, so they must outnumber the lost disks.';
+const ENOUGH_UP =
+  'A request fails if fewer replicas are up than its consistency level requires, and `QUORUM` requires a majority.';
+const ENOUGH_COPIES =
+  'A write might exist only on the replicas that acknowledged it, so they must outnumber the failed disks.';
 
 export const cassandraSubject = subjectOf({
   model: 'cassandra',
-  scene: 'Cassandra keeps the status of each parcel.',
-  caption: 'Its replicas and consistency levels',
+  scene: 'Cassandra stores each parcel’s status.',
+  caption: 'Replicas and consistency levels',
   fixed: {},
   settings: [
     {
@@ -248,7 +251,7 @@ export const cassandraSubject = subjectOf({
   threats: {
     'stale-read': {
       question: 'staleRead',
-      rule: 'A read finds every confirmed write if R + W is more than the number of replicas.',
+      rule: 'A read sees every acknowledged write if R + W is greater than the number of replicas.',
     },
     'one-stops-writes': { question: 'writesStop', faults: ['crash', 1], rule: ENOUGH_UP },
     'two-stop-writes': { question: 'writesStop', faults: ['crash', 2], rule: ENOUGH_UP },

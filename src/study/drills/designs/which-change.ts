@@ -49,7 +49,7 @@ export function whichChange<Threat extends string>(
     ),
     ask: (drawn) => ({
       kind: 'single',
-      prompt: `${subject.scene} ${drawn.demand.text} Which one change do you need, if any?`,
+      prompt: `${subject.scene} ${drawn.demand.text} Which change, if any, do you need?`,
       grid: gridOfSetUp(subject, drawn.setUp),
       options: optionsOf(subject, drawn),
       solution: { text: rulesOf(subject, drawn.demand) },
@@ -93,10 +93,10 @@ const proposalsFor = ({ settings }: DrillSubject, setUp: DrillSetUp, demand: Dem
 function optionsOf(subject: DrillSubject, { setUp, demand, changes, right }: ChangeCase): Option[] {
   const whyOf = ({ after }: ProposedChange): string => {
     const run = runAgainst(subject, after, demand);
-    if (run !== undefined) return `${right === null ? 'This makes it worse.' : 'This is not enough.'} ${run}`;
+    if (run !== undefined) return `${right === null ? 'This makes things worse.' : 'This isn’t enough.'} ${run}`;
     return right === null
-      ? 'You do not need this change, because the settings meet the requirement as they are.'
-      : 'With this change, the requirement is met, in whichever order things happen.';
+      ? 'You don’t need this change, because the current settings already meet the requirement.'
+      : 'This change meets the requirement, whatever the order of events.';
   };
   const run = runAgainst(subject, setUp, demand);
   return [
@@ -112,7 +112,7 @@ function optionsOf(subject: DrillSubject, { setUp, demand, changes, right }: Cha
       isRight: right === null,
       why: run
         ? `A change is needed. ${run}`
-        : 'These settings already meet the requirement, in whichever order things happen.',
+        : 'These settings already meet the requirement, whatever the order of events.',
     },
   ];
 }

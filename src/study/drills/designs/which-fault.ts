@@ -46,13 +46,13 @@ export function whichFault<Threat extends string>(
         isRight: threat === right,
         why: storedRun(subject, setUp, threat) ?? `These settings rule that out. ${subject.threats[threat].rule}`,
       }));
-      const neither = 'Neither can happen with these settings, in whichever order things occur.';
+      const neither = 'With these settings, neither can happen, whatever the order of events.';
       const possible = options.find(({ isRight }) => isRight);
-      const why = possible ? `One of them can. ${possible.why}` : neither;
+      const why = possible ? `One of them can happen. ${possible.why}` : neither;
       const explained = offered.filter(({ threat }) => right === null || threat === right);
       return {
         kind: 'single',
-        prompt: `${subject.scene} Two colleagues each raise a worry. Which one can come true, if nothing else fails?`,
+        prompt: `${subject.scene} Two colleagues raise concerns. Which of these can happen if nothing else fails?`,
         grid: gridOfSetUp(subject, setUp),
         options: [...options, { id: 'already-safe', text: 'Neither of them', isRight: right === null, why }],
         solution: { text: [...new Set(explained.map(({ threat }) => subject.threats[threat].rule))].join(' ') },

@@ -5,9 +5,9 @@ export const breakTheRetry = whichFault(
   { id: 'break-the-retry', title: 'Which fault breaks this payment?' },
   retrySubject,
   [
-    { threat: 'lost-answer', text: 'A dropped answer leads to a second charge', levels: [1, 2] },
+    { threat: 'lost-answer', text: 'A dropped response leads to a second charge', levels: [1, 2] },
     { threat: 'overlap', text: 'A slow attempt leads to a second charge', levels: [2, 3] },
-    { threat: 'crash-repeats', text: 'A crash of the shop leads to a second charge', levels: [1, 2, 3] },
+    { threat: 'crash-repeats', text: 'A server crash leads to a second charge', levels: [1, 2, 3] },
     { threat: 'crash-skips', text: 'A crash leads to “paid” without a charge', levels: [1, 2, 3] },
   ],
 );

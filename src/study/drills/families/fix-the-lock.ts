@@ -1,21 +1,21 @@
 import { lockSubject } from '#drills/designs/subjects.ts';
 import { whichChange } from '#drills/designs/which-change.ts';
 
-const NO_OVERWRITE = 'an old holder must not overwrite a newer write';
-const NO_OVERLAP = 'the two must never be working at the same time';
+const NO_OVERWRITE = 'a former holder must not overwrite a newer write';
+const NO_OVERLAP = 'the two must never work at the same time';
 
 export const fixTheLock = whichChange(
-  { id: 'fix-the-lock', title: 'Which one change makes this lock safe?' },
+  { id: 'fix-the-lock', title: 'Which change makes this lock safe?' },
   lockSubject,
   [
-    { text: `As long as nothing pauses or fails, ${NO_OVERWRITE}.`, threats: ['slow-overwrite'], levels: [1] },
-    { text: `As long as nothing pauses or fails, ${NO_OVERLAP}.`, threats: ['slow-overlap'], levels: [1, 2, 3] },
+    { text: `Assuming nothing pauses or fails, ${NO_OVERWRITE}.`, threats: ['slow-overwrite'], levels: [1] },
+    { text: `Assuming nothing pauses or fails, ${NO_OVERLAP}.`, threats: ['slow-overlap'], levels: [1, 2, 3] },
     { text: `Even after a long pause, ${NO_OVERWRITE}.`, threats: ['paused-overwrite'], levels: [1, 2, 3] },
     {
-      text: `If one is cut off from etcd but nobody pauses, ${NO_OVERWRITE}.`,
+      text: `If one is cut off from etcd but neither pauses, ${NO_OVERWRITE}.`,
       threats: ['cut-overwrite'],
       levels: [2, 3],
     },
-    { text: `If one is cut off from etcd but nobody pauses, ${NO_OVERLAP}.`, threats: ['cut-overlap'], levels: [3] },
+    { text: `If one is cut off from etcd but neither pauses, ${NO_OVERLAP}.`, threats: ['cut-overlap'], levels: [3] },
   ],
 );

@@ -2,7 +2,7 @@ import { retrySubject } from '#drills/designs/subjects.ts';
 import { whichChange } from '#drills/designs/which-change.ts';
 
 export const fixTheRetry = whichChange(
-  { id: 'fix-the-retry', title: 'Which one change makes this retry safe?' },
+  { id: 'fix-the-retry', title: 'Which change makes this retry safe?' },
   retrySubject,
   [
     { text: 'One lost message must not lead to a second charge.', threats: ['lost-answer'], levels: [1, 2, 3] },

@@ -1,17 +1,17 @@
 import { cassandraSubject } from '#drills/designs/subjects.ts';
 import { whichChange } from '#drills/designs/which-change.ts';
 
-const FRESH = 'Reads must find every confirmed write';
+const FRESH = 'Reads must see every acknowledged write';
 const REPAIR =
   'But a new replica starts empty, so add one at a time, and read at ALL until a full repair has filled it.';
 const mayWeaken = ['write', 'read'];
 
 const whichQuorumChange = whichChange(
-  { id: 'tune-the-quorums', title: 'Which one change do these quorums need?' },
+  { id: 'tune-the-quorums', title: 'Which change do these quorums need?' },
   cassandraSubject,
   [
     { text: `${FRESH}.`, threats: ['stale-read'], levels: [1] },
-    { text: 'A confirmed write must survive the loss of two disks.', threats: ['two-disks'], levels: [1] },
+    { text: 'Acknowledged writes must survive two disk failures.', threats: ['two-disks'], levels: [1] },
     {
       text: `${FRESH}, and both reads and writes must work with one replica down.`,
       threats: ['stale-read', 'one-stops-writes', 'one-stops-reads'],
@@ -25,13 +25,13 @@ const whichQuorumChange = whichChange(
       mayWeaken,
     },
     {
-      text: 'A confirmed write must survive the loss of two disks, and reads and writes must work with one replica down.',
+      text: 'Acknowledged writes must survive two disk failures, and reads and writes must work with one replica down.',
       threats: ['two-disks', 'one-stops-writes', 'one-stops-reads'],
       levels: [2, 3],
       mayWeaken,
     },
     {
-      text: `${FRESH} and work with two replicas down, and one lost disk must not lose a write.`,
+      text: `${FRESH} and work with two replicas down, and writes must survive one disk failure.`,
       threats: ['stale-read', 'two-stop-reads', 'one-disk'],
       levels: [2, 3],
       mayWeaken,
