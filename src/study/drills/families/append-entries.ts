@@ -17,7 +17,7 @@ interface Delivery {
 
 export const appendEntries: Family<WithMistakes<Delivery>> = {
   id: 'append-entries',
-  title: 'What does the log hold after this AppendEntries?',
+  title: 'What’s in the log after this AppendEntries?',
 
   draw(random, level) {
     // Each of these mistakes is the opposite decision, so this also settles whether the message is accepted.
@@ -36,13 +36,13 @@ export const appendEntries: Family<WithMistakes<Delivery>> = {
     const carried = ['one entry', 'two entries', 'three entries'][entries.length - 1];
     return {
       kind: 'single',
-      prompt: `Follower A is in term ${currentTerm}. The leader of term ${term} sends it \`AppendEntries\` with ${carried} from term ${entries[0]}, and names the entry before as index ${prevLogIndex}, term ${prevLogTerm}. Which terms are in A’s log afterwards?`,
+      prompt: `Follower A is in term ${currentTerm}. The leader of term ${term} sends \`AppendEntries\` with ${carried} from term ${entries[0]}, and gives the previous entry as index ${prevLogIndex}, term ${prevLogTerm}. Which terms are in A’s log afterwards?`,
       grid: logGrid([log]),
       options: offeredAnswers(answersOf(delivery), mistakes),
       solution: {
         text: reason
           ? `A rejects the message, because ${reason}.`
-          : `A accepts the message, because its entry ${prevLogIndex} has term ${prevLogTerm}. Its entry ${prevLogIndex + 1} differs from the leader’s, so it deletes everything from there on and appends what the leader has sent.`,
+          : `A accepts the message, because its entry ${prevLogIndex} has term ${prevLogTerm}. Its entry ${prevLogIndex + 1} differs from the leader’s, so A deletes everything from there onwards and appends the leader’s entries.`,
         grid: logGrid([log], (index) => (!reason && index > prevLogIndex ? 'removed' : undefined)),
       },
     };
@@ -74,7 +74,7 @@ function drawDelivery(random: Random, level: Level): Delivery {
 function objection({ log, currentTerm, term, prevLogIndex, prevLogTerm }: Delivery): string | undefined {
   if (term < currentTerm) return `the sender’s term ${term} is lower than A’s term ${currentTerm}`;
   const own = log[prevLogIndex - 1];
-  return own === prevLogTerm ? undefined : `its entry ${prevLogIndex} has term ${own}, and not term ${prevLogTerm}`;
+  return own === prevLogTerm ? undefined : `its entry ${prevLogIndex} has term ${own}, not term ${prevLogTerm}`;
 }
 
 const replaced = ({ log, prevLogIndex, entries }: Delivery): Log => [...log.slice(0, prevLogIndex), ...entries];
@@ -88,17 +88,17 @@ function answersOf(delivery: Delivery): Answers {
   const appended = holds(
     'appends-blindly',
     [...log, ...entries],
-    'A follower does not simply add entries at its end, since each one has a fixed index.',
+    'A follower doesn’t just add entries to the end of its log, because each entry has a fixed index.',
   );
   if (reason)
     return [
-      holds('unchanged', log, 'A rejected message leaves the log as it was.'),
-      holds('skips-the-check', taken, `A would have to accept the message for this, but ${reason}.`),
+      holds('unchanged', log, 'A rejected message leaves the log unchanged.'),
+      holds('skips-the-check', taken, `This assumes that A accepts the message, but ${reason}.`),
       holds('deletes-on-rejection', before, 'A only deletes entries when it accepts a message that replaces them.'),
       appended,
     ];
   return [
-    holds('replaced', taken, `A keeps its log up to entry ${prevLogIndex}, and takes the rest from the leader.`),
+    holds('replaced', taken, `A keeps its log up to entry ${prevLogIndex} and takes the rest from the leader.`),
     holds(
       'rejects-a-conflict',
       log,
@@ -112,7 +112,7 @@ function answersOf(delivery: Delivery): Answers {
     holds(
       'overwrites-previous',
       [...before, ...entries],
-      `Entry ${prevLogIndex} is the one before the new entries, so it stays.`,
+      `Entry ${prevLogIndex} comes just before the new entries, so it stays.`,
     ),
     appended,
   ];

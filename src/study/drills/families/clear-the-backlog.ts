@@ -28,7 +28,7 @@ const LONGEST_MISTAKE_SECONDS = 3600;
 
 export const clearTheBacklog: Family<WithMistakes<Queue>> = {
   id: 'clear-the-backlog',
-  title: 'When is this backlog gone?',
+  title: 'When will this backlog clear?',
 
   // "Never" is always offered, and it is right as often as the shorter and the longer of the two times.
   draw(random, level) {
@@ -54,14 +54,14 @@ export const clearTheBacklog: Family<WithMistakes<Queue>> = {
       id: 'spare-capacity',
       text: secondsText(seconds),
       isRight: true,
-      why: 'Only the capacity that new jobs leave over shortens the queue.',
+      why: 'Only the spare capacity, which is what’s left after new jobs, shortens the queue.',
     };
     const mistakes = mistakesOf(queue)
       .filter(({ id }) => queue.mistakes.includes(id))
       .map((mistake) => ({ id: mistake.id, text: secondsText(mistake.seconds), isRight: false, why: mistake.why }));
     return {
       kind: 'single',
-      prompt: `${storyOf(queue)} New jobs keep arriving at a steady rate, and none is dropped. How long until the backlog is gone?`,
+      prompt: `${storyOf(queue)} New jobs keep arriving at a steady rate, and none are dropped. How long until the backlog clears?`,
       grid: gridOf(queue),
       options: [
         ...(clears ? [spare] : []),
@@ -109,24 +109,24 @@ function mistakesOf(queue: Queue): readonly Mistake[] {
     {
       id: 'ignores-arrivals',
       seconds: backlog / capacity,
-      why: `This divides by the whole capacity of ${capacity} jobs a second, but ${arrivalsPerSecond} new jobs join the queue in each of those seconds.`,
+      why: `This divides by the full capacity of ${capacity} jobs a second, but ${arrivalsPerSecond} new jobs also join the queue every second.`,
     },
     {
       id: 'as-long-as-it-grew',
       seconds: stallSecondsOf(queue),
-      why: `That is how long ${numberText(backlog)} jobs take to arrive. How fast a backlog shrinks depends on the capacity that new jobs leave over.`,
+      why: `That’s how long ${numberText(backlog)} jobs take to arrive. How fast a backlog shrinks depends on the spare capacity.`,
     },
   ];
   const aboutWorkers: readonly Mistake[] = [
     {
       id: 'workers-are-the-capacity',
       seconds: secondsToClear(queue, workers),
-      why: `This takes ${workers} workers for ${workers} jobs a second. But a job takes ${workText(workMs)}, so they finish ${capacity} a second.`,
+      why: `This assumes that ${workers} workers finish ${workers} jobs a second. But each job takes ${workText(workMs)}, so they finish ${capacity} a second.`,
     },
     {
       id: 'one-at-a-time',
       seconds: (backlog * workMs) / 1000,
-      why: `One worker would need that long for the waiting jobs alone. But ${workers} work side by side, and new jobs keep arriving.`,
+      why: `One worker would need that long just for the jobs already waiting. But there are ${workers} workers running in parallel, and new jobs keep arriving.`,
     },
     {
       id: 'usual-capacity',
@@ -148,13 +148,13 @@ function whyNever(queue: Queue): string {
   const capacity = capacityOf(queue);
   const rates = `The ${level > 1 ? `${workers} ` : ''}workers finish ${capacity} jobs a second`;
   if (capacity > arrivalsPerSecond) return `${rates} and only ${arrivalsPerSecond} arrive, so the queue does shrink.`;
-  const outcome = capacity === arrivalsPerSecond ? 'stays as long as it is' : 'keeps growing';
+  const outcome = capacity === arrivalsPerSecond ? 'stays the same length' : 'keeps growing';
   return `${rates} while ${arrivalsPerSecond} arrive, so the queue ${outcome}.`;
 }
 
 function storyOf(queue: Queue): string {
   if (queue.level < 3) return `After a stall, ${numberText(queue.backlog)} jobs are waiting in a queue.`;
-  return `The workers of a queue stood still for ${stallSecondsOf(queue)} seconds. Now they are back, but each job takes longer than before.`;
+  return `A queue’s workers stalled for ${stallSecondsOf(queue)} seconds. Now they’re running again, but each job takes longer than before.`;
 }
 
 function solutionOf(queue: Queue): string {
@@ -162,11 +162,12 @@ function solutionOf(queue: Queue): string {
   const capacity = capacityOf(queue);
   const spare = capacity - arrivalsPerSecond;
   return [
-    level === 3 && `The stall left ${stallSecondsOf(queue)} × ${arrivalsPerSecond} = ${numberText(backlog)} jobs.`,
+    level === 3 &&
+      `The stall left ${stallSecondsOf(queue)} × ${arrivalsPerSecond} = ${numberText(backlog)} jobs waiting.`,
     level > 1 && `The capacity is ${workers} workers ÷ ${workMs / 1000} s = ${capacity} jobs a second.`,
     spare > 0
-      ? `New jobs leave ${capacity} − ${arrivalsPerSecond} = ${spare} a second for the backlog, which takes ${numberText(backlog)} ÷ ${spare} = ${secondsText(backlog / spare)}.`
-      : 'New jobs use up the whole capacity, so the backlog only shrinks once fewer jobs arrive or the capacity grows.',
+      ? `The spare capacity is ${capacity} − ${arrivalsPerSecond} = ${spare} jobs a second, so clearing the backlog takes ${numberText(backlog)} ÷ ${spare} = ${secondsText(backlog / spare)}.`
+      : 'New jobs use up all the capacity, so the backlog won’t shrink until fewer jobs arrive or the capacity grows.',
   ]
     .filter(Boolean)
     .join(' ');
@@ -181,7 +182,7 @@ function gridOf(queue: Queue) {
     level === 2
       ? [row('A job takes', workText(workMs))]
       : [row('A job took', workText(usualWorkMs)), row('A job now takes', workText(workMs))];
-  return { caption: 'Each worker does one job at a time', rows: [arrivals, row('Workers', workers), ...work] };
+  return { caption: 'Each worker runs one job at a time', rows: [arrivals, row('Workers', workers), ...work] };
 }
 
 const numberText = (number: number): string => number.toLocaleString('en');

@@ -38,15 +38,15 @@ export const committedEntries: Family<WithMistakes<Cluster>> = {
     const answer = committed(cluster);
     const verdict =
       answer === last
-        ? 'It is from A’s own term, so it is committed together with everything before it.'
-        : `But it is from term ${logs[0][last - 1]}, and A only counts copies of entries from its own term ${term}.`;
+        ? 'It’s from A’s own term, so it’s committed, along with everything before it.'
+        : `But it’s from term ${logs[0][last - 1]}, and A only counts replicas for entries from its own term, ${term}.`;
     return {
       kind: 'single',
-      prompt: `A is the Raft leader of term ${term}, and its \`commitIndex\` is ${commitIndex}. Now it learns what its followers have saved. Up to which index is its log committed?`,
+      prompt: `A is the Raft leader in term ${term}. Its \`commitIndex\` is ${commitIndex}. It learns what its followers have persisted. Up to what index is its log now committed?`,
       grid: logGrid(logs),
       options: offeredAnswers(answersOf(cluster), mistakes),
       solution: {
-        text: `The last of A’s entries that a majority has saved is entry ${last}, on ${listed(holders(cluster, last))}. ${verdict}`,
+        text: `The last of A’s entries that a majority has persisted is entry ${last}, which is on ${listed(holders(cluster, last))}. ${verdict}`,
         grid: logGrid(logs, (index, log) =>
           index <= answer && log[index - 1] === logs[0][index - 1] ? 'committed' : undefined,
         ),
@@ -91,7 +91,7 @@ function answersOf(cluster: Cluster): Answers {
     [
       id,
       index,
-      `A’s entry ${index} is only on ${listed(holders(cluster, index))}, and it needs ${majority} copies.`,
+      `A’s entry ${index} is only on ${listed(holders(cluster, index))}, but it needs to be on ${majority} servers.`,
     ] as const;
   return [
     ['committed', answer, `No later entry from term ${term} has reached a majority yet.`],
@@ -103,12 +103,12 @@ function answersOf(cluster: Cluster): Answers {
     [
       'ignores-terms',
       byLength,
-      'A majority has an entry at this index, but one with a different term is not a copy of A’s.',
+      'A majority has an entry at this index, but an entry with a different term isn’t the same entry as A’s.',
     ],
     [
       'old-entries-block',
       commitIndex,
-      `Older entries do not hold A back, because they are committed together with entry ${answer}.`,
+      `Older entries don’t hold A back, because they’re committed along with entry ${answer}.`,
     ],
     [
       'waits-for-all',
@@ -118,12 +118,12 @@ function answersOf(cluster: Cluster): Answers {
     [
       'forgets-leader',
       lastWithCopies(cluster, majority + 1),
-      'This counts only the followers, but A’s own copy is part of the majority too.',
+      'This counts only the followers, but A itself is part of the majority too.',
     ],
     [
       'stops-at-own-term',
       logs[0].slice(0, answer).findLastIndex((entry) => entry < term) + 1,
-      'The older entries end here, but A can also commit entries while its term is still running.',
+      'The older entries end here, but A doesn’t have to wait for its term to end before it commits newer ones.',
     ],
     tooFew('leader-is-enough', logs[0].length),
     tooFew('minority-is-enough', Math.min(onMajority(cluster) + 1, logs[0].length)),

@@ -39,7 +39,7 @@ export const compareVectors: Family<Versions> = {
     });
     return {
       kind: 'single',
-      prompt: 'A store that must not lose a change receives these two versions of a cart. Which does it have to keep?',
+      prompt: 'A store that must not lose any change receives these two versions of a cart. Which must it keep?',
       grid: gridOf(versions, false),
       options: [
         only('ann'),
@@ -50,12 +50,12 @@ export const compareVectors: Family<Versions> = {
           isRight: answer === 'both',
           why:
             answer === 'both'
-              ? 'Each version contains a change that the other has not seen, so they are concurrent.'
-              : `Different vectors need not conflict: ${people[answer]} had already seen everything in the other version.`,
+              ? 'Each version contains a change that the other is missing, so they’re concurrent.'
+              : `Different vectors don’t always conflict: ${people[answer]} had already seen everything in the other version.`,
         },
       ],
       solution: {
-        text: `Compare the counters one by one: ${lead(versions, 'ann')}, and ${lead(versions, 'ben')}.`,
+        text: `Compare the vectors entry by entry: ${lead(versions, 'ann')}, and ${lead(versions, 'ben')}.`,
         grid: gridOf(versions, true),
       },
     };
@@ -76,18 +76,18 @@ function kept(versions: Versions): (typeof outcomes)[number] {
 
 function lead(versions: Versions, who: keyof Versions): string {
   const copies = aheadAt(versions, who);
-  return `${people[who]}’s version is ${copies.length > 0 ? `ahead at ${listed(copies)}` : 'not ahead anywhere'}`;
+  return `${people[who]}’s version is ${copies.length > 0 ? `ahead in ${copies.length > 1 ? 'entries' : 'entry'} ${listed(copies)}` : 'not ahead in any entry'}`;
 }
 
 function whyOnly(versions: Versions, who: keyof Versions): string {
   const other = otherThan(who);
-  if (kept(versions) === who) return `It includes every change that ${people[other]}’s version has counted.`;
+  if (kept(versions) === who) return `It includes every change in ${people[other]}’s version.`;
   const loss = `${lead(versions, other)}, so dropping it would lose a change.`;
-  return sum(versions[who]) > sum(versions[other]) ? `Its counters add up to more, but ${loss}` : loss;
+  return sum(versions[who]) > sum(versions[other]) ? `Its entries add up to more, but ${loss}` : loss;
 }
 
 const gridOf = (versions: Versions, marksLeads: boolean) => ({
-  caption: 'Their version vectors',
+  caption: 'The version vectors',
   columns: versions.ann.map((_, copy) => serverName(copy)),
   rows: (['ann', 'ben'] as const).map((who) => ({
     name: people[who],

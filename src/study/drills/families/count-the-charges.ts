@@ -17,6 +17,7 @@ interface Payment {
 }
 
 const KEY_HOURS = 24;
+const lostTexts = { request: 'request', answer: 'response', nothing: 'nothing' };
 
 export const countTheCharges: Family<WithMistakes<Payment>> = {
   id: 'count-the-charges',
@@ -38,21 +39,21 @@ export const countTheCharges: Family<WithMistakes<Payment>> = {
     const charges = charged(arrived(attempts));
     const fateOf = (attempt: Attempt) => {
       if (attempt.lost === 'request') return 'never arrived';
-      if (!charges.includes(attempt)) return 'repeated a known key';
+      if (!charges.includes(attempt)) return 'had a known key';
       return `charged the card with a ${charges.find(({ key }) => key === attempt.key) === attempt ? 'new' : 'forgotten'} key`;
     };
     const fates = attempts.map(fateOf);
     const clauses = [...new Set(fates)].map((fate) => {
       const numbers = fates.flatMap((other, at) => (other === fate ? [at + 1] : []));
-      return `${numbers.length > 1 ? 'tries' : 'try'} ${listed(numbers)} ${fate}`;
+      return `${numbers.length > 1 ? 'attempts' : 'attempt'} ${listed(numbers)} ${fate}`;
     });
     return {
       kind: 'single',
-      prompt: `An app keeps trying to pay for one order. The card provider checks idempotency keys, and ${forgetsKeys ? `keeps each key for ${KEY_HOURS} hours from its charge` : 'never forgets one'}. How many times is the card charged?`,
+      prompt: `An app keeps trying to pay for one order. The card provider checks idempotency keys and ${forgetsKeys ? `keeps each for ${KEY_HOURS} hours after the charge` : 'never forgets one'}. How many times is the card charged?`,
       grid: gridOf(payment, []),
       options: offeredAnswers(answersOf(payment), mistakes),
       solution: {
-        text: `Look at it from the provider’s side: ${clauses.join('; ')}.`,
+        text: `From the provider’s point of view, ${clauses.join('; ')}.`,
         grid: gridOf(payment, charges),
       },
     };
@@ -87,45 +88,44 @@ const answersOf = ({ attempts }: Payment): Answers => [
   [
     'unknown-keys',
     charged(arrived(attempts)).length,
-    'The provider charges whenever a request arrives with a key that it does not know.',
+    'The provider charges the card whenever a request arrives with a key it doesn’t recognise.',
   ],
   [
     'keys-last-forever',
     charged(arrived(attempts), Infinity).length,
-    'This counts each key once, but a repeat is charged again after its key has been forgotten.',
+    'This counts each key once, but a retry is charged again once the provider has forgotten its key.',
   ],
   [
     'silence-means-failed',
     attempts.filter(({ lost }) => lost === 'nothing').length,
-    'This counts the answers that reached the app, but losing an answer does not undo the charge.',
+    'This counts the responses that reached the app, but losing a response doesn’t undo the charge.',
   ],
-  [
-    'knows-the-order',
-    1,
-    'There is only one order, but the provider takes a request with a new key for a new purchase.',
-  ],
+  ['knows-the-order', 1, 'There’s only one order, but the provider treats a request with a new key as a new purchase.'],
   [
     'keys-do-nothing',
     arrived(attempts).length,
-    'This counts every request that arrives, but one with a known key only gets the stored answer.',
+    'This counts every request that arrives, but a request with a known key just gets the stored response.',
   ],
   [
     'lost-requests-count',
     charged(attempts).length,
-    'This assumes that every request arrives, but the provider never sees one that is lost.',
+    'This assumes that every request arrives, but the provider never sees a lost request.',
   ],
   [
     'every-attempt',
     attempts.length,
-    'This counts every attempt, but neither a lost request nor a recognised repeat is charged.',
+    'This counts every attempt, but the provider doesn’t charge for lost requests or for duplicates that it recognises.',
   ],
 ];
 
 const gridOf = ({ attempts, forgetsKeys }: Payment, highlighted: readonly Attempt[]) => ({
-  caption: 'Each attempt, and what the network lost',
+  caption: 'Each attempt and what the network lost',
   columns: [...(forgetsKeys ? ['Hour'] : []), 'Key', 'Lost'],
   rows: attempts.map((attempt, at) => ({
-    name: `Try ${at + 1}`,
-    cells: cellsOf([...(forgetsKeys ? [attempt.hour] : []), attempt.key, attempt.lost], highlighted.includes(attempt)),
+    name: `Attempt ${at + 1}`,
+    cells: cellsOf(
+      [...(forgetsKeys ? [attempt.hour] : []), attempt.key, lostTexts[attempt.lost]],
+      highlighted.includes(attempt),
+    ),
   })),
 });

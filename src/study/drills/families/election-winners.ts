@@ -28,14 +28,14 @@ export const electionWinners: Family<readonly Log[]> = {
   ask(logs) {
     const winners = winnersAmong(logs);
     const isSingle = winners.length === 1;
-    const state = ['all of them are up', 'E is down', 'D and E are down'][SERVERS - logs.length];
+    const state = ['all five are up', 'E is down', 'D and E are down'][SERVERS - logs.length];
     const ranking = logs
       .map((log, server) => ({ log, name: serverName(server) }))
       .toSorted((one, other) => lead(other.log, one.log))
       .map(({ log, name }) => `${name} (term ${lastTerm(log)}, index ${log.length})`);
     return {
       kind: isSingle ? 'single' : 'multiple',
-      prompt: `A Raft cluster of five servers has no leader, and ${state}. Which ${isSingle ? 'server' : 'servers'} could win the next election?`,
+      prompt: `A five-server Raft cluster has no leader, and ${state}. Which ${isSingle ? 'server' : 'servers'} could win the next election?`,
       grid: logGrid(logs),
       options: logs.map((log, server) => ({
         id: `server-${server}`,
@@ -44,7 +44,7 @@ export const electionWinners: Family<readonly Log[]> = {
         why: whyOf(log, logs),
       })),
       solution: {
-        text: `A winner needs three votes, including its own, from servers that are not ahead of it. Voters compare the last term first, and then the length. From the most to the least up to date, the logs are ${listed(ranking)}.`,
+        text: `A winner needs three votes, including its own, from servers that aren’t ahead of it. Voters compare the last entry’s term first, then the log’s length. From most to least up to date, the logs are ${listed(ranking)}.`,
         grid: logGrid(logs, (index, log) => (index === log.length ? 'current' : undefined)),
       },
     };
@@ -76,8 +76,8 @@ function whyOf(log: Log, logs: readonly Log[]): string {
     logs.flatMap((voter, server) => (voter !== log && fits(voter) ? [serverName(server)] : []));
   const voters = names((voter) => lead(log, voter) >= 0);
   if (voters.length + 1 >= MAJORITY)
-    return `${listed(voters)} are not ahead of it, so with its own vote it can get ${voters.length + 1} votes.`;
+    return `${listed(voters)} aren’t ahead of it, so it can get ${voters.length + 1} votes, including its own.`;
   const [shorter] = names((voter) => lead(voter, log) > 0 && voter.length < log.length);
   const trap = shorter ? `Its log is longer than ${shorter}’s, but ends with an older term. ` : '';
-  return `${trap}It is behind ${listed(names((voter) => lead(voter, log) > 0))}, so it gets at most ${voters.length + 1} of the 3 votes that it needs.`;
+  return `${trap}It’s behind ${listed(names((voter) => lead(voter, log) > 0))}, so it gets at most ${voters.length + 1} of the 3 votes it needs.`;
 }

@@ -33,21 +33,21 @@ export const fencedWrite: Family<readonly LockEvent[]> = {
   ask(steps) {
     const verdicts = askedIn(steps).map(
       (write) =>
-        `${write.name} has token ${write.token}, and the highest that the storage has seen before is ${highestBefore(steps, write).token}, so it is ${isAccepted(steps, write) ? 'accepted' : 'rejected'}.`,
+        `${write.name} has token ${write.token}, and the highest token seen before it is ${highestBefore(steps, write).token}, so it’s ${isAccepted(steps, write) ? 'accepted' : 'rejected'}.`,
     );
     return {
       kind: 'single',
       prompt:
-        'A lock service hands out fencing tokens, and a separate storage checks them on every read and write. Which of the writes x and y are accepted?',
+        'A lock service issues fencing tokens, and a separate storage service checks them on every read and write. Are writes x and y accepted?',
       grid: {
-        caption: 'In the order in which they happen',
+        caption: 'Events in the order they happen',
         rows: steps.map(({ name, token }) => ({ name, cells: [{ text: `token ${token}` }] })),
       },
       options: outcomes.map(({ id, text, accepts }) => {
         const [mistake] = misjudged(steps, accepts);
         const why = mistake
           ? whyOf(steps, mistake)
-          : 'The storage rejects a write only if it has already seen a higher token.';
+          : 'The storage service rejects a write only if it has already seen a higher token.';
         return { id, text, isRight: !mistake, why };
       }),
       solution: { text: verdicts.join(' ') },
@@ -84,10 +84,10 @@ const misjudged = (steps: readonly LockEvent[], accepts: readonly boolean[]) =>
 function whyOf(steps: readonly LockEvent[], write: LockEvent): string {
   const { name, token } = highestBefore(steps, write);
   if (write.token < token)
-    return `${write.name} is too late, because the storage remembers token ${token} from ${name === 'Read' ? 'the read' : 'an earlier write'}.`;
+    return `${write.name} is too late, because the storage service remembers token ${token} from ${name === 'Read' ? 'the read' : 'an earlier write'}.`;
   if (before(steps, write).some((step) => step.token > write.token))
-    return `${write.name} gets through although the lock has a new holder, because the storage has not heard from that holder yet.`;
+    return `${write.name} gets through even though the lock has a new holder, because the storage service hasn’t heard from that holder yet.`;
   return write.token === token
-    ? `${write.name} gets through, because a holder may use its token more than once.`
-    : `${write.name} gets through, because its token is higher than any that the storage has seen.`;
+    ? `${write.name} gets through, because a holder can use its token more than once.`
+    : `${write.name} gets through, because its token is higher than any the storage service has seen.`;
 }

@@ -43,10 +43,10 @@ export const findTheStaleRead: Family<Stores> = {
     const nameOf = (store: Store) => `Store ${serverName(stores.indexOf(store))}`;
     return {
       kind: 'single',
-      prompt: `The newest write has just finished in three leaderless stores. ${isSloppy ? 'Some of its W confirmations came from stand-ins, which reads do not ask' : 'No machine stands in for another'}. In which store ${asksForStale ? 'may the next read *miss* the write' : 'is the next read *sure to find* the write'}?`,
+      prompt: `Three leaderless stores have each just finished a write. ${isSloppy ? 'Some of the W acks came from fallback nodes, which reads don’t query' : 'No other node stands in for a replica'}. In which store ${asksForStale ? 'could the next read *miss* the write' : 'is the next read *sure to see* the write'}?`,
       grid: {
-        caption: 'N copies, W confirmations, R answers to a read',
-        columns: ['N', 'W', 'R', ...(isSloppy ? ['Stand-ins'] : [])],
+        caption: 'N replicas, W write acks, R read responses',
+        columns: ['N', 'W', 'R', ...(isSloppy ? ['Fallbacks'] : [])],
         rows: stores.map((store) => ({
           name: nameOf(store),
           cells: cellsOf([store.machines, store.writeQuorum, store.readQuorum, ...(isSloppy ? [store.standIns] : [])]),
@@ -59,7 +59,7 @@ export const findTheStaleRead: Family<Stores> = {
         why: whyOf(store),
       })),
       solution: {
-        text: `A read is only sure to find the write if R + W${isSloppy ? ', less the stand-ins,' : ''} is greater than N. In ${nameOf(answer)}, ${answer.readQuorum} + ${answer.writeQuorum}${answer.standIns > 0 ? ` − ${answer.standIns}` : ''} is ${asksForStale ? 'not ' : ''}greater than ${answer.machines}.`,
+        text: `A read is only guaranteed to see the write if R + W${isSloppy ? ', minus the fallback nodes,' : ''} is greater than N. In ${nameOf(answer)}, ${answer.readQuorum} + ${answer.writeQuorum}${answer.standIns > 0 ? ` − ${answer.standIns}` : ''} is ${asksForStale ? 'not ' : ''}greater than ${answer.machines}.`,
       },
     };
   },
@@ -77,19 +77,20 @@ const mayMiss = (store: Store) => store.readQuorum <= lacking(store);
 
 function whyOf(store: Store): string {
   const { machines, readQuorum } = store;
-  const count = `${lacking(store)} of the ${machines} copies may lack the write`;
-  if (!mayMiss(store)) return `${freshReadOpening(store)} ${count}, so at least one of ${readQuorum} answers has it.`;
+  const count = `${lacking(store)} of the ${machines} replicas can be missing the write`;
+  if (!mayMiss(store))
+    return `${freshReadOpening(store)} ${count}, so at least one of the ${readQuorum} responses includes it.`;
   return `${staleReadOpening(store)}: ${count}, and the read waits for just ${readQuorum}.`;
 }
 
 function freshReadOpening({ machines, writeQuorum, readQuorum, standIns }: Store): string {
-  if (standIns > 0) return 'The quorum is sloppy, but only';
-  if (2 * Math.min(writeQuorum, readQuorum) <= machines) return 'R and W need not both be majorities: only';
-  return 'Only';
+  if (standIns > 0) return 'Even with fallback nodes, at most';
+  if (2 * Math.min(writeQuorum, readQuorum) <= machines) return 'R and W don’t both have to be majorities: at most';
+  return 'At most';
 }
 
 function staleReadOpening({ machines, writeQuorum, readQuorum, standIns }: Store): string {
-  if (standIns > 0) return 'Stand-ins do not help the read';
-  if (readQuorum + writeQuorum === machines) return 'It is not enough for R + W to equal N';
-  return 'These quorums need not overlap';
+  if (standIns > 0) return 'Fallback nodes don’t help the read';
+  if (readQuorum + writeQuorum === machines) return 'It isn’t enough for R + W to equal N';
+  return 'These quorums don’t have to overlap';
 }

@@ -45,21 +45,21 @@ export const keepOneWrite: Family<Banner> = {
     const { rule, version, writes } = banner;
     const store = {
       clock: 'Each stamps its write with its own clock, and the last writer wins.',
-      version: `They write straight to one leader, each with a check of the version that it had read. The row starts at version ${version}, and nobody retries.`,
+      version: `They write directly to one leader, and each write checks the version its server read. The row starts at version ${version}, and nobody retries.`,
       hybrid: 'They use hybrid logical clocks, and the last writer wins.',
     }[rule];
     const steps = writes.map((write, at) => {
       if (rule !== 'version') return `${write.colour}’s is ${stampText(banner, write)}`;
-      if (!isAccepted(banner, at)) return `refuses ${write.colour}`;
+      if (!isAccepted(banner, at)) return `rejects ${write.colour}`;
       return `stores ${write.colour} as version ${write.readVersion + 1}`;
     });
     const lastColumn = lastColumnOf(banner);
     return {
       kind: 'single',
-      prompt: `Three servers each set a banner’s colour. ${store} Which colour stays?`,
+      prompt: `Three servers each set a banner’s colour. ${store} Which colour wins?`,
       grid: {
-        caption: 'Each write, and the server that made it',
-        columns: ['True time', 'Clock', ...(lastColumn ? [lastColumn.title] : [])],
+        caption: 'Each write and its server’s clock',
+        columns: ['Real time', 'Clock', ...(lastColumn ? [lastColumn.title] : [])],
         rows: writes.map((write) => ({
           name: write.colour,
           cells: cellsOf([`${write.second} s`, skewText(write), ...(lastColumn ? [lastColumn.cellOf(write)] : [])]),
@@ -74,8 +74,8 @@ export const keepOneWrite: Family<Banner> = {
       solution: {
         text:
           rule === 'version'
-            ? `The leader ${listed(steps)}. It only compares versions, so the clocks play no part.`
-            : `Compare the timestamps: ${listed(steps)}. All three writes were confirmed, but only the one with the highest timestamp stays.`,
+            ? `The leader ${listed(steps)}. It only compares versions, so the clocks don’t matter.`
+            : `Compare the timestamps: ${listed(steps)}. All three writes were acknowledged, but only the one with the highest timestamp survives.`,
       },
     };
   },
@@ -119,20 +119,20 @@ const survivor = (banner: Banner) =>
     : banner.writes.toSorted((one, other) => stampOf(banner, other) - stampOf(banner, one))[0]) as Write;
 
 function whyByVersion(banner: Banner, write: Write, at: number): string {
-  if (write === survivor(banner)) return 'It is the last write that named the current version.';
+  if (write === survivor(banner)) return 'It’s the last write that specified the current version.';
   return isAccepted(banner, at)
     ? 'It was accepted, but a later writer had read its result and was allowed to replace it.'
-    : `Writing later does not help here: version ${write.readVersion} had already been replaced, so the write was refused.`;
+    : `Writing later doesn’t help here: version ${write.readVersion} had already been replaced, so the write was rejected.`;
 }
 
 function whyByStamp(banner: Banner, write: Write): string {
   const winner = survivor(banner);
   if (write === winner) return `Its timestamp, ${stampText(banner, write)}, is the highest.`;
   if (winner.received === write.colour)
-    return `${winner.colour}’s server had seen this write, so it chose a higher timestamp, whatever its clock said.`;
+    return `${winner.colour}’s server had seen this write, so it chose a higher timestamp regardless of its clock.`;
   if (write.second < winner.second)
-    return `Being first does not protect a write, and ${winner.colour} has a higher timestamp.`;
-  return `It was written after ${winner.colour}, but ${banner.rule === 'hybrid' ? 'its server had not seen that write and gave it a lower timestamp' : 'the store only compares timestamps, and this one is lower'}.`;
+    return `Being first doesn’t protect a write, and ${winner.colour} has a higher timestamp.`;
+  return `It was written after ${winner.colour}, but ${banner.rule === 'hybrid' ? 'its server hadn’t seen that write and assigned a lower timestamp' : 'the store only compares timestamps, and this one is lower'}.`;
 }
 
 const skewText = ({ skewSeconds }: Write): string =>

@@ -41,7 +41,7 @@ export const linearizableReads: Family<History> = {
     const stale = named.find((read) => isStale(writes, read)) as (typeof named)[number];
     return {
       kind: 'hot-spot',
-      prompt: `A value starts at ${first}. Each bar lasts from a request to its answer. Which read breaks linearizability?`,
+      prompt: `A value starts at ${first}. Each bar runs from request to response. Which read breaks linearizability?`,
       run: {
         timeAxis: { unit: 'units', perStep: 1 },
         nodes: ['Writer', ...readers].map((name) => ({ id: name.toLowerCase(), name })),
@@ -59,7 +59,7 @@ export const linearizableReads: Family<History> = {
         why: whyOf(writes, read),
       })),
       solution: {
-        text: `For each read, find the last write that was confirmed before the read began. ${stale.name} asked after the write of ${confirmedBefore(writes, stale)} was confirmed, and still got ${stale.value}.`,
+        text: `For each read, find the last write that was acknowledged before the read started. ${stale.name}’s read started after the write of ${confirmedBefore(writes, stale)} was acknowledged, but still returned ${stale.value}.`,
       },
     };
   },
@@ -93,12 +93,13 @@ const overlapping = (writes: readonly Operation[], read: Operation) =>
   writes.filter(({ at, until }) => at < read.until && read.at < until);
 
 function whyOf(writes: readonly Operation[], read: Operation): string {
-  if (isStale(writes, read)) return `A single copy would no longer have held ${read.value} when this read began.`;
+  if (isStale(writes, read))
+    return `This read is stale: on a single copy, ${read.value} would have been overwritten before the read started.`;
   const [write] = overlapping(writes, read);
-  if (!write) return `It returns ${read.value}, which is the last value that was written before it.`;
+  if (!write) return `It returns ${read.value}, the last value written before the read.`;
   return read.value < write.value
-    ? `It began before the write of ${write.value} was confirmed, so it may still return ${read.value}.`
-    : `It overlaps the write of ${read.value}, which can take effect before it is confirmed.`;
+    ? `It started before the write of ${write.value} was acknowledged, so it’s still allowed to return ${read.value}.`
+    : `It overlaps the write of ${read.value}, which can take effect before it’s acknowledged.`;
 }
 
 const spanOf = (name: string, verb: string, { at, until, value }: Operation) => ({

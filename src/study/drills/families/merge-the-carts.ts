@@ -17,13 +17,13 @@ interface Carts {
 }
 
 const exchanges = {
-  sync: ' At “sync”, both merge the other’s copy.',
-  send: ' At “send”, only the other person merges the sender’s copy.',
+  sync: ' At “sync”, each merges the other’s state.',
+  send: ' At “send”, only the receiver merges the sender’s state.',
 };
 
 export const mergeTheCarts: Family<Carts> = {
   id: 'merge-the-carts',
-  title: 'What does this set hold after the merge?',
+  title: 'What’s in this set after the merge?',
 
   draw(random, level) {
     const products = shuffled(['tea', 'jam', 'oil', 'ham'], random).slice(0, 2);
@@ -41,7 +41,7 @@ export const mergeTheCarts: Family<Carts> = {
     const legend = steps.map(({ kind }) => (kind === 'sync' || kind === 'send' ? exchanges[kind] : '')).join('');
     return {
       kind: 'single',
-      prompt: `Ann and Ben have copies of an OR-Set with ${listed(products)}.${legend} What is in it when the copies merge after step ${steps.length}?`,
+      prompt: `Ann and Ben have replicas of an OR-Set with ${listed(products)}.${legend} What’s in the set if they merge after step ${steps.length}?`,
       grid: {
         caption: 'What each adds (+) and removes (−) locally',
         columns: steps.map((_, at) => `${at + 1}`),
@@ -58,7 +58,7 @@ export const mergeTheCarts: Family<Carts> = {
           isRight: misjudged.length === 0,
           why:
             misjudged.map((product) => mistakeAbout(steps, product)).join(' ') ||
-            'A product stays only if it has a tag that no removal had seen.',
+            'An item stays only if it has a tag that no removal had seen.',
         };
       }),
       solution: { text: products.map((product) => fateOf(steps, product)).join(' ') },
@@ -124,16 +124,16 @@ function fateOf(steps: readonly CartChange[], product: string): string {
   if (tag === FIRST_TAG) return `The ${product} stays, because nobody removed it.`;
   if (tag !== undefined) return `The ${product} stays, because no removal had seen its tag from step ${tag + 1}.`;
   const removals = stepsThat(steps, 'remove', product).map((at) => `step ${at + 1}`);
-  return `The ${product} is gone, because ${listed(removals)} removed every tag that it had.`;
+  return `The ${product} is gone, because ${listed(removals)} removed all of its tags.`;
 }
 
 function mistakeAbout(steps: readonly CartChange[], product: string): string {
   if (!stays(steps, product))
     return stepsThat(steps, 'add', product).length > 0
-      ? `Adding ${product} does not win over a removal that had seen the addition.`
-      : `The removal of ${product} is recorded, so a merge does not bring it back.`;
+      ? `Adding ${product} doesn’t override a removal that had seen that addition.`
+      : `The removal of ${product} is recorded, so a merge doesn’t bring it back.`;
   if (survivingTag(steps, product) === FIRST_TAG) return `Nobody removed the ${product}.`;
   return steps.findLast((step) => step.product === product)?.kind === 'remove'
-    ? `The removal of ${product} came last, but it only covers the tags that its author had seen.`
-    : `Removing ${product} would be final without tags, but here it was added again with a new tag.`;
+    ? `The removal of ${product} came last, but it only covers the tags its replica had seen.`
+    : `Without tags, removing ${product} would be final, but here it was added again with a new tag.`;
 }

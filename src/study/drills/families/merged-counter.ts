@@ -45,18 +45,18 @@ export const mergedCounter: Family<WithMistakes<Counter>> = {
     const counts = mergedBy(counter, higher);
     const [first, second] = merges.map(([from, to]) => `${serverName(to)} merges in ${serverName(from)}’s state`);
     const story = first === second ? `${first} twice` : [first, second].filter(Boolean).join(', and then ');
-    const left = stock === undefined ? '' : ` That is ${sum(counts)} sales from a stock of ${stock}.`;
+    const left = stock === undefined ? '' : ` That’s ${sum(counts)} sales from a stock of ${stock}.`;
     return {
       kind: 'single',
       prompt:
         stock === undefined
-          ? `These are the copies of a CRDT that counts likes. ${story}. What does A show now?`
-          : `A shop had ${stock} pairs of shoes, and counts its sales in a CRDT. No copy sells once it sees that all are gone. ${story}. What does A show now?`,
+          ? `These replicas of a CRDT count likes. ${story}. What does A show now?`
+          : `A shop had ${stock} pairs of shoes and counts sales in a CRDT. A replica stops selling when it sees none left. ${story}. What does A show now?`,
       grid: {
-        caption: 'The entries that each copy holds',
+        caption: 'Each replica’s entries',
         columns: copies.map((_, copy) => serverName(copy)),
         rows: copies.map((entries, copy) => ({
-          name: `Copy ${serverName(copy)}`,
+          name: `Replica ${serverName(copy)}`,
           cells: cellsOf(entries),
         })),
       },
@@ -65,7 +65,7 @@ export const mergedCounter: Family<WithMistakes<Counter>> = {
         text: shown(Number(option.text), stock),
       })),
       solution: {
-        text: `A merge keeps the higher number of each entry, so A ends up with ${counts.join(' + ')} = ${sum(counts)}.${left}`,
+        text: `A merge keeps the maximum of each entry, so A ends up with ${counts.join(' + ')} = ${sum(counts)}.${left}`,
       },
     };
   },
@@ -110,46 +110,46 @@ function answersOf(counter: Counter): Answers {
   const by = (rule: Rule) => sum(mergedBy(counter, rule));
   const total = by(higher);
   return [
-    ['merged', total, 'Everything that A has heard of is counted exactly once.'],
+    ['merged', total, 'Everything A has heard about is counted exactly once.'],
     [
       'stops-at-zero',
       Math.min(total, stock ?? total),
-      'Each copy kept to the stock, but a merge does not check their sales together.',
+      'Each replica stayed within the stock, but a merge doesn’t check their combined sales against it.',
     ],
     [
       'knows-everything',
       sum(copies.reduce(higher)),
-      'A will show this eventually, but C’s newest state has not reached it yet.',
+      'A will show this eventually, but C’s latest state hasn’t reached it yet.',
     ],
     [
       'higher-total',
       by((own, sent) => (sum(sent) > sum(own) ? sent : own)),
-      'Keeping the state with the higher sum loses what only the other copy has counted.',
+      'Keeping the state with the higher sum loses what only the other replica has counted.',
     ],
     [
       'only-senders-entry',
       by((own, sent, from) => own.with(from, sent[from] ?? 0)),
-      'This takes only the sender’s own entry, but B also passes on what it knows about C.',
+      'This takes only the sender’s own entry, but B’s state also includes what it knows about C.',
     ],
     [
       'last-state-wins',
       by((_, sent) => sent),
-      'If the arriving state replaced A’s own, A’s newest counts would be lost.',
+      'If the incoming state replaced A’s own, A’s latest counts would be lost.',
     ],
     [
       'keeps-own-state',
       by((own) => own),
-      'This is what A showed before, but it also takes over the higher entries of other copies.',
+      'This is what A showed before, but a merge also picks up any higher entries from the other replica.',
     ],
     [
       'adds-senders-entry',
       by((own, sent, from) => [...own, sent[from] ?? 0]),
-      'This adds the sender’s own entry to A’s sum, although A had already counted a part of it.',
+      'This adds the sender’s own entry to A’s sum, even though A had already counted part of it.',
     ],
     [
       'adds-states',
       by((own, sent) => [...own, ...sent]),
-      'Adding the states counts again what both copies already knew.',
+      'Adding the states together double-counts what both replicas already knew.',
     ],
   ];
 }

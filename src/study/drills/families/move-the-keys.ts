@@ -1,3 +1,4 @@
+import { listed } from '#base/listed.ts';
 import { shuffled, type Random } from '#base/random.ts';
 import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../answers.ts';
 import { cellsOf } from '../cells.ts';
@@ -26,17 +27,17 @@ export const moveTheKeys: Family<WithMistakes<Ring>> = {
   ask(ring) {
     const { staying, changing, isJoining, keys, copies, mistakes } = ring;
     const moved = keysOfChanging(ring, clockwise, copies);
-    const rule = copies === 1 ? 'belongs to the next server point' : 'has a copy on each of the next two servers';
+    const rule = copies === 1 ? 'belongs to the next server point' : 'is replicated on the next two servers';
     const change = isJoining
       ? `A server joins at ${changing[0]}`
-      : `The server with the points ${changing.join(' and ')} leaves`;
+      : `The server at points ${changing.join(' and ')} leaves`;
     const question = copies === 1 ? 'How many of these keys move?' : 'How many of these keys are copied to it?';
     const points = isJoining ? staying : rising([...staying, ...changing]);
     return {
       kind: 'single',
-      prompt: `A ring runs from 0 to ${SIZE - 1} and then starts again. Each key ${rule} upwards from its hash. ${change}. ${question}`,
+      prompt: `A ring runs clockwise from 0 to ${SIZE - 1} and wraps around. Each key ${rule} after its hash. ${change}. ${question}`,
       grid: {
-        caption: 'Places on the ring before the change',
+        caption: 'Ring positions before the change',
         rows: [
           { name: 'Servers', cells: cellsOf(points) },
           { name: 'Keys', cells: cellsOf(keys) },
@@ -44,7 +45,7 @@ export const moveTheKeys: Family<WithMistakes<Ring>> = {
       },
       options: offeredAnswers(answersOf(ring), mistakes, ` of ${KEY_COUNT}`),
       solution: {
-        text: `Go upwards from each key, and see whether this server is ${copies === 1 ? 'the first' : 'among the first two'} that you meet. That holds for ${moved.length === 0 ? 'no key' : moved.join(', ')}.`,
+        text: `Go clockwise from each key and check whether this server is ${copies === 1 ? 'the first one' : 'one of the first two'} you reach. ${moved.length === 0 ? 'That isn’t true for any key' : `That’s true for ${moved.length > 1 ? 'keys' : 'key'} ${listed(moved)}`}.`,
       },
     };
   },
@@ -92,21 +93,33 @@ function answersOf(ring: Ring): Answers {
     copies,
   );
   return [
-    ['moved', count(clockwise), 'Only the keys that lead to this server move, and all others stay where they are.'],
-    ['first-copies-only', count(clockwise, 1), 'This leaves out the keys for which the new server comes second.'],
+    ['moved', count(clockwise), 'Only the keys that map to this server move, and the rest stay where they are.'],
+    [
+      'first-copies-only',
+      count(clockwise, 1),
+      'This leaves out the keys for which the new server is the second replica.',
+    ],
     ['first-point-only', ofFirstPoint.length, 'This counts only one of the server’s two points.'],
-    ['wrong-direction', count(backwards), 'This goes downwards from each key, but its server lies above it.'],
-    ['nearest-server', count(eitherWay), 'This takes the nearest server on either side, but a key only looks upwards.'],
+    [
+      'wrong-direction',
+      count(backwards),
+      'This goes anticlockwise from each key, but a key’s server is found by going clockwise.',
+    ],
+    [
+      'nearest-server',
+      count(eitherWay),
+      'This takes the nearest server on either side, but a lookup only goes clockwise.',
+    ],
     [
       'all-of-the-neighbour',
       ofNeighbours.length,
-      'This also counts keys that the next server up has before and after the change.',
+      'This also counts keys that the next server has both before and after the change.',
     ],
-    ['nothing-moves', 0, 'Keys are looked up by the new ring, so those that lead to this server have to move.'],
+    ['nothing-moves', 0, 'Lookups use the new ring, so any keys that map to this server have to move.'],
     [
       'everything-moves',
       KEY_COUNT,
-      'Most keys would move with the remainder of the hash, but a ring leaves the other arcs alone.',
+      'Most keys would move if you took the hash modulo the number of servers, but a ring leaves the other arcs alone.',
     ],
   ];
 }

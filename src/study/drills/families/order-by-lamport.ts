@@ -52,16 +52,16 @@ export const orderByLamport: Family<Chat> = {
     return {
       kind: 'ordering',
       prompt:
-        'Each server has a Lamport clock, which starts from the count on the right. Order the four events below by their Lamport numbers, lowest first.',
-      grid: gridOf('Each server’s events, in its own order', actionOf),
+        'Each server’s Lamport clock starts at the value on the right. Order the four events below by Lamport timestamp, lowest first.',
+      grid: gridOf('Each server’s events, in local order', actionOf),
       steps: asked.map((event) => ({
         id: `${event.verb}-${event.name}`,
         text: `${serverName(event.server)} ${actionOf(event)}`,
-        why: `${serverName(event.server)} adds one to ${event.heard > 0 ? `the larger of its own ${event.before} and the message’s ${event.heard}` : `its count of ${event.before}`}, which makes ${event.stamp}.`,
+        why: `${serverName(event.server)} adds one to ${event.heard > 0 ? `the larger of its own counter (${event.before}) and the message’s timestamp (${event.heard})` : `its counter (${event.before})`}, which gives ${event.stamp}.`,
       })),
       solution: {
-        text: `These events get the numbers ${listed(asked.map(({ stamp }) => stamp))}. Every cause comes before its effect, but concurrent events may have taken place in another order.`,
-        grid: gridOf('The number of each event', (event) => `${event.name}: ${event.stamp}`),
+        text: `These events get the timestamps ${listed(asked.map(({ stamp }) => stamp))}. Every cause comes before its effect, but concurrent events might have happened in a different order.`,
+        grid: gridOf('Each event’s timestamp', (event) => `${event.name}: ${event.stamp}`),
       },
     };
   },

@@ -21,7 +21,7 @@ const values = ['db2', 'db3', 'db4'];
 
 export const paxosValue: Family<Attempt> = {
   id: 'paxos-value',
-  title: 'Which value may Paxos propose now?',
+  title: 'Which value can this Paxos proposer use?',
 
   draw(random, level) {
     const [wish, one, other] = shuffled(values, random) as [string, string, string];
@@ -47,11 +47,11 @@ export const paxosValue: Family<Attempt> = {
     const mayPropose = hasMajority(attempt);
     const promised = `With ${reports.length} of ${acceptors} promises, the proposer`;
     const choice = newest
-      ? `The highest ballot that they report is ${newest.ballot}, so it has to propose ${newest.value}.`
-      : `Nobody reports a value, so it may propose its own, ${wish}.`;
+      ? `The highest ballot reported is ${newest.ballot}, so it has to propose ${newest.value}.`
+      : `No acceptor reports a value, so it can propose its own, ${wish}.`;
     return {
       kind: 'single',
-      prompt: `A Paxos proposer wants ${wish}, and has sent *Prepare* for ballot ${ballot} to all ${acceptors} acceptors. So far, it has only these promises. What does it propose now?`,
+      prompt: `A Paxos proposer wants ${wish} and has sent *Prepare* for ballot ${ballot} to all ${acceptors} acceptors. So far, it has only these promises. What does it propose now?`,
       grid: gridOf(attempt),
       options: [
         ...values.map((value) => ({
@@ -65,8 +65,8 @@ export const paxosValue: Family<Attempt> = {
           text: 'Nothing yet',
           isRight: !mayPropose,
           why: mayPropose
-            ? 'A majority of promises is enough, and they do not have to report the same value.'
-            : 'The second phase can only begin once a majority has promised.',
+            ? 'A majority of promises is enough, and they don’t have to report the same value.'
+            : 'The second phase can only start once a majority has promised.',
         },
       ],
       solution: {
@@ -83,20 +83,21 @@ const newestOf = ({ reports }: Attempt): Proposal | undefined =>
   reports.filter((report) => report !== null).toSorted((one, other) => other.ballot - one.ballot)[0];
 
 function whyOf(attempt: Attempt, value: string): string {
-  if (!hasMajority(attempt)) return 'The silent acceptors are a majority, so they may have chosen another value.';
+  if (!hasMajority(attempt))
+    return 'The acceptors that haven’t replied form a majority, so they might have chosen a different value.';
   const newest = newestOf(attempt);
-  if (value === newest?.value) return `For all the proposer knows, ${value} was chosen with ballot ${newest.ballot}.`;
+  if (value === newest?.value) return `For all the proposer knows, ${value} was chosen at ballot ${newest.ballot}.`;
   const count = attempt.reports.filter((report) => report?.value === value).length;
   if (count > 1) return 'This value is reported most often, but only the highest ballot counts.';
-  if (count === 1) return `This value was accepted in an older attempt than ballot ${newest?.ballot}.`;
-  if (value !== attempt.wish) return 'The proposer does not want this value, and nobody has reported it.';
+  if (count === 1) return `This value was accepted at a lower ballot than ${newest?.ballot}.`;
+  if (value !== attempt.wish) return 'The proposer doesn’t want this value, and no acceptor has reported it.';
   return newest
-    ? 'A higher ballot does not entitle the proposer to its own value once another one has been reported.'
-    : 'If an earlier ballot had chosen a value, somebody in this majority would have reported it.';
+    ? 'A higher ballot doesn’t let the proposer use its own value once a different one has been reported.'
+    : 'If a value had been chosen at an earlier ballot, an acceptor in this majority would have reported it.';
 }
 
 const gridOf = ({ reports }: Attempt, marked?: Proposal) => ({
-  caption: 'What each promise reports as last accepted',
+  caption: 'What each acceptor says it last accepted',
   columns: ['Value', 'Ballot'],
   rows: reports.map((report, acceptor) => ({
     name: serverName(acceptor),

@@ -41,14 +41,14 @@ export const quorumFailures: Family<Comparison> = {
   ask({ clusters, losesZone, asksForSurvivor }) {
     const counts = clusters.map((cluster) => countsOf(cluster, losesZone));
     const extra = clusters[0]?.crashes ? ' and one more member elsewhere' : '';
-    const kept = counts.map(({ left, members }, at) => `${serverName(at)} keeps ${left} of ${members}`);
+    const kept = counts.map(({ left, members }, at) => `${serverName(at)} still has ${left} of ${members}`);
     return {
       kind: 'single',
       prompt: losesZone
-        ? `An etcd cluster has to go on accepting writes after it loses any one zone${extra}. Which of these clusters ${asksForSurvivor ? 'meets' : 'does **not** meet'} this requirement?`
-        : `Each of these etcd clusters has members that are down. Which cluster can ${asksForSurvivor ? 'still' : '**no longer**'} accept writes?`,
+        ? `An etcd cluster must keep accepting writes after losing any one zone${extra}. Which of these clusters ${asksForSurvivor ? 'meets' : 'does **not** meet'} this requirement?`
+        : `Each of these etcd clusters has members down. Which cluster can ${asksForSurvivor ? 'still' : '**no longer**'} accept writes?`,
       grid: {
-        caption: losesZone ? 'The number of members in each zone' : 'The members of each cluster',
+        caption: losesZone ? 'Members in each zone' : 'Members in each cluster',
         columns: losesZone ? clusters[0]?.zones.map((_, zone) => `Zone ${zone + 1}`) : ['Total', 'Down'],
         rows: clusters.map(({ zones, crashes }, at) => ({
           name: serverName(at),
@@ -61,11 +61,11 @@ export const quorumFailures: Family<Comparison> = {
         isRight: asksForSurvivor ? left >= majority : left < majority,
         why:
           2 * left === members
-            ? `It stops, because exactly half is not a majority: it needs ${majority} of its ${members} members.`
-            : `It ${left < majority ? 'stops' : 'goes on'}, because it needs ${majority} of its ${members} members and has ${left} left.`,
+            ? `It stops accepting writes, because exactly half isn’t a majority: it needs ${majority} of its ${members} members.`
+            : `It ${left < majority ? 'stops' : 'keeps'} accepting writes, because it needs ${majority} of its ${members} members and has ${left} left.`,
       })),
       solution: {
-        text: `A cluster needs more than half of all its members, counting those that are down. ${losesZone ? `Without the largest zone${extra}` : 'Here'}, ${listed(kept)}.`,
+        text: `A cluster needs more than half of all its members, including any that are down. ${losesZone ? `Without the largest zone${extra}` : 'Here'}, ${listed(kept)}.`,
       },
     };
   },

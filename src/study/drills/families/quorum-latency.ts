@@ -40,18 +40,18 @@ export const quorumLatency: Family<WithMistakes<Workload>> = {
     const quorum = quorumOf(workload);
     const waitMs = slowestMs(quorum);
     const work = isChain
-      ? `${writes} writes, each of which needs the result of the one before`
+      ? `${writes} writes, each needing the result of the one before`
       : `${writes} independent writes that arrive together`;
     const total = isChain
-      ? `The writes wait one after another, which takes ${writes} × ${waitMs} = ${writes * waitMs} ms.`
-      : 'The writes can be under way at the same time.';
+      ? `The writes run one after another, which takes ${writes} × ${waitMs} = ${writes * waitMs} ms.`
+      : 'The writes can all be in flight at the same time.';
     return {
       kind: 'single',
-      prompt: `A Raft leader in Frankfurt has these ${followers.length} followers. Counting only their round trips, how long does it need to commit ${work}?`,
+      prompt: `A Raft leader in Frankfurt has these ${followers.length} followers. Counting only their round trips, how long does it take to commit ${work}?`,
       grid: gridOf(followers, []),
       options: offeredAnswers(answersOf(workload), mistakes, ' ms'),
       solution: {
-        text: `A majority of ${followers.length + 1} servers is ${quorum.length + 1}. The quickest one consists of ${listed(['the leader', ...quorum.map(({ region }) => region)])}, and takes ${waitMs} ms. ${total}`,
+        text: `A majority of ${followers.length + 1} servers is ${quorum.length + 1}. The fastest majority is ${listed(['the leader', ...quorum.map(({ region }) => region)])}, so a commit takes ${waitMs} ms. ${total}`,
         grid: gridOf(followers, quorum),
       },
     };
@@ -81,45 +81,45 @@ function answersOf(workload: Workload): Answers {
   const waitMs = slowestMs(quorumOf(workload));
   const totalMs = (among: readonly Follower[], count: number) => rounds * slowestMs(nearest(among, count));
   return [
-    ['majority', rounds * waitMs, 'The leader only waits for the answer that completes its majority.'],
+    ['majority', rounds * waitMs, 'The leader only waits for the acknowledgement that completes its majority.'],
     isChain
       ? [
           'overlaps-a-chain',
           waitMs,
-          'That is the time for one write, and the next one cannot start before it is committed.',
+          'That’s the time for one write, but each write has to be committed before the next can start.',
         ]
-      : ['one-at-a-time', writes * waitMs, 'The leader does not have to commit one write before it sends the next.'],
+      : ['one-at-a-time', writes * waitMs, 'The leader doesn’t have to commit one write before it sends the next.'],
     [
       'nearest-is-enough',
       totalMs(up, 1),
-      'The leader and one follower are not a majority of five, however many are down.',
+      'The leader and one follower aren’t a majority of five, no matter how many servers are down.',
     ],
     [
       'counts-the-dead',
       totalMs(followers, needed),
-      'This would be right if all followers were up, but now a more distant one has to answer.',
+      'This would be right if all followers were up, but now a more distant one has to respond.',
     ],
     [
       'forgets-leader',
       totalMs(up, needed + 1),
-      'This waits for one follower too many, because the leader’s own copy counts as well.',
+      'This waits for one follower too many, because the leader itself counts towards the majority.',
     ],
     [
       'waits-for-all',
       totalMs(up, up.length),
-      'The leader does not wait for its slowest follower once it has a majority.',
+      'The leader doesn’t wait for its slowest follower once it has a majority.',
     ],
     [
       'one-way',
       (rounds * waitMs) / 2,
-      'Half a round trip gets an entry to a follower, but the leader also needs the answer.',
+      'Half a round trip gets an entry to a follower, but the leader also needs the acknowledgement.',
     ],
-    ['two-phases', 2 * rounds * waitMs, 'An elected leader needs only one round trip for a write, and not two.'],
+    ['two-phases', 2 * rounds * waitMs, 'An elected leader needs only one round trip per write, not two.'],
   ];
 }
 
 const gridOf = (followers: readonly Follower[], marked: readonly Follower[]) => ({
-  caption: 'The round trip from the leader',
+  caption: 'Round trip from the leader',
   rows: followers.map((follower) => ({
     name: follower.region,
     ...(follower.isDown && { note: 'down' }),

@@ -23,7 +23,7 @@ const outcomes = ['old', 'new', 'error'] as const;
 
 export const readDuringACut: Family<Cut> = {
   id: 'read-during-a-cut',
-  title: 'What can each side of this partition answer?',
+  title: 'What does a read return during this partition?',
 
   draw(random, level) {
     const wanted = oneOf(random, outcomes);
@@ -37,11 +37,11 @@ export const readDuringACut: Family<Cut> = {
     const { members, crashed, writeAt, readAt, tellsOutcome, isLinearizable, prices } = cut;
     const hasCrash = crashed[readAt] > 0;
     const write = tellsOutcome
-      ? `${writeAt} then confirms a change to ${prices.new}`
-      : `For a minute, a client asks ${writeAt} to write ${prices.new}, which needs a majority`;
+      ? `${writeAt} then acknowledges a change to ${prices.new}`
+      : `A client spends a minute asking ${writeAt} to write ${prices.new}, which needs a majority`;
     return {
       kind: 'single',
-      prompt: `A price in etcd is ${prices.old} when the network splits for a day. ${write}. ${hasCrash ? `Then a member in ${readAt} crashes. ` : ''}An hour later, what does ${isLinearizable ? 'a default read' : 'a local read (`--consistency=s`)'} get from a running member in ${readAt}?`,
+      prompt: `A price in etcd is ${prices.old} when a day-long partition starts. ${write}. ${hasCrash ? `Then a member in ${readAt} crashes. ` : ''}An hour later, what does ${isLinearizable ? 'a default read' : 'a serializable (local) read'} get from a running member in ${readAt}?`,
       grid: {
         caption: 'The two sides when the partition begins',
         columns: ['Members'],
@@ -49,12 +49,12 @@ export const readDuringACut: Family<Cut> = {
       },
       options: outcomes.map((id) => ({
         id,
-        text: id === 'error' ? 'An error' : `The price ${prices[id]}`,
+        text: id === 'error' ? 'An error' : `A price of ${prices[id]}`,
         isRight: id === outcomeOf(cut),
         why: id === 'error' ? whyError(cut) : whyPrice(cut, id),
       })),
       solution: {
-        text: `A majority of all ${members.West + members.East} members is ${majority(cut)}. ${writeAt} had ${members[writeAt]}, so the write ${isStored(cut) ? 'took effect on that side' : 'did not take effect'}. ${isLinearizable ? `A default read needs a majority too, and ${readAt} has ${running(cut)} running.` : `This read needs no majority, so it returns the price that ${readAt} has.`}`,
+        text: `A majority of all ${members.West + members.East} members is ${majority(cut)}. ${writeAt} had ${members[writeAt]}, so the write ${isStored(cut) ? 'took effect on that side' : 'didn’t take effect'}. ${isLinearizable ? `A default read needs a majority too, and ${readAt} has ${running(cut)} running.` : `A serializable read doesn’t need a majority, so it returns whichever price ${readAt} has.`}`,
       },
     };
   },
@@ -88,24 +88,24 @@ function outcomeOf(cut: Cut): (typeof outcomes)[number] {
 
 function whyError(cut: Cut): string {
   if (outcomeOf(cut) === 'error')
-    return `${cut.readAt} has no majority, because members that are cut off or have crashed still count towards the total.`;
+    return `${cut.readAt} doesn’t have a majority, because members that are cut off or have crashed still count towards the total.`;
   return cut.isLinearizable
-    ? `A partition does not stop a side that still has a majority, as ${cut.readAt} does.`
-    : 'Any running member answers this kind of read from its own copy, even without a majority.';
+    ? `A partition doesn’t stop a side that still has a majority, as ${cut.readAt} does.`
+    : 'Any running member serves this kind of read from its local data, even without a majority.';
 }
 
 function whyPrice(cut: Cut, price: 'old' | 'new'): string {
   if (outcomeOf(cut) === 'error')
-    return 'Without a majority, the member cannot check that its copy is current, so it returns no price at all.';
+    return 'Without a majority, the member can’t check that its data is up to date, so it doesn’t return a price at all.';
   if (!isStored(cut))
     return price === 'old'
-      ? 'The write found no majority, so this price is still current.'
-      : 'A write that has found no majority does not show up in any read.';
+      ? 'The write didn’t reach a majority, so this price is still current.'
+      : 'A write that hasn’t reached a majority doesn’t show up in any read.';
   if (cut.writeAt === cut.readAt)
     return price === 'old'
       ? 'Only the other side still has this price.'
       : 'The write took effect on this side, so the member has the new price.';
   return price === 'old'
-    ? 'The member answers from its own copy, which is out of date.'
-    : 'The write was confirmed, but it cannot cross the partition.';
+    ? 'The member serves the read from its local data, which is stale.'
+    : 'The write was acknowledged, but it can’t be replicated across the partition.';
 }

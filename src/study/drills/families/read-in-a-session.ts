@@ -6,7 +6,7 @@ import { between, oneOf } from '../chance.ts';
 import type { Level } from '#assessment/drill-head.ts';
 import type { Family } from '../family.ts';
 
-const guarantees = { write: 'read your writes', read: 'monotonic reads' };
+const guarantees = { write: 'read-your-writes', read: 'monotonic reads' };
 type Kind = keyof typeof guarantees;
 
 interface SessionOperation {
@@ -34,7 +34,7 @@ export const readInASession: Family<WithMistakes<Thread>> = {
     const who = isDevice ? `her ${reader.toLowerCase()}` : reader;
     const decisive = binding(thread).at(-1) as SessionOperation;
     const gridOf = (highlighted?: SessionOperation) => ({
-      caption: 'A busy thread; copies get its comments in order',
+      caption: 'A busy thread; replicas get comments in order',
       rows: steps.map((step, at) => ({
         name: `Step ${at + 1}`,
         cells: cellsOf(
@@ -45,11 +45,11 @@ export const readInASession: Family<WithMistakes<Thread>> = {
     });
     return {
       kind: 'single',
-      prompt: `A forum only promises ${listed(promised.map((kind) => `*${guarantees[kind]}*`))}.${isDevice ? ' Each of Ann’s devices has its own session.' : ''} What is the smallest number of comments that ${who} may see next?`,
+      prompt: `A forum only guarantees ${listed(promised.map((kind) => `*${guarantees[kind]}*`))}.${isDevice ? ' Each of Ann’s devices has its own session.' : ''} What’s the smallest number of comments ${who} could see next?`,
       grid: gridOf(),
       options: offeredAnswers(answersOf(thread), mistakes),
       solution: {
-        text: `In step ${steps.indexOf(decisive) + 1}, ${who} ${decisive.kind === 'write' ? 'posted' : 'saw'} comment ${decisive.comment}. With *${guarantees[decisive.kind]}*, the copy that answers must have got that far, but it need not have anything newer.`,
+        text: `In step ${steps.indexOf(decisive) + 1}, ${who} ${decisive.kind === 'write' ? 'posted' : 'saw'} comment ${decisive.comment}. With *${guarantees[decisive.kind]}*, the replica that serves the read must have reached that comment, but it doesn’t need anything newer.`,
         grid: gridOf(decisive),
       },
     };
@@ -86,7 +86,7 @@ function answersOf(thread: Thread): Answers {
     const comment = highest(binding({ reader, steps, promised: [kind] }));
     const reason =
       comment > least
-        ? `the forum does not promise *${guarantees[kind]}*`
+        ? `the forum doesn’t guarantee *${guarantees[kind]}*`
         : `it also ${otherVerb} comment ${least}, which it must now see`;
     return [`own-${kind}`, comment, `This session ${verb} comment ${comment}, but ${reason}.`] as const;
   };
@@ -95,21 +95,21 @@ function answersOf(thread: Thread): Answers {
     [
       'promised',
       least,
-      `Showing fewer would break ${promised.length > 1 ? 'a' : 'the'} promise, and nothing requires the forum to show more.`,
+      `Showing fewer would break ${promised.length > 1 ? 'a' : 'the'} guarantee, and nothing requires the forum to show more.`,
     ],
     own('write', 'posted', 'saw'),
     own('read', 'saw', 'posted'),
     [
       'always-current',
       highest(steps),
-      'Another session has got this far, but session guarantees do not make a read up to date.',
+      'Another session has reached this comment, but session guarantees don’t ensure that a read is up to date.',
     ],
     ...others.map(
       ({ kind, comment }) =>
         [
           `other-${kind}`,
           comment,
-          `This goes by another session’s ${kind}, but only the reader’s own session counts.`,
+          `This is based on another session’s ${kind}, but only the reader’s own session counts.`,
         ] as const,
     ),
   ];

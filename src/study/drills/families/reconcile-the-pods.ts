@@ -19,9 +19,9 @@ interface Round {
 }
 
 const stories = {
-  down: 'Their controller is down during these changes. Then it restarts and reads the current state.',
-  news: 'These changes happen between two rounds of their controller, which then reads the current state.',
-  cache: 'These changes happen between two rounds of a controller that trusts its cache.',
+  down: 'Their controller is down during these changes. It then restarts and reads the current state.',
+  news: 'These changes happen between two passes of their controller, which then reads the current state.',
+  cache: 'These changes happen between two passes of a controller that trusts its cache.',
 };
 const troubleAt = { 1: 'down', 2: 'news', 3: 'cache' } as const;
 
@@ -51,7 +51,7 @@ export const reconcileThePods: Family<WithMistakes<Round>> = {
       kind: 'single',
       prompt: `You want ${start} pods, and ${start} exist. ${stories[trouble]} How many pods does it now decide to create?`,
       grid: {
-        caption: 'What happens to its pods, in order',
+        caption: 'What happens to the pods, in order',
         columns: trouble === 'down' ? ['Change'] : ['Change', 'Notification'],
         rows: changes.map((change, at) => ({
           name: `Step ${at + 1}`,
@@ -60,7 +60,7 @@ export const reconcileThePods: Family<WithMistakes<Round>> = {
       },
       options: offeredAnswers(answersOf(round), mistakes),
       solution: {
-        text: `According to ${trouble === 'cache' ? 'its cache' : 'the current state'}, you want ${start + net(seen(round), 'wanted')} pods and have ${start + net(seen(round), 'pods')}, so the controller creates ${gap(seen(round)) || 'none'}.${trouble === 'cache' ? ' It will compare them again once the cache has caught up.' : ''}`,
+        text: `According to ${trouble === 'cache' ? 'its cache' : 'the current state'}, you want ${start + net(seen(round), 'wanted')} pods and have ${start + net(seen(round), 'pods')}, so the controller creates ${gap(seen(round)) || 'none'}.${trouble === 'cache' ? ' It will check again once the cache has caught up.' : ''}`,
       },
     };
   },
@@ -95,17 +95,17 @@ function answersOf(round: Round): Answers {
     [
       'closes-the-gap',
       created(known),
-      'The controller compares what you want with what is there, as it last saw them.',
+      'The controller compares the desired state with the actual state, as it last saw them.',
     ],
     [
       'sees-the-truth',
       created(round.changes),
-      'This would suit the real state, but the controller cannot see changes that have not reached its cache.',
+      'This would be right for the actual state, but the controller can’t see changes that haven’t reached its cache.',
     ],
     [
       'acts-on-news',
       created(known.map(({ of, by, arrivals }) => ({ of, by: by * arrivals, arrivals }))),
-      'This goes by the notifications that arrived. A controller goes by the state, so missed or repeated ones make no difference.',
+      'This counts the notifications that arrived. A controller acts on the state, so missed or duplicate notifications make no difference.',
     ],
     [
       'replaces-deletions',
@@ -115,12 +115,12 @@ function answersOf(round: Round): Answers {
     [
       'only-scales',
       created(known.filter(({ of }) => of === 'wanted')),
-      'This follows the change in what you want, but the controller also counts the pods that exist.',
+      'This only follows the change in how many pods you want, but the controller also counts the pods that exist.',
     ],
     [
       'starts-afresh',
       round.start + net(known, 'wanted'),
-      'This is how many you want in all, but the controller keeps the pods that already exist.',
+      'This is how many pods you want in total, but the controller keeps the pods that already exist.',
     ],
   ];
 }

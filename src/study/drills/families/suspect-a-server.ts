@@ -22,8 +22,8 @@ interface Cluster {
 
 const questions = {
   now: 'does it suspect now',
-  wrongly: 'does it now suspect *wrongly*',
-  ever: 'has it suspected *wrongly* at any time',
+  wrongly: 'does it *wrongly* suspect now',
+  ever: 'has it *wrongly* suspected at any point',
 };
 const questionAt = { 1: 'now', 2: 'wrongly', 3: 'ever' } as const;
 
@@ -48,11 +48,11 @@ export const suspectAServer: Family<WithMistakes<Cluster>> = {
     const silences = found.map((server) => `from ${server.name} for ${longestSilence(cluster, server)} seconds`);
     return {
       kind: 'single',
-      prompt: `A failure detector uses a timeout of ${timeout} seconds to spot crashes. It is now t = ${now} s. Which servers ${questions[question]}?`,
+      prompt: `A failure detector uses a timeout of ${timeout} seconds to spot crashes. It’s now t = ${now} s. Which servers ${questions[question]}?`,
       grid: gridOf(cluster, []),
       options: offeredAnswers(answersOf(cluster), mistakes),
       solution: {
-        text: `The detector heard nothing ${listed(silences)}, which is longer than its timeout. ${question === 'now' ? 'It cannot see why a server is silent.' : `But ${namesOf(found)} had not crashed.`}`,
+        text: `The detector heard nothing ${listed(silences)}, which is longer than its timeout. ${question === 'now' ? 'It can’t tell why a server is silent.' : `But ${namesOf(found)} hadn’t crashed.`}`,
         grid: gridOf(cluster, found),
       },
     };
@@ -88,7 +88,7 @@ function answersOf(cluster: Cluster): Answers {
   const crashed = servers.filter((server) => !isAlive(server));
   const troubled = servers.filter(({ state }) => state !== 'running');
   const seesFaults =
-    'This goes by what is wrong with each server, but the detector only measures silence. It notices faults late, and even a running server’s heartbeats can be delayed.';
+    'This is based on each server’s actual state, but the detector only measures silence. It notices faults late, and even a running server’s heartbeats can be delayed.';
   if (question === 'now')
     return [
       [
@@ -99,12 +99,12 @@ function answersOf(cluster: Cluster): Answers {
       [
         'sees-crashes',
         namesOf(crashed),
-        'This is what has really crashed, but the detector only knows how long each server has been silent.',
+        'This lists the servers that actually crashed, but the detector only knows how long each server has been silent.',
       ],
       [
         'never-wrong',
         namesOf(found.filter((server) => !isAlive(server))),
-        `This leaves out ${namesOf(found.filter(isAlive))}, but a silent server looks the same whether it is alive or not.`,
+        `This leaves out ${namesOf(found.filter(isAlive))}, but a silent server looks the same whether it’s alive or not.`,
       ],
       ['sees-faults', namesOf(troubled), seesFaults],
     ];
@@ -112,7 +112,7 @@ function answersOf(cluster: Cluster): Answers {
     [
       'silent-but-alive',
       namesOf(found),
-      'A suspicion is wrong if the server is silent for too long without having crashed.',
+      'A suspicion is wrong if the server is silent for too long but hasn’t crashed.',
     ],
     [
       'only-now',
@@ -128,12 +128,12 @@ function answersOf(cluster: Cluster): Answers {
     [
       'fault-is-crash',
       namesOf(found.filter(({ state }) => state === 'running')),
-      'A server that is paused or cut off has not crashed either, and it may go on working after it has been replaced.',
+      'A server that’s paused or cut off hasn’t crashed either, and it might keep working after it’s been replaced.',
     ],
     [
       'missed-crash',
       namesOf(crashed.filter((server) => !timedOut(cluster).includes(server))),
-      'This is the opposite mistake: a crash that the detector has not noticed yet.',
+      'This is the opposite mistake: a crash that the detector hasn’t noticed yet.',
     ],
   ];
 }

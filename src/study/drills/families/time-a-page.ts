@@ -30,11 +30,11 @@ export const timeAPage: Family<WithMistakes<Page>> = {
     const terms = chain.map(({ times, roundTripMs }) => (times > 1 ? `${times} × ${roundTripMs}` : roundTripMs));
     return {
       kind: 'single',
-      prompt: `A page starts each call as soon as it has the answers that the call needs.${loop ? ` Call ${loop.name} runs ${loop.times} times, one after another.` : ''} How long does it take to get all answers?`,
+      prompt: `A page starts each call as soon as the responses it depends on have arrived.${loop ? ` Call ${loop.name} runs ${loop.times} times, one after another.` : ''} How long until all the calls finish?`,
       grid: gridOf(calls, []),
       options: offeredAnswers(answersOf({ calls }), mistakes, ' ms'),
       solution: {
-        text: `Calls ${namesOf(chain)} have to run one after another, which takes ${terms.join(' + ')} = ${totalMs(chain)} ms.${chain.length < calls.length ? ' Everything else runs in the meantime.' : ''}`,
+        text: `Calls ${namesOf(chain)} have to run one after another, which takes ${terms.join(' + ')} = ${totalMs(chain)} ms.${chain.length < calls.length ? ' Everything else runs in parallel.' : ''}`,
         grid: gridOf(calls, chain),
       },
     };
@@ -85,24 +85,28 @@ function answersOf({ calls }: Page): Answers {
     [
       'loop-is-one-trip',
       totalMs(slowestChain(calls.map((call) => ({ ...call, times: 1 })))),
-      'This counts the loop as one round trip, but each of its calls waits for the one before.',
+      'This counts the loop as one round trip, but each call in the loop waits for the one before it.',
     ],
     [
       'all-in-a-row',
       totalMs(calls),
-      'This adds up all calls, but calls that do not need each other can run at the same time.',
+      'This adds up all the calls, but calls that don’t depend on each other can run in parallel.',
     ],
     [
       'all-at-once',
       totalMs(slowestOf(calls.map((call) => [call]))),
-      `This assumes that all calls start at once, but ${namesOf(chain.slice(1))} must wait for an answer first.`,
+      `This assumes that all the calls start together, but ${namesOf(chain.slice(1))} must wait for a response first.`,
     ],
     [
       'last-call-ends-last',
       totalMs(toLast),
-      `Call ${namesOf(calls.slice(-1))} is done by then, but ${namesOf(chain.slice(-1))} is not.`,
+      `Call ${namesOf(calls.slice(-1))} is done by then, but ${namesOf(chain.slice(-1))} isn’t.`,
     ],
-    ['trip-is-one-way', 2 * totalMs(chain), 'This doubles each time, but a round trip already includes the way back.'],
+    [
+      'trip-is-one-way',
+      2 * totalMs(chain),
+      'This doubles each call’s time, but a round trip already includes the response.',
+    ],
   ];
 }
 

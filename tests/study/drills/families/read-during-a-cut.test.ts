@@ -9,6 +9,6 @@ testFamily(readDuringACut, ({ members, crashed, writeAt, readAt, tellsOutcome, i
   const copies = { West: prices.old, East: prices.old };
   if (tellsOutcome || mayDecide(members[writeAt])) copies[writeAt] = prices.new;
   return !isLinearizable || mayDecide(members[readAt] - crashed[readAt])
-    ? [`The price ${copies[readAt]}`]
+    ? [`A price of ${copies[readAt]}`]
     : ['An error'];
 });
