@@ -37,6 +37,26 @@ const courseWords: readonly (readonly [RegExp, string])[] = [
   [/Standby/g, 'Follower'],
   [/(synchronous )?standby/g, 'follower'],
   [/the store/g, 'the storage'],
+  [/confirms/g, 'acknowledges'],
+  [/confirmed/g, 'acknowledged'],
+  [/before it answers/, 'before responding'],
+  [/answer “charged” to/, '“charged” response to'],
+  [/try 1/, 'attempt 1'],
+  [/and works on/, 'but keeps working'],
+  [/is erased there when the cluster is joined up again/, 'is erased once the cluster re-forms'],
+  [/The client was told that its write is saved/, 'The write was acknowledged'],
+  [/the old value/, 'a stale value'],
+  [/never leaves for/, 'is never sent to'],
+  [/to its disk/, 'to disk'],
+  [/The disk of the leader A/, 'The leader A’s disk'],
+  [/The disk of follower (.)/, 'Follower $1’s disk'],
+  [/that it reaches/, 'it can reach'],
+  [/that the read asked/, 'it asked'],
+  [
+    /only protects the storage that checks it, and no e-mail or other call/,
+    'only protects storage that checks it, not an email or any other call',
+  ],
+  [/(does|did|has) not/g, '$1n’t'],
 ];
 
 export const searchDrillRuns = (): Readonly<Record<string, StoredRuns>> => ({
