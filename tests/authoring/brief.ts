@@ -19,7 +19,7 @@ export const brief = {
     'tens of millions',
     'correlated',
     'Timestamps',
-    'cannot order events',
+    'can’t order events',
     'Causality',
   ],
   opening: ['web server', 'database', 'already', 'distributed', 'availability zones'],

@@ -13,9 +13,14 @@ import { expectCaveats } from './caveat-terms.ts';
 const course = parsedCourse(join(import.meta.dirname, '../..'));
 
 test.each([
+  ['saved-without-a-reply', 'silence, whether or not, saved', 'this database, flushes, durable'],
+  ['make-the-error-harmless', 'logical operation, same ID, whoever'],
+  ['stored-by-a-majority', 'own copy, replica, majority'],
+  ['worth-its-price', 'always, coordinate'],
+  ['a-cause-outside-the-store', 'every later read, finished'],
   ['two-attempts-at-once', 'unique constraint'],
   ['key-names-the-purchase', 'shop, key, retry'],
-  ['key-and-work-together', 'transaction, call, service', 'key, done, final answer', 'call, key, service, remember'],
+  ['key-and-work-together', 'transaction, call, service', 'key, done, final response', 'call, key, service, remember'],
   ['same-effect-again', 'overwrit'],
   ['retries-multiply', 'layer, retry, attempts', 'backoff, random'],
   ['monotonic-for-durations', 'monotonic clock'],
@@ -48,7 +53,7 @@ test.each([
   ['two-hold-one-dies', 'failover, logs, follower', 'epoch, log'],
   ['old-leader-returns', 'leader, failover, fencing', 'followers, failover'],
   ['nothing-is-broken', 'leader, failover'],
-  ['why-they-meet', 'R + W > N, N copies, write', 'timestamp, clock'],
+  ['why-they-meet', 'R + W > N, N replicas, write, finished before, at least one replica', 'timestamp, clock'],
   ['scanner-is-writing', 'linearizable', 'R + W > N', 'write back'],
   ['price-of-linearizable', 'region, causal consistency', 'writes, data'],
   ['compare-the-version', 'UPDATE, edit', 'timeout, your own, key'],
@@ -67,7 +72,7 @@ test.each([
   ['doing-it-twice-safely', 'service, call, key, final'],
   ['slow-or-dead', 'ID, receiver, remember'],
   ['no-clock-to-agree-on', 'Lamport, restart'],
-  ['paxos-in-two-phases', 'disk, answer'],
+  ['paxos-in-two-phases', 'disk, respond'],
   ['raft-copies-a-log', 'applies, committed'],
   ['locks-that-expire', 'token, disk, same step'],
   ['locks-that-expire', 'next holder, repeat, key, remembers'],
@@ -79,6 +84,7 @@ test.each([
   ['leaders-and-their-followers', 'all followers, logs, furthest ahead'],
   ['counting-instead-of-clocks', 'save, read, reject, again'],
   ['data-that-merges', 'own, restart'],
+  ['data-that-merges', 'same state, as soon as, same changes'],
   ['six-questions-for-a-checkout', 'key, never changes, decline, closes'],
   ['leaders-and-leases', 'old leader, check'],
   ['locks-that-expire', 'lock, read, transaction'],
@@ -128,16 +134,34 @@ test.each([
 
 test.each([
   ['lock-for-each-order', 'key, never changes, decline, closes'],
-  ['replica-in-the-same-zone', 'queue, confirm, zones'],
+  ['replica-in-the-same-zone', 'queue, acknowledge, zones'],
 ])('the step %s says what keeps the checkout from charging twice or losing an order', (id, condition) => {
   const section = allSections(course).find(({ value }) => value.id === 'six-questions-for-a-checkout');
   expectCaveats(stepNamed(section?.value.steps ?? [], id)?.why ?? '', [condition]);
 });
 
+test.each([
+  ['no-clock-to-agree-on', 'wall-clock, effect, cause'],
+  ['when-the-network-splits', 'cut off, reject, stale'],
+  ['quorums-that-overlap', 'same N, shares a replica, finished'],
+])('the takeaway of %s keeps its condition', (id, condition) => {
+  expectCaveats(allSections(course).find(({ value }) => value.id === id)?.value.takeaway ?? '', [condition]);
+});
+
+test('the CAP theorem does not count an error as availability', () => {
+  const explanation = JSON.stringify(course.concepts.find(({ value }) => value.id === 'cap-theorem')?.value);
+  expectCaveats(explanation, ['availability, every node, non-error response']);
+});
+
+test('the feedback on figure 8 says that a log which is behind loses votes, rather than winning them', () => {
+  const section = allSections(course).find(({ value }) => value.id === 'what-counts-as-committed');
+  expectCaveats(JSON.stringify(stepNamed(section?.value.steps ?? [], 'figure-eight')?.ask), ['refuse, if, behind']);
+});
+
 test('the checkout says how to guard against a late decline if an order may get a second key', () => {
   const section = allSections(course).find(({ value }) => value.id === 'six-questions-for-a-checkout');
   const text = section?.value.atWork?.flatMap(proseOf).join(' ') ?? '';
-  expectCaveats(text, ['new key, declined, conditional write', 'answer, row, still, key']);
+  expectCaveats(text, ['new key, declined, conditional write', 'response, row, still, key']);
 });
 
 test.each([
@@ -145,8 +169,9 @@ test.each([
   ['one-database-needs-consensus-for-failover', 'wait, replica'],
   ['one-database-needs-consensus-for-failover', 'retry, your own'],
   ['version-check-changes-no-row', 'changed, your own first attempt'],
+  ['key-built-or-random', 'logical operation, same key, no other'],
   ['stale-put-409', 'redo, earlier attempt'],
-  ['conditional-write-instead-of-a-lock', 'decline, answer, still, key'],
+  ['conditional-write-instead-of-a-lock', 'decline, response, still, key'],
   ['row-lock-replaces-the-service', 'FOR UPDATE'],
   ['row-lock-replaces-the-service', 'lock, before, read'],
   ['key-done-after-the-answer', 'key, remember'],

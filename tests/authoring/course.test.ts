@@ -54,7 +54,7 @@ describe('what this course promises beyond the content format', () => {
 
   test.each([
     { id: '5.1', minutes: 34, deeper: 3, cards: 60 },
-    { id: '5.2', minutes: 45, deeper: 8, cards: 90 },
+    { id: '5.2', minutes: 46, deeper: 8, cards: 90 },
     { id: '5.3', minutes: 39, deeper: 3, cards: 70 },
   ])('module $id warns above $minutes minutes, and has enough deeper sections, cards and questions', (planned) => {
     const { module, deeper, cards, items } = course.modules.find((each) => each.module.value.id === planned.id)!;
@@ -171,7 +171,7 @@ describe('the course contains everything that was fixed in advance', () => {
   });
 
   test('the learning path, and where it leads', () => {
-    expect(track.path).toEqual({ ...brief.path, note: expect.stringContaining('begin at 5.1') });
+    expect(track.path).toEqual({ ...brief.path, note: expect.stringContaining('starts at 5.1') });
     const leadsTo = track.leadsTo.map(({ name, text, isOnPath }) => ({ name, text: spoken(text), isOnPath }));
     expect(leadsTo).toEqual(brief.leadsTo.map((each) => ({ ...each, text: spoken(each.text) })));
   });

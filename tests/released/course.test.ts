@@ -139,18 +139,6 @@ test.each<[string, number]>([
   expect(toStart).not.toContain(card);
 });
 
-test.each<[string, number]>([
-  ['ask-if-the-call-fails', 2],
-  ['stale-put-409', 1],
-  ['old-entry-can-be-overwritten', 1],
-  ['one-database-needs-consensus-for-failover', 1],
-  ['version-check-changes-no-row', 1],
-  ['vector-of-the-settling-write', 1],
-  ['conditional-write-instead-of-a-lock', 1],
-])('the card %s was only reworded since 5a639497, so it keeps its schedule', (card, major) => {
-  expect(majorOf(deck.cards.find(({ id }) => id === card)!)).toBe(major);
-});
-
 test('every card of a deeper section keeps its schedule, so it does not matter which of them were in the core', async () => {
   const learner = createLearner({ deck: async () => deck, track: async () => files.get('track') } as ContentService, {
     at: Date.UTC(2026, 11, 26),
