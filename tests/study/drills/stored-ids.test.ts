@@ -21,12 +21,12 @@ test('the same ids still give the same questions about designs, with the same ri
   });
   expect(Object.fromEntries(digests)).toMatchInlineSnapshot(`
     {
-      "break-the-failover": 1730535617,
+      "break-the-failover": 2026597756,
       "break-the-retry": 1182571962,
       "fix-the-failover": 981300600,
-      "fix-the-lock": 1057726563,
+      "fix-the-lock": 2378341359,
       "fix-the-retry": 3948812006,
-      "tune-the-quorums": 3604600438,
+      "tune-the-quorums": 1344948129,
     }
   `);
 });

@@ -100,7 +100,7 @@ export const lockSubject = subjectOf({
       name: 'Lease in etcd',
       choices: [
         { value: '15', text: '15 seconds' },
-        { value: '600', text: '10 minutes', proposal: 'Extend the lease to ten minutes' },
+        { value: '600', text: '10 minutes', proposal: 'Set the lease duration to ten minutes' },
       ],
     },
     {
@@ -149,7 +149,7 @@ export const lockSubject = subjectOf({
 });
 
 const COMMIT_WAITS =
-  'A commit only waits for followers listed in the standby names, and only with `on` or `remote_apply`.';
+  'A commit only waits for a follower’s flush if it’s in the standby names, and only with `on` or `remote_apply`.';
 
 export const postgresSubject = subjectOf({
   model: 'postgresql',

@@ -38,7 +38,7 @@ export const fencedWrite: Family<readonly LockEvent[]> = {
     return {
       kind: 'single',
       prompt:
-        'A lock service issues fencing tokens, and a separate storage service checks them on every read and write. Are writes x and y accepted?',
+        'A lock service issues fencing tokens, and a separate storage service checks them on every read and write. Which writes are accepted?',
       grid: {
         caption: 'Events in the order they happen',
         rows: steps.map(({ name, token }) => ({ name, cells: [{ text: `token ${token}` }] })),

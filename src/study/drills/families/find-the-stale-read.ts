@@ -43,7 +43,7 @@ export const findTheStaleRead: Family<Stores> = {
     const nameOf = (store: Store) => `Store ${serverName(stores.indexOf(store))}`;
     return {
       kind: 'single',
-      prompt: `Three leaderless stores have each just finished a write. ${isSloppy ? 'Some of the W acks came from fallback nodes, which reads don’t query' : 'No other node stands in for a replica'}. In which store ${asksForStale ? 'could the next read *miss* the write' : 'is the next read *sure to see* the write'}?`,
+      prompt: `Three leaderless stores have each just finished a write. ${isSloppy ? 'Some of the W copies went to fallback nodes, which reads don’t query' : 'Writes only go to the N replicas'}. In which store ${asksForStale ? 'could the next read *miss* the write' : 'is the next read *sure to see* the write'}?`,
       grid: {
         caption: 'N replicas, W write acks, R read responses',
         columns: ['N', 'W', 'R', ...(isSloppy ? ['Fallbacks'] : [])],

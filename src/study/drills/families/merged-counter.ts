@@ -50,7 +50,7 @@ export const mergedCounter: Family<WithMistakes<Counter>> = {
       kind: 'single',
       prompt:
         stock === undefined
-          ? `These replicas of a CRDT count likes. ${story}. What does A show now?`
+          ? `These replicas share a CRDT that counts likes. ${story}. What does A show now?`
           : `A shop had ${stock} pairs of shoes and counts sales in a CRDT. A replica stops selling when it sees none left. ${story}. What does A show now?`,
       grid: {
         caption: 'Each replica’s entries',

@@ -81,7 +81,7 @@ function answersOf(workload: Workload): Answers {
   const waitMs = slowestMs(quorumOf(workload));
   const totalMs = (among: readonly Follower[], count: number) => rounds * slowestMs(nearest(among, count));
   return [
-    ['majority', rounds * waitMs, 'The leader only waits for the acknowledgement that completes its majority.'],
+    ['majority', rounds * waitMs, 'The leader only waits for the response that completes its majority.'],
     isChain
       ? [
           'overlaps-a-chain',

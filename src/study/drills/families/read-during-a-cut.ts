@@ -54,7 +54,7 @@ export const readDuringACut: Family<Cut> = {
         why: id === 'error' ? whyError(cut) : whyPrice(cut, id),
       })),
       solution: {
-        text: `A majority of all ${members.West + members.East} members is ${majority(cut)}. ${writeAt} had ${members[writeAt]}, so the write ${isStored(cut) ? 'took effect on that side' : 'didn’t take effect'}. ${isLinearizable ? `A default read needs a majority too, and ${readAt} has ${running(cut)} running.` : `A serializable read doesn’t need a majority, so it returns whichever price ${readAt} has.`}`,
+        text: `A majority of ${members.West + members.East} is ${majority(cut)}. ${writeAt} had ${members[writeAt]} of the members, so the write ${isStored(cut) ? 'took effect on that side' : 'didn’t take effect'}. ${isLinearizable ? `A default read needs a majority too, and ${readAt} has ${running(cut)} running.` : `A serializable read doesn’t need a majority, so it returns whichever price ${readAt} has.`}`,
       },
     };
   },

@@ -31,7 +31,7 @@ const whichQuorumChange = whichChange(
       mayWeaken,
     },
     {
-      text: `${FRESH} and work with two replicas down, and writes must survive one disk failure.`,
+      text: `${FRESH} and work with two replicas down. One disk failure must not lose a write.`,
       threats: ['stale-read', 'two-stop-reads', 'one-disk'],
       levels: [2, 3],
       mayWeaken,

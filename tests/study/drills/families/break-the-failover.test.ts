@@ -5,7 +5,7 @@ import { testFamily } from '../family-laws.ts';
 testFamily(
   breakTheFailover,
   faultSolver(postgresHarms, {
-    'crash-loses': /crash on A/,
+    'crash-loses': /after A crashes/,
     'disks-lose': /disks/,
     'stale-read': /read/,
     'crash-stops': /stops/,
