@@ -52,6 +52,6 @@ export const dialForAuthors: ActionForAuthors<AskOf<'dial'>, Picked> = {
   wrongAnswers: (ask) => wrongPicks(positionsAsOptions(ask), false),
   enter: async (reader, { positions }, [picked]) => {
     await reader.turn(positions.findIndex(({ id }) => id === picked));
-    await reader.press('Check');
+    await reader.press('Submit');
   },
 };

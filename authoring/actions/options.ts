@@ -28,7 +28,7 @@ export const listOfOptions = {
     const isPicked = ask.options.map(({ id }) => picked.includes(id));
     if (!isSeveral(ask)) return reader.pressInGroup('Your answer', isPicked.indexOf(true));
     for (const [index, isMarked] of isPicked.entries()) await reader.mark(index, isMarked);
-    return reader.press('Check');
+    return reader.press('Submit');
   },
 };
 

@@ -17,5 +17,5 @@ export const ownWordsForAuthors: ActionForAuthors<AskOf<'own-words'>, never> = {
     card: 'wait-for-the-tide',
   },
   wrongAnswers: null,
-  enter: (reader) => reader.press('Compare with a good answer'),
+  enter: (reader) => reader.press('Show a model answer'),
 };

@@ -35,6 +35,6 @@ export const pointForAuthors: ActionForAuthors<AskOf<'point'>, Picked> = {
   enter: async (reader, { targets, isSeveral }, picked) => {
     if (!isSeveral) return reader.press(targets.find(({ id }) => picked.includes(id))?.name ?? '');
     for (const { id, name } of targets) await reader.mark(name, picked.includes(id));
-    return reader.press('Check');
+    return reader.press('Submit');
   },
 };

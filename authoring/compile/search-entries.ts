@@ -30,9 +30,9 @@ const pages: readonly SearchEntry[] = [
     '/cards/',
     'Flashcards',
     'Browse, add, edit and cram cards.',
-    'cards own new cram core practise browse deck tags',
+    'cards own new cram core practise browse deck tags suspend unsuspend put away bring back image picture blank gap',
   ),
-  page('/practise/questions/', 'Quiz and checks', 'Questions on what you have read.', 'mixed five drill'),
+  page('/practise/questions/', 'Quiz and checks', 'Questions on what you’ve read.', 'mixed five drill topic one rule'),
   page('/concepts/', 'Concepts', 'The key concepts and the glossary.', 'glossary terms words definitions'),
   page('/questions/', 'Questions to ask', 'The table of questions for any design.', 'your system design'),
   page(
@@ -48,12 +48,12 @@ const pages: readonly SearchEntry[] = [
     'Your sections and checks, on one page to print.',
     'certificate print summary finished complete end attempts',
   ),
-  page('/you/', 'You', 'Your progress.', 'progress memory forecast checks'),
+  page('/you/', 'Progress', 'What you’ve done and how long you’ll remember it.', 'you progress memory forecast checks'),
   page(
     '/you/settings/',
     'Settings',
     'Your pace, reading and backup.',
-    'backup restore export delete retention ready date theme dark light mode text size licence sources',
+    'backup restore export delete retention deadline ready date theme dark light mode text size licence sources',
   ),
 ];
 
@@ -145,8 +145,13 @@ function referenceEntries({ referencePages }: Course): readonly SearchEntry[] {
 }
 
 function puzzleEntries({ puzzles }: Course): readonly SearchEntry[] {
-  const about = 'Be the network: reach the goal, or say that it cannot be done.';
-  const list = page('/puzzles/', 'Puzzles', about, 'play game goal proof impossible network faults');
+  const about = 'Control the network: reach the goal, or declare it impossible.';
+  const list = page(
+    '/puzzles/',
+    'Puzzles',
+    about,
+    'play game goal proof impossible network faults fix repair solver solution',
+  );
   const own = puzzles.map(({ value: puzzle }): SearchEntry => ({
     kind: 'puzzle',
     title: puzzle.title,
@@ -160,7 +165,12 @@ function puzzleEntries({ puzzles }: Course): readonly SearchEntry[] {
 
 function recordEntries({ records }: Course): readonly SearchEntry[] {
   const about = 'What etcd, PostgreSQL, Redis and ZooKeeper do when something fails.';
-  const list = page('/learn/records/', 'Seen on real servers', about, 'recorded transcripts terminal commands try');
+  const list = page(
+    '/learn/records/',
+    'Recorded on real servers',
+    about,
+    'seen recorded transcripts terminal commands try',
+  );
   const own = records.map(({ value: { id, title, system, version, summary, words = [], steps } }): SearchEntry => ({
     kind: 'record',
     title,
@@ -196,8 +206,8 @@ function whatIfEntries({ whatIfs }: Course): readonly SearchEntry[] {
 }
 
 function designEntries({ designs }: Course): readonly SearchEntry[] {
-  const about = 'Enter the settings of your own system, and watch what can go wrong.';
-  const list = page('/design/', 'Try your design', about, 'model checker configuration set-up faults');
+  const about = 'Enter your own system’s settings and see what can go wrong.';
+  const list = page('/design/', 'Test your design', about, 'try your design model checker configuration set-up faults');
   const own = designs.map(({ value: { id, title, summary, words, rules } }): SearchEntry => ({
     kind: 'design',
     title,

@@ -251,7 +251,7 @@ const repair = z
       .describe('Whether the puzzle counts as solved without its repair, as it must if that is added after a release.'),
     problem: markup.describe('What has gone wrong, and which faults the repair has to withstand.'),
     system: puzzleSystem.describe('What all repairs have in common, above all the limits of the search.'),
-    harm: outcome.describe('What must never happen. The text continues “It must never happen that”.'),
+    harm: outcome.describe('What must never happen. The text continues “Fix it so this can never happen:”.'),
     marks: pieces.optional().describe('What to mark on the board once the harm is done, as in a round.'),
     hides: z
       .array(z.string().min(1))
@@ -259,7 +259,7 @@ const repair = z
       .describe('Takes the place of the puzzle’s hides while the search attacks.'),
     timeline: runTimeline.optional().describe('Takes the place of the puzzle’s timeline while the search attacks.'),
     good: outcome.describe(
-      'What must still be possible, so that doing nothing is no repair. It continues “It must still be possible that”.',
+      'What must still be possible, so that doing nothing is no repair. It continues “This must still be possible:”.',
     ),
     choices: z
       .array(repairChoice)

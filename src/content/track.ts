@@ -103,7 +103,7 @@ export const track = z.strictObject({
     })
     .optional()
     .describe(
-      'The key concepts as the tab You draws them. If it is absent, leaves one out or puts two too close together, they are laid out in rows.',
+      'The key concepts as the Progress tab draws them. If it is absent, leaves one out or puts two too close together, they are laid out in rows.',
     ),
   leadsTo: z
     .array(
@@ -118,7 +118,7 @@ export const track = z.strictObject({
   books: z.array(reading).default([]).describe('The books that the course recommends.'),
   papers: z.array(reading).default([]).describe('The papers that the course recommends.'),
   recap: z.array(named).default([]).describe('What the course builds on.'),
-  recapTitle: z.string().optional().describe('The heading above the recap. The default is “What it builds on”.'),
+  recapTitle: z.string().optional().describe('The heading above the recap. The default is “Prerequisites”.'),
   recapIntro: markup.optional().describe('A line below the heading of the recap.'),
   closingSection: slug
     .optional()

@@ -19,13 +19,11 @@ export function ErrorScreen({ error }: { readonly error: Error }) {
   const { copies, isBusy } = model.state.value;
   return (
     <>
-      <ScreenHeader title="This page broke" />
-      <p>
-        It is our fault, not yours, and what you have done is kept. You can save it to a file, then load the app again.
-      </p>
+      <ScreenHeader title="Something went wrong" />
+      <p>It’s our fault, not yours, and your progress is safe. You can save a backup, then reload the app.</p>
       <pre>{error.message}</pre>
       <Button variant="go" onClick={() => location.assign(href('/'))}>
-        Load again
+        Reload
       </Button>
       <Button isOff={isBusy} onClick={() => void model.save()}>
         Save a backup
@@ -33,7 +31,7 @@ export function ErrorScreen({ error }: { readonly error: Error }) {
       <BackupOutcome model={model} />
       {copies.length > 0 && (
         <Disclosure summary="Is something missing?">
-          <p>Quorum has copied your progress from time to time. Bringing a copy back only adds what is missing.</p>
+          <p>Quorum copies your progress from time to time. Restoring a copy only adds what’s missing.</p>
           <EarlierCopies model={model} />
         </Disclosure>
       )}

@@ -19,7 +19,7 @@ const tabs = [
   { tab: 'today', name: 'Today', path: '/' },
   { tab: 'learn', name: 'Learn', path: '/learn/' },
   { tab: 'practise', name: 'Practise', path: '/practise/' },
-  { tab: 'you', name: 'You', path: '/you/' },
+  { tab: 'you', name: 'Progress', path: '/you/' },
 ] as const;
 
 const loadEmptiedNotice = () => import('#features/backup/emptied-notice.tsx').then((file) => file.EmptiedNotice);
@@ -58,7 +58,7 @@ export function Layout({ tab: current, isFocused, updates, cameFrom, children }:
   return (
     <div class={styles.frame} data-focused={isFocused}>
       <a class={styles.skip} href="#main">
-        Skip to the content
+        Skip to content
       </a>
       <nav class={styles.tabs} aria-label="Main">
         <a class={styles.brand} href={href('/')} aria-label="Quorum, today">

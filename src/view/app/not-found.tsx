@@ -5,8 +5,8 @@ import { ScreenHeader } from '#ui/layout/screen-header.tsx';
 export function NotFound() {
   return (
     <>
-      <ScreenHeader title="No such page" />
-      <p>There is no page at this address. A link may be old, or a letter may be missing.</p>
+      <ScreenHeader title="Page not found" />
+      <p>There’s no page at this URL. The link may be out of date or mistyped.</p>
       <Button variant="go" href={href('/')}>
         Go to Today
       </Button>

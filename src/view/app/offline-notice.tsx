@@ -7,9 +7,9 @@ import { Notice } from '#ui/layout/notice.tsx';
 function reasonOf(error: OfflineError): string {
   switch (error.kind) {
     case 'unsupported':
-      return 'this browser does not allow it, as happens in private windows and inside other apps';
+      return 'this browser doesn’t allow offline use, as happens in private windows and inside other apps';
     case 'changed':
-      return `the host or the network changes the file ${error.file} on its way`;
+      return `the host or the network changes the file ${error.file} in transit`;
     case 'failed':
       return 'not all of its files could be downloaded and saved. It will try again on your next visit';
   }

@@ -9,7 +9,7 @@ export function PageUnavailable({ error }: { readonly error: unknown }) {
     <>
       <ScreenHeader title="Not on this device" />
       <p>
-        <MissingPart offlineWords="This page was not saved here yet, and the network did not answer. Everything you have done is safe. Try again once you are online." />
+        <MissingPart offlineWords="This page hasn’t been downloaded yet, and the network didn’t respond. Your progress is safe. Try again once you’re online." />
       </p>
       <p>
         <small>{error instanceof Error ? error.message : String(error)}</small>

@@ -51,7 +51,7 @@ export async function openPage(anyPath: string, content: ContentService): Promis
     const page = await openRoute(path, content);
     if (page) return page;
     const { NotFound } = await import('./not-found.tsx');
-    return fallbackPage(path, 'No such page', show(NotFound, path, {}));
+    return fallbackPage(path, 'Page not found', show(NotFound, path, {}));
   } catch (error) {
     const { PageUnavailable } = await import('./page-unavailable.tsx');
     return fallbackPage(path, 'Not on this device', show(PageUnavailable, path, { error }));

@@ -6,7 +6,7 @@ import { rebuildFraction } from './rebuild-fraction.ts';
 export function RebuildNotice() {
   return (
     <Notice>
-      <p>Reading your progress anew after an update.</p>
+      <p>Reloading your progress after an update.</p>
       <Rail value={rebuildFraction.value} label="Progress read" />
     </Notice>
   );

@@ -8,9 +8,9 @@ import styles from './update-prompt.module.css';
 const messages = {
   offered: 'New version ready',
   switching: 'Switching to the new version…',
-  slow: 'This is taking longer than usual. You can go on studying, because the update never interrupts a card, a check or a puzzle.',
+  slow: 'This is taking longer than usual. You can keep studying, because the update never interrupts a card, a check or a puzzle.',
   wouldLose:
-    'Your last answers could not be saved, because this device has no room for them. A reload would lose them. Free some space and try again.',
+    'Your last answers couldn’t be saved because this device is out of space. Reloading would lose them. Free up some space and try again.',
 } as const;
 
 const buttonLabels = { offered: 'Update now', switching: 'Updating…', slow: 'Updating…', wouldLose: 'Try again' };

@@ -41,7 +41,7 @@ export function CardDialog({ task, onClose }: CardDialogProps) {
     return (
       <Dialog title={`Report this ${task.what}`} isOpen onClose={() => onClose(null)}>
         <p class="quiet">
-          Your report names the {task.what} <code>{task.reported.id}</code> and its revision.
+          Your report includes the {task.what} <code>{task.reported.id}</code> and its revision.
         </p>
         <ReportForm subject={task.reported.id} place={reportedPlace(task.what, task.reported)} />
       </Dialog>

@@ -15,14 +15,14 @@ type Sides = Pick<CardText, 'prompt' | 'answer'>;
 /** Which side a card still lacks, or `null`. */
 export function draftError({ prompt, answer }: Sides, hasGap: boolean): string | null {
   if (prompt.trim() === '') return 'Write a question first.';
-  return !hasGap && answer.trim() === '' ? 'Write an answer, or hide some words of the question.' : null;
+  return !hasGap && answer.trim() === '' ? 'Write an answer, or hide some words in the question.' : null;
 }
 
 /** Why a learner's wording of a card of the course is too long, or `null`. */
 export function wordingLengthError({ prompt, answer }: Sides): string | null {
   const longest = Math.max(prompt.length, answer.length);
   if (longest <= LONGEST_OWN_WORDS_CHARACTERS) return null;
-  return `A side of a card holds ${LONGEST_OWN_WORDS_CHARACTERS} characters, and this one has ${longest}. Split it into several cards.`;
+  return `Each side is limited to ${LONGEST_OWN_WORDS_CHARACTERS} characters, and this one has ${longest}. Split it into several cards.`;
 }
 
 /** Why an own card is too long, or `null`. Older imports have stored longer ones, which may stay as long as they are. */
@@ -30,7 +30,7 @@ export function cardLengthError(text: Sides, stored: Sides | undefined): string 
   const [length, limit] = [cardLengthOf(text), Math.max(LONGEST_CARD_CHARACTERS, stored ? cardLengthOf(stored) : 0)];
   if (length <= limit) return null;
   const [has, holds] = [length, LONGEST_CARD_CHARACTERS].map((count) => count.toLocaleString('en'));
-  return `A card holds ${holds} characters, and this one has ${has}. Split it into several cards.`;
+  return `A card is limited to ${holds} characters, and this one has ${has}. Split it into several cards.`;
 }
 
 const PICTURE = /(!\[[^[\]\n]*\]\(image:[0-9a-f]{32}\))/;
@@ -66,7 +66,7 @@ export function withImages(side: string, at: number, markdown: string): string {
 export function tagsError(tags: readonly string[]): string | null {
   const { length } = tags.join(' ');
   if (length <= LONGEST_OWN_WORDS_CHARACTERS) return null;
-  return `The tags of a card hold ${LONGEST_OWN_WORDS_CHARACTERS} characters, and these have ${length}. Remove some of them.`;
+  return `A card’s tags are limited to ${LONGEST_OWN_WORDS_CHARACTERS} characters, and these have ${length}. Remove some of them.`;
 }
 
 /** Turns the words from `start` to `end` into a gap with a new number. Spaces at their ends stay outside it. */

@@ -12,16 +12,14 @@ interface CardImageProps {
 
 /** Sync brings the pictures after their cards, so we look again for one that is missing. */
 const LOOK_AGAIN_MS = 2000;
-const TALL = 'Enlarge the picture to see all of it';
+const TALL = 'Enlarge image to see all of it';
 
 /** A picture of the learner's, which opens large on a tap. */
 export function CardImage({ id, description }: CardImageProps) {
   return (
     <>
       {/* A screen reader skips buttons when it says a side, and does not wait until the picture is read. */}
-      <span class="hidden-text">
-        {description ? ` Picture: ${description}. ` : ' A picture without a description. '}
-      </span>
+      <span class="hidden-text">{description ? ` Image: ${description}. ` : ' An image without a description. '}</span>
       <Picture id={id} description={description} />
     </>
   );
@@ -32,13 +30,13 @@ function Picture({ id, description }: CardImageProps) {
   const image = useImage(id);
   const [look, setLook] = useState<ImageLook>();
   const [view, setView] = useState<'small' | 'large' | 'zoomed' | 'broken'>('small');
-  const name = description || 'Picture';
+  const name = description || 'Image';
   if (image === undefined) return <span class={css.waiting} />;
   if (image === null || view === 'broken') {
-    const missing = sync.isOn() ? 'has not arrived on this device yet' : 'is not on this device';
+    const missing = sync.isOn() ? 'hasn’t synced to this device yet' : 'isn’t on this device';
     return (
       <span class={css.missing}>
-        This picture {image === null ? missing : 'cannot be shown in this browser'}
+        This image {image === null ? missing : 'can’t be shown in this browser'}
         <span aria-hidden="true">{description && `: ${description}`}</span>.
       </span>
     );
@@ -53,7 +51,7 @@ function Picture({ id, description }: CardImageProps) {
         class={css.image}
         {...looks}
         data-fluid={isFluid || undefined}
-        aria-label={look?.isTall ? TALL : 'Enlarge the picture'}
+        aria-label={look?.isTall ? TALL : 'Enlarge image'}
         aria-haspopup="dialog"
         onClick={() => setView('large')}
       >
@@ -67,7 +65,7 @@ function Picture({ id, description }: CardImageProps) {
       </button>
       {view !== 'small' && (
         <div class={css.viewer}>
-          <Dialog title="Picture" isOpen onClose={() => setView('small')}>
+          <Dialog title="Image" isOpen onClose={() => setView('small')}>
             <div class={css.frame}>
               <button
                 type="button"

@@ -18,7 +18,7 @@ export function cardKeys({ isShown, isFirst, show, answer }: CardActions): Short
   return {
     ' ': () => {
       show();
-      if (isFirst) announce('Press Space if you knew it, or 0 if you did not. Z undoes.');
+      if (isFirst) announce('Press Space if you knew it, or 0 if you didn’t. Press Z to undo.');
     },
   };
 }

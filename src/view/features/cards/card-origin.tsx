@@ -33,10 +33,10 @@ export function CardOrigin({ card, row, sources, isShown, onLeave }: CardOriginP
   return (
     <div class={`quiet stack ${styles.origin}`}>
       <EarlierWording card={card} row={row} />
-      {isEdited && <p>You have edited this card.</p>}
+      {isEdited && <p>You’ve edited this card.</p>}
       <div class={styles.links}>
         <a href={href(path)} onClick={onLeave}>
-          Show me where
+          See the lesson
         </a>
         {cited.length > 0 && (
           <details>

@@ -20,7 +20,7 @@ export function ComparedSide({ side, other }: { readonly side: SideVersion; read
       {isListed && <span class="hidden-text"> Only here: {marks.join(', ')}</span>}
       {typed && (
         <div class={`quiet ${css.typed}`}>
-          The words are the same. This version is typed as:
+          The text is the same. This version is typed as:
           <OwnText stretches={[{ kind: 'text', runs: typed }]} isShown isCompared />
         </div>
       )}

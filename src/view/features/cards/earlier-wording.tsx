@@ -8,7 +8,7 @@ export function EarlierWording({ card, row }: { readonly card: StudyCard; readon
   if (!row?.reworded || !isWordingOutdated(row, majorOf(card))) return null;
   return (
     <p class="quiet">
-      The course has changed this card since you edited it. Your words were: <q>{row.reworded.prompt}</q>{' '}
+      The course has changed this card since you edited it. Your version: <q>{row.reworded.prompt}</q>{' '}
       {row.reworded.answer && <q>{row.reworded.answer}</q>}
     </p>
   );

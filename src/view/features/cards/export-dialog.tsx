@@ -35,25 +35,25 @@ export function ExportDialog({ cards, rows, startsWithCourse, onClose }: ExportD
   };
   return (
     <Dialog title="Export for Anki" isOpen onClose={() => onClose(null)}>
-      <p>The file holds the text, tags and pictures of your cards, and a colleague’s Quorum can import it too.</p>
+      <p>The file contains your cards’ text, tags and images, and a colleague’s Quorum can import it too.</p>
       <p>
-        <strong>Schedules stay behind</strong>, so all cards start as new, in one deck called Quorum. To keep your
+        <strong>Schedules aren’t exported</strong>, so all cards start as new, in one deck called Quorum. To keep your
         progress on another device, use a backup instead.
       </p>
       <p>
-        <strong>Notes that came from Anki will arrive there a second time</strong>, because Quorum never overwrites your
+        <strong>Notes imported from Anki will be duplicated there</strong>, because Quorum never overwrites your
         originals.
       </p>
       {own.some(({ text }) => partsOfText(text).join() !== 'front') && (
         <p class="quiet">
-          Because some cards have gaps or a reverse, Anki needs its note types under their English names: “Basic”,
-          “Basic (and reversed card)” and “Cloze”.
+          Because some cards are cloze or reversed, Anki needs its note types under their English names: “Basic”, “Basic
+          (and reversed card)” and “Cloze”.
         </p>
       )}
       {own.length < cards.length && (
         <label class={styles.tick}>
           <input type="checkbox" checked={hasCourse} onChange={() => setHasCourse(!hasCourse)} />
-          Include {counted(cards.length - own.length, 'card')} of the course
+          Include {counted(cards.length - own.length, 'course card')}
         </label>
       )}
       <Button variant="go" isOff={isSaving || chosen.length === 0} onClick={() => void save()}>
@@ -63,7 +63,7 @@ export function ExportDialog({ cards, rows, startsWithCourse, onClose }: ExportD
   );
 }
 
-const NOT_LOADED = 'The export could not be loaded. Go online, reload the page and try again.';
+const NOT_LOADED = 'Couldn’t load the export. Go online, reload the page and try again.';
 
 /** The code that writes the file is loaded only now. */
 async function saveCards(

@@ -72,7 +72,8 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
 
   const hide = () => {
     const { selectionStart: from = 0, selectionEnd: to = 0 } = question.current ?? {};
-    if (draft.prompt.slice(from, to).trim() === '') return setAdvice('First select the words in the question to hide.');
+    if (draft.prompt.slice(from, to).trim() === '')
+      return setAdvice('First select the words you want to hide in the question.');
     edit({ prompt: withGap(draft.prompt, from, to) });
     setAdvice(`“${draft.prompt.slice(from, to).trim()}” is hidden.`);
   };
@@ -100,7 +101,7 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
     const edited = editOf(writing?.key ?? version, shown, cardFields({ ...text, markup }));
     save(textsWritten('ownCard', [edited], version), () => {
       form.remove();
-      close(writing ? 'Your changes are saved.' : `Added ${counted(parts.length, 'card')} to your reviews.`);
+      close(writing ? 'Changes saved.' : `Added ${counted(parts.length, 'card')} to your reviews.`);
     });
   };
   const close = (saved: string | null) => {
@@ -113,8 +114,8 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
       <DraftOffers drafts={form.offered} onChoose={goOnWith} />
       <DraftNotice draft={form} />
       <TextField label="Question" {...sideProps('prompt')} />
-      <Button onClick={hide}>Hide the selected words</Button>
-      <TextField label={hasGap ? 'Remark below the answer (optional)' : 'Answer'} {...sideProps('answer')} />
+      <Button onClick={hide}>Hide selected words</Button>
+      <TextField label={hasGap ? 'Note (optional)' : 'Answer'} {...sideProps('answer')} />
       <ImageButtons isOff={pictures.isAdding} onChoose={(files) => void addPictures(files)} />
       <label class={styles.tick}>
         <input
@@ -122,7 +123,7 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
           checked={draft.markup === 'markdown'}
           onChange={() => edit({ markup: draft.markup === '' ? 'markdown' : '' })}
         />
-        Format it with Markdown
+        Use Markdown
       </label>
       <DraftPreview text={text} />
       <Disclosure summary="Tags, concept and more">
@@ -149,12 +150,12 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
               checked={draft.isReversed}
               onChange={() => edit({ isReversed: !draft.isReversed })}
             />
-            Also ask it the other way round
+            Add a reversed card
           </label>
         )}
         <p class="quiet">
           With Markdown, you can write **bold**, *italics*, lists, tables, links, and formulas such as $2^n$. On any
-          card, put code between backticks, as in `ls`, and a block of code between two lines of three backticks. Gaps
+          card, put code between backticks, as in `ls`, and a block of code between two lines of three backticks. Blanks
           with the same number are hidden together.
         </p>
       </Disclosure>
@@ -178,7 +179,7 @@ function DraftPreview({ text }: { readonly text: CardText }) {
   // Whoever pastes a whole book by mistake should not have to wait for its preview.
   if ((!hasGap && !isFormatted) || cardLengthOf(text) > 3 * LONGEST_CARD_CHARACTERS) return null;
   return (
-    <ol class={`stack ${styles.preview}`} aria-label={hasGap ? 'How it is asked' : 'Preview'}>
+    <ol class={`stack ${styles.preview}`} aria-label={hasGap ? 'Card preview' : 'Preview'}>
       {parts.slice(0, isFormatted && text.prompt.length > 300 ? 1 : 3).map((part) => (
         <li key={part}>
           <CardPrompt card={cardOf(text, part)} isShown={false} />
@@ -209,11 +210,11 @@ function ImageButtons({ isOff, onChoose }: ImageButtonsProps) {
   return (
     <div class={`buttons ${styles.pictures}`}>
       <Button isOff={isOff} onClick={() => files.current?.click()}>
-        Add a picture
+        Add image
       </Button>
       {matchMedia('(pointer: coarse)').matches && (
         <Button isOff={isOff} onClick={() => camera.current?.click()}>
-          Take a photo
+          Take photo
         </Button>
       )}
       <input type="file" accept="image/*" multiple hidden ref={files} onChange={choose} />

@@ -37,7 +37,7 @@ export function ReportForm({ place, subject, onPassedOn }: ReportFormProps) {
   };
   const copy = async (sentence: string) => {
     if (await copied(text())) passOn(sentence);
-    else setDone('The browser did not allow copying. Save the report as a file instead.');
+    else setDone('The browser didn’t allow copying. Save the report as a file instead.');
   };
   const save = () => {
     device.saveFile('quorum-mistake.txt', 'text/plain', text());
@@ -51,20 +51,20 @@ export function ReportForm({ place, subject, onPassedOn }: ReportFormProps) {
     );
   const send = async (address: string) => {
     const { url, isFilled } = reportAddress(address, text());
-    if (isFilled) passOn('The report is filled in, so you only need to send it. If nothing has opened, copy it.');
-    else await copy('The report is copied. Paste it into the page that has opened.');
+    if (isFilled) passOn('The report is filled in, so you only need to send it. If nothing opened, copy it.');
+    else await copy('Report copied. Paste it into the page that just opened.');
     window.open(url, url.startsWith('mailto:') ? '_self' : '_blank', 'noopener');
   };
   return (
     <>
       <DraftNotice draft={draft} />
       <label class="field">
-        <span>What is wrong?</span>
+        <span>What’s wrong?</span>
         <textarea rows={4} value={words} onInput={(event) => draft.change(event.currentTarget.value)} />
       </label>
       <p class="quiet">
         {reportTo === undefined
-          ? 'This course names no address for reports, so pass yours on to whoever gave you the course.'
+          ? 'This course has no contact for reports, so pass yours on to whoever gave you the course.'
           : `Reports go to ${reportTo.replace(/^(mailto:|https:\/\/)/, '').replace(/\?.*/, '')}.`}
       </p>
       <div class="buttons even">

@@ -41,7 +41,7 @@ export function RewordDialog({ card, row, onClose }: RewordDialogProps) {
   };
   const restore = () =>
     save(textsWritten('wording', wording ? [deletionOf(wording)] : [], newVersion(services)), () =>
-      close('The original wording is back.'),
+      close('Original restored.'),
     );
   const submit = () => {
     const [prompt, answer] = [words.prompt.trim(), words.answer.trim()];
@@ -49,7 +49,7 @@ export function RewordDialog({ card, row, onClose }: RewordDialogProps) {
     if (error !== null) return setAdvice(error);
     if (prompt === card.prompt && answer === (card.answer ?? '')) return row?.reworded ? restore() : close(null);
     const edited = editOf(card.id, wording, { prompt, answer, revision: String(majorOf(card)) });
-    save(textsWritten('wording', [edited], newVersion(services)), () => close('Your wording is saved.'));
+    save(textsWritten('wording', [edited], newVersion(services)), () => close('Changes saved.'));
   };
   return (
     <Dialog title="In your words" isOpen onClose={() => onClose(null)}>
@@ -58,7 +58,7 @@ export function RewordDialog({ card, row, onClose }: RewordDialogProps) {
       <TextField label="Answer" value={words.answer} onInput={(answer) => edit({ answer })} />
       {row?.reworded && (
         <Button isOff={isSaving} onClick={restore}>
-          Restore the original
+          Restore original
         </Button>
       )}
       {notice}

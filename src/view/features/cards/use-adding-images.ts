@@ -8,9 +8,8 @@ import { useServices } from '#services/services.ts';
 import { backupErrorWords, megabytes } from '#features/backup/backup-words.ts';
 
 const refusals: Readonly<Record<ImageFileError['kind'], string>> = {
-  'not-an-image':
-    'is damaged, or is no picture that this browser can read. PNG, JPEG, GIF, WebP and SVG work everywhere.',
-  'image-too-large': `is too large. Choose a picture of at most ${megabytes(LARGEST_PICKED_BYTES)}.`,
+  'not-an-image': 'is damaged, or isn’t an image this browser can read. PNG, JPEG, GIF, WebP and SVG work everywhere.',
+  'image-too-large': `is too large. Choose an image of at most ${megabytes(LARGEST_PICKED_BYTES)}.`,
 };
 
 /** Stores the pictures of a card that is being written. They are stored at once, so that its draft can name them. */
@@ -31,7 +30,7 @@ export function useAddingImages() {
     added.current.push(...stored.value);
     return {
       markdown: picked.map(({ id }) => imageMarkdown(id)).join('\n'),
-      words: `Added ${counted(picked.length, 'picture')}. You can describe a picture between its square brackets.`,
+      words: `Added ${counted(picked.length, 'image')}. You can describe an image between its square brackets.`,
     };
   };
   return {

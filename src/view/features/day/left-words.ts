@@ -14,8 +14,8 @@ export const moreDueWords = (count: number): string =>
 export function comingWords(queue: TodaysQueue, step: CourseStep | null = null): string {
   const next = nextReview(queue);
   if (next?.today === queue.today + 1)
-    return `Tomorrow brings ${counted(next.entries.length, 'card')}${step ? ` and a ${step.kind}` : ''}.`;
-  const course = step ? `Tomorrow brings a ${step.kind}.` : '';
+    return `Tomorrow: ${counted(next.entries.length, 'card')}${step ? ` and a ${step.kind}` : ''}.`;
+  const course = step ? `Tomorrow: a ${step.kind}.` : '';
   if (!next) return course;
   const when = isWeekly(queue.settings, next.today)
     ? `on ${dayWords(next.today)}`

@@ -20,15 +20,15 @@ export function chosenNote(confidence: Confidence | null, did = 'You chose this'
 }
 
 export function answerVerdict({ isRight, score }: Marked): string {
-  if (isRight) return 'Right.';
-  return score > 0 ? `Partly right, ${Math.round(score * 100)}%. Only a fully right answer counts.` : 'Not quite.';
+  if (isRight) return 'Correct.';
+  return score > 0 ? `Partly correct, ${Math.round(score * 100)}%. Only a fully correct answer counts.` : 'Not quite.';
 }
 
 /** Corrects a wrong answer for a listener, since the Tab key skips the options. `rightParts` are markup. */
 export function correctionWords(rightParts: readonly string[], { mistakes, corrections }: Reasons): string {
   const sentences = [
-    ...mistakes.flatMap(({ text, why }) => [`You gave the answer: ${text}`, ...(why === undefined ? [] : [why])]),
-    ...(rightParts.length > 0 ? [`The right answer is: ${rightParts.map(bareWords).join('; ')}`] : []),
+    ...mistakes.flatMap(({ text, why }) => [`Your answer: ${text}`, ...(why === undefined ? [] : [why])]),
+    ...(rightParts.length > 0 ? [`The correct answer is: ${rightParts.map(bareWords).join('; ')}`] : []),
     ...corrections,
   ];
   return sentences.map((sentence) => `${bareWords(sentence)}. `).join('');
@@ -42,7 +42,7 @@ const bareWords = (markup: string): string => withoutStop(plainText(markup));
 /** Tells a listener what stands between a question and its controls, because the Tab key skips it. */
 export function evidenceWords(item: Item): string {
   const count = item.kind === 'multiple' ? `Choose ${item.options.filter(({ isRight }) => isRight).length}. ` : '';
-  if (item.picture) return `${count}A picture follows: ${withoutStop(item.picture.meaning)}.`;
+  if (item.picture) return `${count}A diagram follows: ${withoutStop(item.picture.meaning)}.`;
   return 'run' in item ? 'A diagram follows, with its steps as a list.' : count;
 }
 
@@ -55,7 +55,7 @@ export function adviceWords(
 ): string {
   if (countsAs)
     return `This question was corrected after you answered it, so your score still counts it as ${countsAs}.`;
-  if (isRight) return confidence === 'guess' ? 'That was a guess, so read why it is right.' : '';
+  if (isRight) return confidence === 'guess' ? 'That was a guess, so read why it’s correct.' : '';
   if (confidence === 'sure')
     return `You were sure, so this one is worth a closer look.${comesBack ? ` It comes back ${comesBack}.` : ''}`;
   return comesBack ? `It comes back ${comesBack}.` : '';

@@ -180,5 +180,5 @@ function correctionOf(item: Item, draft: OpenItem['draft']): string {
 
 const pointingHint = (item: Item, chosen: readonly string[]): string =>
   item.kind === 'multiple'
-    ? `Tap the rows in the picture. ${countHint(rightIds(item.options).length, chosen)}`
-    : 'Tap a row in the picture.';
+    ? `Tap the rows in the diagram. ${countHint(rightIds(item.options).length, chosen)}`
+    : 'Tap a row in the diagram.';

@@ -4,7 +4,7 @@ import { Notice } from '#ui/layout/notice.tsx';
 export function DrillsUnavailable() {
   return (
     <Notice>
-      <MissingPart offlineWords="Some questions are not on this device yet. Reload this page when you are online again." />
+      <MissingPart offlineWords="Some questions haven’t been downloaded yet. Reload when you’re back online." />
     </Notice>
   );
 }

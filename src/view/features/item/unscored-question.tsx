@@ -85,11 +85,11 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
         <div class="buttons even">
           {given && (
             <Button href={href(pathOfParagraph(item.teaches, props.module))} onClick={props.onLookUp}>
-              Show me where
+              See the lesson
             </Button>
           )}
           <Button variant="go" isOff={!given && response === undefined} onClick={goOn}>
-            {given ? 'Next' : 'Check'}
+            {given ? 'Next' : 'Submit'}
           </Button>
         </div>
       </Foot>

@@ -12,8 +12,8 @@ export const standingWords = (memory: ConceptMemory): string =>
 export function memoryWords(memory: ConceptMemory): string {
   if (memory.stage === 'new') return `${counted(memory.cards, 'card')} to learn`;
   if (memory.isFading) return 'fading';
-  const words = hasLength(memory) ? `lasts ${standingWords(memory)}` : `${standingWords(memory)} begun`;
-  return memory.stage === 'durable' ? `${words}, durable` : words;
+  const words = hasLength(memory) ? `lasts ${standingWords(memory)}` : `${standingWords(memory)} started`;
+  return memory.stage === 'durable' ? `${words}, well remembered` : words;
 }
 
 /** "a few hours", "9 days", "3 weeks" */

@@ -28,7 +28,7 @@ export function ModuleCover({ module, state, children }: ModuleCoverProps) {
         <DrawingView drawing={module.cover} />
       </div>
       {state?.isPassed && (
-        <div class={css.emblem} role="img" aria-label={`The emblem of ${module.id}`}>
+        <div class={css.emblem} role="img" aria-label={`Module ${module.id} badge`}>
           <CheckRing state={state} />
         </div>
       )}
@@ -38,7 +38,7 @@ export function ModuleCover({ module, state, children }: ModuleCoverProps) {
 
 function stateWords(module: ModuleSummary, state: ModuleState | undefined): string {
   if (module.status === 'outline') return 'concepts and cards only';
-  if (state?.state === 'durable') return 'all key concepts are durable';
+  if (state?.state === 'durable') return 'all key concepts well remembered';
   if (state?.isPassed) return checkWords(state);
   if (!state || state.done === 0) return `${module.minutes} min`;
   if (state.done < module.sections.length) return `${state.minutesLeft} min left`;

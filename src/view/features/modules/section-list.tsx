@@ -33,7 +33,7 @@ export function CoreSections({ state, isShort = false, ...list }: CoreSectionsPr
   const hasDrawings = module.sections.some(({ id }) => `section:${id}` in list.drawings);
   const check: Entry = {
     path: `/check/${module.id}/`,
-    title: 'The check',
+    title: 'Module check',
     note: checkWords(state),
     picture: hasDrawings && <CheckRing state={state} />,
     isFinished: state?.isPassed === true,

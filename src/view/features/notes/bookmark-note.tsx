@@ -32,7 +32,7 @@ export function BookmarkNote({ place, note }: BookmarkNoteProps) {
     setRemovedText(removedText === null ? writing.text('text') : null);
     if (removedText === null) void writing.remove();
     else keep(removedText);
-    announce(removedText === null ? 'Bookmark removed.' : 'The bookmark is back.');
+    announce(removedText === null ? 'Bookmark removed.' : 'Bookmark restored.');
   };
   return (
     <div class={styles.note}>

@@ -4,7 +4,7 @@ import type { DeviceService } from '#services/device/device-service.ts';
 import { useServices } from '#services/services.ts';
 
 const REPLACED =
-  'A new version of Quorum has been published, so this version can no longer download the part that it needs here. Choose “Update now” once it is offered, or reload the page, and then try again. Your progress is safe.';
+  'A new version of Quorum has been published, so this version can no longer download the part it needs here. Choose “Update now” when it appears, or reload the page, and then try again. Your progress is safe.';
 
 /** Says why a part of the app could not be downloaded. `offlineWords` are right if the host still has this version. */
 export const missingPartWords = async (device: DeviceService, offlineWords: string): Promise<string> =>

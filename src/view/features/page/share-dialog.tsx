@@ -28,9 +28,9 @@ export function ShareDialog({ heading, path, title, isOpen, onClose, children }:
       onClose={onClose}
       actions={
         <>
-          {isOpen && 'share' in navigator && <Button onClick={send}>Send the link</Button>}
+          {isOpen && 'share' in navigator && <Button onClick={send}>Send link</Button>}
           <CopyButton variant="go" text={() => url}>
-            Copy the link
+            Copy link
           </CopyButton>
         </>
       }

@@ -5,7 +5,7 @@ import { PageHeader } from './page-header.tsx';
 import styles from './you-page.module.css';
 
 const pages = [
-  { title: 'You', name: 'Progress', path: '/you/' },
+  { title: 'Progress', name: 'Progress', path: '/you/' },
   { title: 'Settings', name: 'Settings', path: '/you/settings/' },
   { title: 'Sync', name: 'Sync', path: '/you/sync/' },
 ] as const;

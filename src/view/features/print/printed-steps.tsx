@@ -60,7 +60,7 @@ export function PrintedSteps({ section, content: { records, questions }, heading
     );
   return (
     <>
-      {summary && <Heading>The steps</Heading>}
+      {summary && <Heading>Steps</Heading>}
       {steps.slice(0, mainSteps).map(told)}
       {extraTitle && <Heading>Go deeper: {extraTitle}</Heading>}
       {steps.slice(mainSteps).map(told)}
@@ -150,7 +150,7 @@ function PrintedRun({ run, title }: { readonly run: Run; readonly title: string 
       <div class={css.picture}>
         <SpaceTimeDiagram run={run} label={runSummary(run, run.events.length, title)} />
       </div>
-      <ol class={css.steps} aria-label={`The steps of: ${title}`}>
+      <ol class={css.steps} aria-label={`Steps in: ${title}`}>
         {run.events.map(({ text }) => (
           <Prose as="li" text={text} />
         ))}

@@ -15,7 +15,7 @@ interface KeyCardProps {
 
 const parts = [
   ['problem', 'The problem'],
-  ['remedy', 'What you do'],
+  ['remedy', 'What to do'],
   ['catch', 'The catch'],
 ] as const;
 

@@ -74,7 +74,7 @@ export function ProseBlock({ block, heading: Heading = 'h2', isNamed = true, rec
 
 const checkedWords = (checked: NonNullable<Code['checked']>): string =>
   checked.how === 'run'
-    ? `Run as printed on ${checked.version}.`
+    ? `Tested as shown on ${checked.version}.`
     : `Not run, but checked against the documentation or source of ${checked.version} [@${checked.source}].`;
 
 /** Links to the runs on real servers that bear out a paragraph. */

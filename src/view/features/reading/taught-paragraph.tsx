@@ -20,7 +20,7 @@ export function TaughtParagraph({ paragraph, module }: { readonly paragraph: str
         <Prose as="p" class="read" key={text} text={text} />
       ))}
       <p>
-        <a href={href(pathOfParagraph(paragraph, module))}>Show me where</a>
+        <a href={href(pathOfParagraph(paragraph, module))}>See the lesson</a>
       </p>
     </section>
   );

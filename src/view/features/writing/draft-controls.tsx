@@ -6,7 +6,7 @@ import type { FormDraft } from './use-form-draft.ts';
 /** Says that the form has opened with text that is not saved, or that the device cannot keep what is being typed. */
 export function DraftNotice<Value>({ draft }: { readonly draft: FormDraft<Value> }) {
   if (!draft.isStored)
-    return <Notice tone="bad">This device cannot keep your draft, so it will be lost if you close the app.</Notice>;
+    return <Notice tone="bad">This device can’t save your draft, so it will be lost if you close the app.</Notice>;
   if (!draft.wasRestored) return null;
   return (
     <p class="quiet">
@@ -21,7 +21,7 @@ export function DiscardButton<Value>({ draft }: { readonly draft: FormDraft<Valu
   const toggle = (): void => {
     if (discarded === undefined) draft.discard();
     else draft.change(discarded);
-    announce(discarded === undefined ? 'Your draft is discarded.' : 'Your draft is back.');
+    announce(discarded === undefined ? 'Draft discarded.' : 'Draft restored.');
   };
   return (
     <Button isOff={!draft.isChanged && discarded === undefined} onClick={toggle}>

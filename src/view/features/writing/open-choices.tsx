@@ -14,14 +14,14 @@ const kindNames: Readonly<Record<WritingKind, string>> = {
   note: 'Note',
   answer: 'Answer in a lesson',
   designReview: 'Design review',
-  labSetUp: 'Lab set-up',
+  labSetUp: 'Lab configuration',
 };
 const fieldNames = {
   prompt: 'The question',
   answer: 'The answer',
   text: 'The text',
   system: 'The name',
-  link: 'The set-up',
+  link: 'The configuration',
 };
 
 /** The others appear as these are settled. */
@@ -52,7 +52,7 @@ export function OpenChoices() {
   const { open, labels } = useWatched(createChoicesModel);
   if (open.value.length === 0) return null;
   return (
-    <Disclosure summary={`${counted(open.value.length, 'text')} with versions to choose from`} isOpen>
+    <Disclosure summary={`${counted(open.value.length, 'item')} with conflicting edits`} isOpen>
       {open.value.slice(0, MOST_SHOWN).map(({ kind, row }) => (
         <div key={`${kind}:${row.key}`} class="stack">
           <h3>{titleOf(kind, row)}</h3>

@@ -66,14 +66,14 @@ export function TextChoice({ kind, row, labels }: TextChoiceProps) {
     if (await queue.write(textsWritten(kind, [edit], newVersion(services)))) announce(words);
   };
   const keep = (field: string, text: string) =>
-    void settle(choiceOf(row, { [field]: text }), text === '' ? 'It is empty now.' : `Kept: ${text}`);
+    void settle(choiceOf(row, { [field]: text }), text === '' ? 'It’s empty now.' : `Kept: ${text}`);
 
   return (
     <div class={`stack loose ${css.choice}`} ref={box}>
       <StorageNotice error={error} onRetry={() => void queue.flush()} />
       {isDeletionDisputed(row) && (
         <div class="stack">
-          <p>You deleted this on one device and changed it on another, so it is still here.</p>
+          <p>You deleted this on one device and changed it on another, so it’s still here.</p>
           <div class="buttons even">
             <Button onClick={() => void settle(revivalOf(row), 'Kept.')}>Keep it</Button>
             <Button onClick={() => void settle(deletionOf(row), 'Deleted.')}>Delete it</Button>

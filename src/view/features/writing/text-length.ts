@@ -8,5 +8,5 @@ export function tooLongWords(text: string, limit = LONGEST_TEXT_CHARACTERS): str
   const length = storedLengthOf(text);
   if (length <= limit) return null;
   const [has, holds] = [length, limit].map((count) => count.toLocaleString('en'));
-  return `This text is not saved, because it has ${has} characters and the field holds ${holds}. Shorten it, or copy it somewhere else before you leave.`;
+  return `This text isn’t saved, because it has ${has} characters and the limit is ${holds}. Shorten it, or copy it somewhere else before you leave.`;
 }

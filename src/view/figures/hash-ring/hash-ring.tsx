@@ -11,7 +11,7 @@ import { changeWords, placeKeys, startingRing, toggleServer, type PlacedKey, typ
 const rules: readonly Rule[] = ['remainder', 'one-point', 'many-points'];
 
 const ruleWords: Readonly<Record<Rule, { readonly name: string; readonly meaning: string }>> = {
-  remainder: { name: 'Remainder', meaning: 'The remainder of a key’s hash names its server.' },
+  remainder: { name: 'Remainder', meaning: 'The remainder of a key’s hash determines its server.' },
   'one-point': { name: 'Ring', meaning: 'A key belongs to the next server clockwise.' },
   'many-points': { name: `Ring × ${MANY_POINTS}`, meaning: `Each server has ${MANY_POINTS} points on the ring.` },
 };

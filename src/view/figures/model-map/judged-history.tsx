@@ -71,7 +71,7 @@ function Outcome({ models, model, owner, position, answer, onAnother }: OutcomeP
   return (
     <>
       <p class={css.verdict} ref={verdict} tabIndex={-1}>
-        {answer === isAllowed ? 'Right' : 'No'}: {model.name} {isAllowed ? 'allows' : 'forbids'} it.
+        {answer === isAllowed ? 'Correct' : 'No'}: {model.name} {isAllowed ? 'allows' : 'forbids'} it.
       </p>
       <p class="read">
         {stronger.length > 0 &&

@@ -17,7 +17,7 @@ export function OtherPaths({ play, onFollow }: OtherPathsProps) {
   const paths = pathsBack(play);
   if (paths.length === 0) return null;
   return (
-    <Disclosure summary={`Other ways you tried (${paths.length})`}>
+    <Disclosure summary={`Other attempts (${paths.length})`}>
       <ul class={css.paths}>
         {paths.map((path) => (
           <li key={path.join('-')}>
@@ -32,6 +32,6 @@ export function OtherPaths({ play, onFollow }: OtherPathsProps) {
 function pathWords(path: MovePath, { replay }: Play): string {
   const shared = sharedMoves(replay.indexes, path);
   const length = counted(path.length, 'move');
-  if (shared === replay.indexes.length) return `Ahead of here: ${length}`;
-  return shared === 0 ? `Another start: ${length}` : `Parts after move ${shared}: ${length}`;
+  if (shared === replay.indexes.length) return `Continues from here: ${length}`;
+  return shared === 0 ? `Different opening: ${length}` : `Branches after move ${shared}: ${length}`;
 }

@@ -43,9 +43,9 @@ export function HotSpotRun(props: HotSpotRunProps) {
         rightSpots={rightSpots(props)}
         {...(!isAnswered && { onSelectSpot: point })}
       />
-      <Disclosure summary="The steps, as text">
+      <Disclosure summary="Steps as text">
         {/* The steps have no numbers, which would be mistaken for those of the places. */}
-        <ul class={`box lines ${css.steps}`} aria-label="The steps, as text">
+        <ul class={`box lines ${css.steps}`} aria-label="Steps as text">
           {run.events.map(({ text }, index) => (
             <li key={index}>{plainText(text)}</li>
           ))}

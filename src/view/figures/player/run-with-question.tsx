@@ -22,7 +22,7 @@ const loadProofPanel = import.meta.env.WITHOUT_LAB
   ? leftOut
   : async () => (await import('#figures/proof/proof-panel.tsx')).ProofPanel;
 
-const WATCH_SECOND = 'Watch the second run, and then we will check your prediction.';
+const WATCH_SECOND = 'Watch the second run, and then we’ll check your prediction.';
 
 export interface RunWithQuestionProps extends PredictedRuns {
   readonly question: RunQuestion;

@@ -37,7 +37,7 @@ export function ProofPanel({ question }: ProofPanelProps) {
     <div class={css.proof} role="group" aria-label="Every order" aria-busy={isRunning}>
       <p class={css.note}>
         This was one order of events.{' '}
-        {stored ? 'A search has tried the others ahead of time.' : 'Your device can try all of them.'}
+        {stored ? 'The solver checked the others ahead of time.' : 'Your device can try all of them.'}
       </p>
       <div class={classNames('buttons', css.buttons)}>
         <Button isOff={isRunning} onClick={() => void start()} elementRef={startButton}>
@@ -93,7 +93,7 @@ function Outcome({ outcome, firings }: OutcomeProps) {
       {outcome.kind === 'found' && (
         <Disclosure summary="How it happens">
           {outcome.missing !== undefined && <p>One rule is missing: {outcome.missing}</p>}
-          {outcome.moves.length > 0 && <StepList steps={outcome.moves} current={null} label="The shortest way" />}
+          {outcome.moves.length > 0 && <StepList steps={outcome.moves} current={null} label="Shortest sequence" />}
           <p>
             This breaks “{outcome.invariant}”: {outcome.why}.
           </p>
@@ -102,12 +102,12 @@ function Outcome({ outcome, firings }: OutcomeProps) {
       {outcome.kind === 'holds' && (
         <Disclosure summary="What was searched">
           <p>
-            The search covered all {formattedCount(outcome.states, 'world')} that can be reached, up to{' '}
+            The solver checked all {formattedCount(outcome.states, 'world')} that can be reached, up to{' '}
             {formattedCount(outcome.depth, 'move')} deep. It allowed: {outcome.bounds.join(', ')}.
           </p>
           {'notes' in outcome && outcome.notes.map((note) => <p key={note}>{note}</p>)}
           {firings > (outcome.firings ?? Infinity) && (
-            <p>Timers fire {firings} times in the run above, which is more than the search allowed.</p>
+            <p>Timers fire {firings} times in the run above, which is more than the solver allowed.</p>
           )}
           <p>
             These rules hold in all of them: {outcome.invariants.map((name) => `“${name}”`).join(', ')}.
@@ -122,7 +122,7 @@ function Outcome({ outcome, firings }: OutcomeProps) {
       )}
       {outcome.kind === 'unknown' && (
         <Disclosure summary="What was searched">
-          <p>The search gave up after {formattedCount(outcome.states, 'world')}, without finding a broken rule.</p>
+          <p>The solver gave up after {formattedCount(outcome.states, 'world')}, without finding a broken rule.</p>
         </Disclosure>
       )}
     </>

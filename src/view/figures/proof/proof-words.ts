@@ -11,18 +11,18 @@ export function verdict(outcome: SearchOutcome | StoredAnswer): string {
   switch (outcome.kind) {
     case 'holds':
       if ('isNarrower' in outcome && outcome.isNarrower)
-        return 'No, not in any of the orders that were tried, although the search had tighter limits than this run.';
+        return 'No, not in any of the orders that were tried, although the solver had tighter limits than this run.';
       return outcome.hasFewerFaults
         ? 'Not settled: it never happens with fewer faults than in this run, but with all of them there are too many orders to try here.'
         : 'No, not in any of the orders that were tried.';
     case 'found':
       return outcome.moves.length === 0
         ? 'Yes, right from the start.'
-        : `Yes, and the shortest way takes ${formattedCount(outcome.moves.length, 'step')}.`;
+        : `Yes, and the shortest sequence takes ${formattedCount(outcome.moves.length, 'step')}.`;
     case 'unknown':
       return 'Not settled: there are too many orders to try here.';
     case 'stopped':
-      return 'Not settled: you stopped the search.';
+      return 'Not settled: you stopped the solver.';
     case 'failed':
       return outcome.why;
   }

@@ -49,5 +49,5 @@ export function useProof<Outcome>(
 
 export const brokenOff = (error: unknown): Failed => ({
   kind: 'failed',
-  why: `The search broke off: ${String(error)}`,
+  why: `The solver failed: ${String(error)}`,
 });

@@ -11,8 +11,8 @@ export function BoardLogs({ nodes }: { readonly nodes: readonly BoardNode[] }) {
   const longest = Math.max(LEAST_COLUMNS, ...nodes.map(({ summary }) => summary.row?.cells.length ?? 0));
   const indexes = Array.from({ length: longest }, (_, index) => index);
   return (
-    <table class={css.logs} aria-label="The logs" data-logs>
-      <caption>A filled entry was called committed.</caption>
+    <table class={css.logs} aria-label="Logs" data-logs>
+      <caption>Filled entries were declared committed.</caption>
       <thead>
         <tr>
           <th scope="col">log</th>

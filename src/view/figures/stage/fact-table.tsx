@@ -35,7 +35,7 @@ export function FactTable({ columns, rows, headingWidth, mostCells, showsDisk, m
   return (
     <table
       class={css.facts}
-      aria-label="What the servers hold"
+      aria-label="Server state"
       data-facts
       data-stacked={headingWidth === 0}
       data-marked={meaning}

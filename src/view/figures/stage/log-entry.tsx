@@ -3,7 +3,7 @@ import { hueOfTerm } from './hues.ts';
 import css from './log-entry.module.css';
 
 /** A server learns only from the leader what is committed, and forgets it in a crash. */
-export const UNSURE = 'not known as committed';
+export const UNSURE = 'not known to be committed';
 
 export type EntryState = 'stored' | 'committed' | typeof UNSURE | 'overwritten';
 

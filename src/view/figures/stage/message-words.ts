@@ -13,8 +13,8 @@ export function messageWords(
   const { name, status } = state.nodes[to] as BoardNode;
   if (hasArrived) return `${noun} has reached ${name}.`;
   if (isLost) return `${noun} never reached ${name}.`;
-  if (status !== 'up') return `${noun} cannot arrive while ${name} is ${status}.`;
-  if (isCutBetween(state, from, to)) return `${noun} cannot reach ${name} while the link is cut.`;
+  if (status !== 'up') return `${noun} can’t arrive while ${name} is ${status}.`;
+  if (isCutBetween(state, from, to)) return `${noun} can’t reach ${name} while the link is cut.`;
   return isHeld
     ? `The rules of this round keep ${noun} from reaching ${name} now.`
     : `${noun} is on its way to ${name}.`;
@@ -27,7 +27,5 @@ export function waitingWords(messages: readonly BoardMessage[]): string {
   const lost = messages.filter(({ isLost }) => isLost);
   const arrived = messages.filter(({ hasArrived }) => hasArrived);
   const coming = messages.filter(({ isLost, hasArrived }) => !isLost && !hasArrived);
-  return [listed('It has received', arrived), listed('On the way to it', coming), listed('Lost on the way', lost)]
-    .filter(Boolean)
-    .join(' ');
+  return [listed('Received', arrived), listed('In flight', coming), listed('Dropped', lost)].filter(Boolean).join(' ');
 }

@@ -47,7 +47,7 @@ function withoutLeftovers(sending: EventOf<'sending'>, story: Story, state: Boar
   const destination = story.lanes.length > 2 ? ` to ${receivers}` : '';
   const saying = (label: string): StoryEvent => ({ ...sending, waiting, label });
   if (waiting.every(({ from, to }) => isCutBetween(state, from, to)))
-    return saying(`“${sending.label}” cannot reach ${receivers}`);
+    return saying(`“${sending.label}” can’t reach ${receivers}`);
   if (sending.move === story.moves.length) return saying(`sends “${sending.label}”${destination}`);
   return saying(`“${sending.label}” still on its way${destination}`);
 }

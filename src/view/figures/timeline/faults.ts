@@ -2,11 +2,11 @@
 import type { Handle } from '#simulator/board.ts';
 
 export const FAULTS = {
-  drop: { budget: 'drops', label: 'Lose a message', question: 'Which message gets lost?' },
-  duplicate: { budget: 'duplicates', label: 'Deliver a copy', question: 'Which message is copied?' },
-  crash: { budget: 'crashes', label: 'Crash a machine', question: 'Which machine crashes?' },
-  pause: { budget: 'pauses', label: 'Pause a machine', question: 'Which machine pauses?' },
-  cut: { budget: 'cuts', label: 'Cut a link', question: 'Which link is cut?' },
+  drop: { budget: 'drops', label: 'Drop a message', question: 'Drop which message?' },
+  duplicate: { budget: 'duplicates', label: 'Duplicate a message', question: 'Duplicate which message?' },
+  crash: { budget: 'crashes', label: 'Crash a machine', question: 'Crash which machine?' },
+  pause: { budget: 'pauses', label: 'Pause a machine', question: 'Pause which machine?' },
+  cut: { budget: 'cuts', label: 'Cut a link', question: 'Cut which link?' },
 } as const;
 
 export type Fault = keyof typeof FAULTS;

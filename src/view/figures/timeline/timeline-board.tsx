@@ -97,7 +97,7 @@ export function TimelineBoard(props: TimelineBoardProps) {
 }
 
 function whyNot(fault: Fault, { state, forbidden, budget }: TimelineBoardProps): string {
-  const refusal = `You cannot ${FAULTS[fault].label.toLowerCase()}`;
+  const refusal = `You can’t ${FAULTS[fault].label.toLowerCase()}`;
   if (budget?.[FAULTS[fault].budget] === 0) return `${refusal} again, because this round allows no more.`;
   if ((fault === 'drop' || fault === 'duplicate') && state.messages.length === 0)
     return `${refusal} now, because nothing is on its way.`;

@@ -76,9 +76,9 @@ export function trayButtons(offer: Offer, fault?: Fault): readonly TrayButton[] 
 /** The controls in one sentence. */
 export function whatToTap(offer: Offer): string {
   const kinds = new Set(trayButtons(offer).map(({ kind }) => kind));
-  if (!kinds.has('message')) return 'Tap what a machine does next.';
-  if (kinds.has('action')) return 'Tap a message to let it arrive, or tap an action.';
-  return 'Tap a message below its receiver to let it arrive.';
+  if (!kinds.has('message')) return 'Choose a machine’s next action.';
+  if (kinds.has('action')) return 'Tap a message to deliver it, or tap an action.';
+  return 'Tap a message below its receiver to deliver it.';
 }
 
 /** More rows scroll, and their buttons come down as soon as a slot is free. */

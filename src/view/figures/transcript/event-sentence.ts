@@ -5,7 +5,7 @@ import type { RecordedStep } from '#content/record.ts';
 const signals: Readonly<Record<string, string>> = {
   'kill -9': 'is killed with `kill -9`',
   'kill -STOP': 'is paused with `kill -STOP`',
-  'kill -CONT': 'goes on after `kill -CONT`',
+  'kill -CONT': 'resumes after `kill -CONT`',
 };
 
 /** Something that happened in a recorded run, as markup: "B is the new leader" */

@@ -17,9 +17,9 @@ export const TryIt = ({ commands, isOpen = false }: TryItProps) => (
     <p>
       {commands[0]?.startsWith('npm ')
         ? 'Run this on Linux, in a copy of Quorum’s repository.'
-        : 'Paste the whole list into bash or zsh. It starts its own servers and removes them afterwards. Do not run single lines, because they could reach a server of your own.'}
+        : 'Paste the whole list into bash or zsh. It starts its own servers and removes them afterwards. Don’t run individual lines, because they could reach a server of your own.'}
     </p>
-    <CopyButton text={() => commands.join('\n')}>Copy the commands</CopyButton>
+    <CopyButton text={() => commands.join('\n')}>Copy commands</CopyButton>
     <ol class={css.commands}>
       {commands.map((command, index) => (
         <li key={index} data-preparation={index < commands.indexOf(experimentBegins) || undefined}>

@@ -33,20 +33,20 @@ export function changesFor(chosen: readonly ListedCard[], rows: ReadonlyMap<stri
     chosen.length === 1 && count === 1 ? verb : `${verb} (${counted(count, 'card')})`;
   const changes: readonly (CardChange | false)[] = [
     active.length > 0 && {
-      label: label('Put away', active.length),
-      done: `Put away ${counted(active.length, 'card')}.`,
+      label: label('Suspend', active.length),
+      done: `Suspended ${counted(active.length, 'card')}.`,
       events: () => forEach('cardSuspended', active),
       undo: () => forEach('cardResumed', active),
     },
     away.length > 0 && {
-      label: label('Bring back', away.length),
-      done: `Brought back ${counted(away.length, 'card')}.`,
+      label: label('Unsuspend', away.length),
+      done: `Unsuspended ${counted(away.length, 'card')}.`,
       events: () => forEach('cardResumed', away),
       undo: () => forEach('cardSuspended', away),
     },
     started.length > 0 && {
       label: label('Reset', started.length),
-      warning: `This makes ${counted(started.length, 'card')} new again, and it cannot be undone.`,
+      warning: `This resets ${counted(started.length, 'card')} to new. You can’t undo this.`,
       done: `Reset ${counted(started.length, 'card')}.`,
       events: () => forEach('cardReset', started),
     },

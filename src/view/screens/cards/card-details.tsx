@@ -34,7 +34,7 @@ const labels = {
   answer: 'Answer',
   tags: 'Tags',
   concept: 'Concept',
-  reversed: 'Asked in reverse',
+  reversed: 'Reversed',
   import: 'Import',
 };
 
@@ -58,7 +58,7 @@ export function CardDetails({ listed, queue, onApply, onClose }: CardDetailsProp
         <CardFace card={shownWords(card, row)} isShown />
         <p class="quiet">
           {aboutCard(listed, queue)}
-          {status.kind === 'learning' && ` · recall now about ${Math.round(status.recall * 100)}\u00a0%`}
+          {status.kind === 'learning' && ` · estimated recall ${Math.round(status.recall * 100)}\u00a0%`}
         </p>
         {isOwn && card.text.tags.length > 0 && <p class="quiet">Tags: {card.text.tags.join(', ')}</p>}
         {fromImport && <p class="quiet">Imported from {fromImport}</p>}
@@ -67,12 +67,12 @@ export function CardDetails({ listed, queue, onApply, onClose }: CardDetailsProp
         {isOwn && <CardOrigin card={card} row={row} sources={[]} isShown />}
         <div class="lines">
           {!isOwn && row?.reworded && (
-            <Disclosure summary="The original card">
+            <Disclosure summary="Original card">
               <CardFace card={card} isShown />
             </Disclosure>
           )}
           {!isOwn && (
-            <Disclosure summary="Where it is taught">
+            <Disclosure summary="Related lessons">
               <TaughtParagraph paragraph={card.paragraph} module={card.module} />
             </Disclosure>
           )}

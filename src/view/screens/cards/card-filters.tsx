@@ -12,15 +12,15 @@ import styles from './cards-screen.module.css';
 const stateNames: Readonly<Record<CardState, string>> = {
   due: 'For today',
   missed: 'Often missed',
-  new: 'Still to start',
+  new: 'Not started',
   started: 'In your reviews',
   edited: 'Edited',
-  away: 'Put away',
+  away: 'Suspended',
   deleted: 'Deleted',
 };
 
 const courseParts = [
-  ['core', 'The core'],
+  ['core', 'Core'],
   ['optional', 'Go deeper'],
 ] as const;
 
@@ -150,7 +150,7 @@ function YourCards({ list: { cards, own, queue }, onChoose }: YourCardsProps) {
   const groups = [
     { name: 'Your own cards', filter: { from: 'mine' }, count: own.filter(({ isDeleted }) => !isDeleted).length },
     { name: 'Edited cards', filter: { show: 'edited' }, count: rows.filter(({ reworded }) => reworded).length },
-    { name: 'Cards put away', filter: { show: 'away' }, count: rows.filter(({ isSuspended }) => isSuspended).length },
+    { name: 'Suspended cards', filter: { show: 'away' }, count: rows.filter(({ isSuspended }) => isSuspended).length },
   ].filter(({ count }) => count > 0);
   if (groups.length === 0) return null;
   return (

@@ -15,7 +15,7 @@ export function aboutCard({ card, isDeleted }: ListedCard, queue: CardList['queu
   const row = rows.get(card.id);
   const status = statusOf(card, row, today);
   const writing = 'text' in card ? card.writing : row?.wording;
-  const outOfReviews = status.kind === 'suspended' ? 'put away' : 'new';
+  const outOfReviews = status.kind === 'suspended' ? 'suspended' : 'new';
   const standing = row && status.kind === 'learning' ? dueWords(queue, row) : outOfReviews;
   return [
     'text' in card && 'Mine',

@@ -101,7 +101,7 @@ export function createCardsModel(services: Services) {
     apply: async ({ events, undo, done }: CardChange) => {
       const version = newVersion(services);
       ticked.value = null;
-      const takeBack = undo && (async () => void (await write(undo(version), { words: 'That is undone.' })));
+      const takeBack = undo && (async () => void (await write(undo(version), { words: 'Undone.' })));
       await write(events(version), { words: done, undo: takeBack });
     },
     retry: async () => {

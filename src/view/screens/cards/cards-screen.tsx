@@ -129,7 +129,7 @@ function FoundCards({ model, modules, onPress, onChange }: FoundCardsProps) {
         </>
       ) : (
         <EmptyState
-          title={emptyTitles[query] ?? 'No card matches'}
+          title={emptyTitles[query] ?? 'No matching cards'}
           action={<Button onClick={() => onChange(noFilter)}>Show all cards</Button>}
         />
       )}
@@ -160,7 +160,7 @@ function SelectionBar({ model }: { readonly model: CardsModel }) {
         variant="quiet"
         onClick={() => {
           ticked.value = ticked.value ? null : new Set();
-          announce(ticked.value ? 'Each card now has a checkbox.' : 'The selection is cancelled.');
+          announce(ticked.value ? 'Each card now has a checkbox.' : 'Selection cleared.');
         }}
       >
         {ticked.value ? 'Cancel' : 'Select'}
@@ -200,7 +200,7 @@ interface FirstRowsProps {
 function FirstRows({ model, modules, onPress }: FirstRowsProps) {
   const [first, query] = [model.first.value, queryOfFilter(model.filter.value)];
   if (first === null || model.error.value) return null;
-  if (query !== '' && query !== '?from=mine') return <p class="quiet">Looking through your cards…</p>;
+  if (query !== '' && query !== '?from=mine') return <p class="quiet">Searching your cards…</p>;
   return (
     <>
       <div class={`row ${styles.bar}`}>

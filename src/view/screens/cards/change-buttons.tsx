@@ -28,7 +28,7 @@ export function ChangeButtons({ changes, onApply }: ChangeButtonsProps) {
             {asked.warning}
           </p>
           <Button variant="go" onClick={() => onApply(asked)}>
-            Yes, start again
+            Yes, reset
           </Button>
         </>
       )}

@@ -27,13 +27,13 @@ export function CramOutlook({ cram, model }: BatchProps) {
   if (cram.answered === 0)
     return (
       <div class={styles.outlook}>
-        <p class="quiet">{leftWords(cram)} Your place is kept if you leave.</p>
+        <p class="quiet">{leftWords(cram)} Your place is saved if you leave.</p>
         <OptionalOffer model={model} />
       </div>
     );
   return (
     <div class={styles.outlook}>
-      <p class="quiet">You are back where you stopped. {leftWords(cram)}</p>
+      <p class="quiet">Picking up where you left off. {leftWords(cram)}</p>
       <Button onClick={model.startAgain}>Start again</Button>
     </div>
   );
@@ -63,10 +63,10 @@ export function CramRest({ cram, model }: BatchProps) {
           title="A good place to stop"
           headingRef={heading}
         >
-          {leftWords(cram)} Your place is kept if you stop.
+          {leftWords(cram)} Your place is saved if you stop.
         </Milestone>
       </div>
-      <Foot keys="Space continues · Z undoes">
+      <Foot keys="Space: continue · Z: undo">
         <div class="buttons even">
           <Button href={href('/')}>Stop here</Button>
           <Button variant="go" onClick={model.nextBatch}>

@@ -93,7 +93,7 @@ function OpenCard({ card, model }: { readonly card: StudyCard; readonly model: C
   const concept = isShown ? queue?.deck.concepts.find(({ id }) => id === card.concept)?.name : undefined;
   return (
     <>
-      <CardSurface kicker={concept ?? (isRetry ? 'Once more' : 'Question')}>
+      <CardSurface kicker={concept ?? (isRetry ? 'Retry' : 'Question')}>
         <CardFace card={shownWords(card, row)} isShown={isShown} takesFocus />
         <CardOrigin card={card} row={row} isShown={isShown} sources={queue?.deck.sources ?? []} />
         {isShown && (
@@ -111,8 +111,8 @@ function OpenCard({ card, model }: { readonly card: StudyCard; readonly model: C
       </CardSurface>
       {dialog}
       <Foot
-        hint="Cramming changes none of your review dates"
-        keys={isShown ? '1 is Missed it · 2 or Space is Got it · Z undoes' : 'Space shows the answer · Z undoes'}
+        hint="Cramming doesn’t affect your schedule"
+        keys={isShown ? '1: Missed it · 2 or Space: Got it · Z: undo' : 'Space: show answer · Z: undo'}
       >
         {isShown ? (
           <div class="buttons even">
@@ -146,14 +146,14 @@ function CramOver({ cram: { size, missed }, model, backTo }: CramOverProps) {
   return (
     <>
       {size === 0 ? (
-        <EmptyState title="There are no cards to cram">Choose other cards in the list.</EmptyState>
+        <EmptyState title="No cards to cram">Choose other cards in the list.</EmptyState>
       ) : (
         <div class={styles.ending}>
-          <Milestone ring={{ nodes, centre: { seal: true } }} title="That was every card" headingRef={heading}>
+          <Milestone ring={{ nodes, centre: { seal: true } }} title="All done" headingRef={heading}>
             You knew {size - missed.length} of {counted(size, 'card')} on the first try
             {missed.length > 0 &&
               `, and ${missed.length === size ? 'each of them' : 'the rest'} twice in a row afterwards`}
-            . Your review dates have not changed.
+            . Your schedule hasn’t changed.
           </Milestone>
         </div>
       )}

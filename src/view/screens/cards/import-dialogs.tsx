@@ -27,7 +27,7 @@ export function RemoveDialog({ chosen, list, onApply, onClose }: ImportDialogPro
   const reviewed = deleted.filter(({ card }) => list.queue.rows.get(card.id)?.memory).length;
   const edits = edited === 'unknown' ? '' : editWords(deleted.filter(({ card }) => edited.has(keyOfOwnCard(card.id))));
   const sentences = [
-    deleted.length === 0 && 'No card is deleted.',
+    deleted.length === 0 && 'No cards will be deleted.',
     deleted.length > 0 && `This deletes ${counted(deleted.length, 'card')}, of which ${reviewWords(reviewed)}${edits}.`,
     spared > 0 &&
       `${counted(spared, 'card stays', 'cards stay')}, because another import has ${spared === 1 ? 'it' : 'them'} too.`,
@@ -45,7 +45,7 @@ export function RemoveDialog({ chosen, list, onApply, onClose }: ImportDialogPro
   );
 }
 
-const reviewWords = (count: number): string => `you have reviewed ${count === 0 ? 'none' : count}`;
+const reviewWords = (count: number): string => `you’ve reviewed ${count === 0 ? 'none' : count}`;
 const editWords = ({ length }: readonly unknown[]): string => ` and edited ${length === 0 ? 'none' : length}`;
 
 export function SplitDialog({ chosen, list, onApply, onClose }: ImportDialogProps) {
@@ -57,9 +57,7 @@ export function SplitDialog({ chosen, list, onApply, onClose }: ImportDialogProp
       onClose={onClose}
       actions={<Actions change={splitOf(chosen, parts)} {...{ onApply, onClose }} />}
     >
-      <p>
-        These files share a row because they have the same name. If they are different decks, each can have its own.
-      </p>
+      <p>These files share a row because they have the same name. If they’re different decks, each can have its own.</p>
       <ul class="stack tight">
         {parts.map((part) => (
           <li key={part.id}>

@@ -21,7 +21,7 @@ export function AnswerList(props: AnswerListProps): VNode {
     <>
       {right < answers.length && <Answers {...props} areRight={false} />}
       {right > 0 && (
-        <Disclosure summary={counted(right, 'right answer')}>
+        <Disclosure summary={counted(right, 'correct answer')}>
           <Answers {...props} areRight />
         </Disclosure>
       )}
@@ -39,7 +39,7 @@ function Answers({ model, attempt, areRight }: AnswerListProps & { readonly areR
         const item = model.itemWithId(id);
         const notes = [
           item && bank.keyConceptNames[item.card],
-          !isRight && (confidence === 'sure' ? 'missed while sure' : 'missed'),
+          !isRight && (confidence === 'sure' ? 'sure but wrong' : 'missed'),
         ];
         return (
           <li key={id}>

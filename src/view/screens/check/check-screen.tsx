@@ -76,7 +76,7 @@ function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, others } 
           title={`Check ${bank.module.id}`}
           isHeading={!open && !isInAttempt}
           back={{ path: `/learn/${bank.module.id}/`, name: bank.module.title }}
-          end={finished ? undefined : `pass at ${PASS_RIGHT} of ${CHECK_ITEMS}`}
+          end={finished ? undefined : `pass mark ${PASS_RIGHT} of ${CHECK_ITEMS}`}
         />
         {open && <Progress model={model} open={open} />}
       </div>
@@ -109,7 +109,7 @@ function ContinuedElsewhere({ model }: { readonly model: CheckModel }) {
   const isShown = isContinuedElsewhere && attempt !== null && page === 'result';
   const words = attempt?.result
     ? 'You finished this check in another tab or on another device.'
-    : 'You went on in another tab or on another device, and those answers count.';
+    : 'You continued in another tab or on another device, and those answers count.';
   useEffect(() => void (isShown && announce(words)), [isShown, words]);
   return isShown ? <Notice>{words}</Notice> : null;
 }

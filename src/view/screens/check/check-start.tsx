@@ -50,11 +50,11 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
         <p>
           {open
             ? `Check in progress: ${open.answers.length} of ${open.items.length} answered.`
-            : `Get ${PASS_RIGHT} of ${count} right to pass. There is no time limit.`}
-          {isLost && ` It can no longer reach ${PASS_RIGHT} right answers, but you can leave it for a new attempt.`}
+            : `Get ${PASS_RIGHT} of ${count} right to pass. There’s no time limit.`}
+          {isLost && ` You can no longer reach ${PASS_RIGHT} correct answers, but you can start a new attempt.`}
         </p>
       </div>
-      <ul class="stack" aria-label="Its key concepts">
+      <ul class="stack" aria-label="Key concepts">
         {bank.conceptTiles.map((concept) => (
           <li key={concept.id}>
             <ConceptTile concept={concept} onClick={() => navigation.handOver(CAME_FROM, 'check')} />
@@ -113,7 +113,7 @@ const Objectives = ({ bank }: { readonly bank: CheckBank }) => (
       </>
     )}
     <p class="quiet">
-      You also say how sure you are of each answer. This does not affect your score, but it shows where you are
+      You also say how sure you are of each answer. This doesn’t affect your score, but it shows where you’re
       overconfident.
     </p>
   </Disclosure>

@@ -91,7 +91,7 @@ function Answering({ model, isVariant }: { readonly model: CheckModel; readonly 
     return (
       <Foot>
         <Button variant="go" isOff={isOff} onClick={model.answerVariant}>
-          Check
+          Submit
         </Button>
       </Foot>
     );
@@ -121,11 +121,11 @@ function Afterwards({ bank, model, open: { item }, onNext }: ItemViewProps) {
           {asksTheSame(item, variant) ? 'Try another like it' : `Try another on “${bank.concepts[item.concept]}”`}
         </Button>
       )}
-      <Foot keys="Space continues">
+      <Foot keys="Space: continue">
         <div class="buttons even">
-          <Button href={href(pathOfParagraph(item.teaches, bank.module.id))}>Show me where</Button>
+          <Button href={href(pathOfParagraph(item.teaches, bank.module.id))}>See the lesson</Button>
           <Button variant="go" onClick={onNext}>
-            {isLast ? 'See the result' : 'Next'}
+            {isLast ? 'See results' : 'Next'}
           </Button>
         </div>
       </Foot>

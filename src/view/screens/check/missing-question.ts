@@ -3,5 +3,5 @@ import { parseDrillId } from '#assessment/drill-head.ts';
 
 /** Why a stored attempt cannot show one of its questions: an update has retired it, or its drill did not load. */
 export function missingQuestionWords(id: string, bank: CheckBank): string {
-  return parseDrillId(id, bank.drills) ? 'This question could not be loaded' : 'This question has been replaced';
+  return parseDrillId(id, bank.drills) ? 'Couldn’t load this question' : 'This question has been replaced';
 }

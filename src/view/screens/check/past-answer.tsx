@@ -30,13 +30,13 @@ export function PastAnswer({ bank, model, attempt, number }: PastAnswerProps) {
       ) : (
         <>
           <h1>{missingQuestionWords(answer?.item ?? '', bank)}</h1>
-          <p>Your answer still counts as it did when you gave it.</p>
+          <p>Your score is unchanged.</p>
         </>
       )}
-      {place !== '' && <Button href={`#${attempt.attempt}`}>Back to the result</Button>}
+      {place !== '' && <Button href={`#${attempt.attempt}`}>Back to results</Button>}
       <Foot>
         <div class="buttons even">
-          {item && <Button href={href(pathOfParagraph(item.teaches, bank.module.id))}>Show me where</Button>}
+          {item && <Button href={href(pathOfParagraph(item.teaches, bank.module.id))}>See the lesson</Button>}
           <Button variant="go" href={`#${attempt.attempt}${place}`}>
             {words}
           </Button>
@@ -52,5 +52,7 @@ function onward({ answers }: CheckRow, number: number, retries: number): readonl
     const next = answers.findIndex(({ isRight }, index) => index >= number && !isRight);
     if (next >= 0) return ['Next mistake', `/${next + 1}`];
   } else if (number < answers.length) return ['Next question', `/${number + 1}`];
-  return retries > 0 ? [retries === 1 ? 'Retry the miss' : 'Retry the misses', '/retry'] : ['Back to the result', ''];
+  return retries > 0
+    ? [retries === 1 ? 'Retry missed question' : 'Retry missed questions', '/retry']
+    : ['Back to results', ''];
 }

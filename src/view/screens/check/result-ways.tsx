@@ -75,7 +75,7 @@ function waysAfterPass(day: Day | null, hasTestedOut: boolean): readonly ResultW
   if (step?.kind !== 'section') return [{ label, href: href(path) }];
   const { id, items } = step.module;
   const check = { label: `Take check ${id}`, href: href(`/check/${id}/`) };
-  return [{ label: `Go on to ${id}`, href: href(path) }, ...(hasTestedOut && items > 0 ? [check] : [])];
+  return [{ label: `Continue to ${id}`, href: href(path) }, ...(hasTestedOut && items > 0 ? [check] : [])];
 }
 
 /** What the learner can do about this attempt, the best first. */
@@ -85,7 +85,7 @@ function waysToImprove(props: ResultProps, isRetried: boolean): readonly ResultW
   const retries = isRetried ? 0 : model.missedItems(attempt).length;
   const ways: ResultWay[] = [];
   if (toRead[0] && (toSkip.length > 0 || (isRetried && !attempt.result?.passed))) {
-    const skips = `Reading skips the ${counted(toSkip.length, 'section')} that you got right.`;
+    const skips = `The reading list skips the ${counted(toSkip.length, 'section')} you got right.`;
     ways.push({
       label: `Read ${counted(toRead.length, 'section')}`,
       href: href(`/learn/${attempt.module}/${toRead[0].id}/`),
@@ -99,7 +99,7 @@ function waysToImprove(props: ResultProps, isRetried: boolean): readonly ResultW
     ways.push({
       label: retryWords(retries),
       href: `#${attempt.attempt}/retry`,
-      hint: 'Retrying is practice, so your score stays.',
+      hint: 'Retrying is practice, so your score won’t change.',
     });
   return [...ways, { label: 'New attempt', onClick: model.begin }];
 }

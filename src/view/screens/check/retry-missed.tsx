@@ -86,7 +86,7 @@ function RoundOver({ done, left, onAgain, ...result }: RoundOverProps) {
   }, []);
   const advice = attempt.result?.passed
     ? ''
-    : ' This was practice, so your score stays. A new attempt asks different questions, so it will show what has stuck.';
+    : ' This was practice, so your score won’t change. A new attempt asks different questions, so it will show what has stuck.';
   return (
     <>
       <Milestone
@@ -98,21 +98,19 @@ function RoundOver({ done, left, onAgain, ...result }: RoundOverProps) {
         title={`${done.length - left} of ${done.length} right this time`}
         headingRef={heading}
       >
-        {left > 0
-          ? 'Try the others once more while the explanation is fresh.'
-          : `You have corrected every mistake.${advice}`}
+        {left > 0 ? 'Try the others again while the explanation is fresh.' : `You’ve corrected every mistake.${advice}`}
       </Milestone>
       {left > 0 ? (
         <Foot>
           <Button variant="go" onClick={onAgain}>
             {left === 1 ? 'Retry the last one' : `Retry the other ${left}`}
           </Button>
-          <Button href={`#${attempt.attempt}`}>Back to the result</Button>
+          <Button href={`#${attempt.attempt}`}>Back to results</Button>
         </Foot>
       ) : (
         <>
           <Button variant="quiet" href={`#${attempt.attempt}`}>
-            Back to the result
+            Back to results
           </Button>
           <ResultWays {...result} isRetried />
         </>

@@ -35,15 +35,15 @@ export function statusWords(
     case 'new':
       return 'new';
     case 'suspended':
-      return 'put away, so not in your reviews';
+      return 'suspended';
     case 'learning':
-      return `${queue && row ? `${dueWords(queue, row)} · ` : ''}recall now about ${percent(status.recall)}`;
+      return `${queue && row ? `${dueWords(queue, row)} · ` : ''}estimated recall ${percent(status.recall)}`;
   }
 }
 
 /** "2 new, 1 begun, 1 put away" */
 export function statusCounts(cards: readonly CardWithStatus[]): string {
-  const names = { new: 'new', learning: 'begun', suspended: 'put away' } as const;
+  const names = { new: 'new', learning: 'started', suspended: 'suspended' } as const;
   return (['new', 'learning', 'suspended'] as const)
     .map((kind) => ({ kind, count: cards.filter(({ status }) => status.kind === kind).length }))
     .filter(({ count }) => count > 0)

@@ -18,7 +18,7 @@ export function ConceptCards({ concept, model }: { readonly concept: Concept; re
       <YourMemory state={state} />
       <KeepConcept model={model} />
       <section class="stack tight">
-        <h3>{counted(cards.length, 'card')} of the course</h3>
+        <h3>{counted(cards.length, 'course card')}</h3>
         <p class="quiet">{statusCounts(cards)}</p>
         <ul class="lines">
           {cards.map(({ card, row, status }) => (

@@ -90,7 +90,7 @@ function Detail({ concept: { explanation, aliases, lookAlikes }, below, names, s
 function Practice({ data: { concept, modules, taughtIn, drills, records }, model }: ConceptProps) {
   const items = model.items.value;
   const groups = Object.entries({
-    'Where it is taught': modules.flatMap(({ id: module, sections, deeper }) =>
+    'Related lessons': modules.flatMap(({ id: module, sections, deeper }) =>
       [...sections, ...deeper]
         .filter(({ id }) => taughtIn.includes(id))
         .map(({ id, title, minutes }) => row(`/learn/${module}/${id}/`, `${module} ${title}`, `${minutes} min`)),
@@ -101,7 +101,7 @@ function Practice({ data: { concept, modules, taughtIn, drills, records }, model
       items > 0 ? [row(`/check/${concept.module}/`, `Check ${concept.module}`, counted(items, 'question'))] : [],
     'Look it up': useReferencePagesOf({ concept: concept.id }).map(referenceRow),
     ...(!import.meta.env.WITHOUT_LAB && {
-      'Seen on real servers': records.map(({ id, title, system }) => row(`/learn/records/${id}/`, title, system)),
+      'Recorded on real servers': records.map(({ id, title, system }) => row(`/learn/records/${id}/`, title, system)),
     }),
   }).filter(([, rows]) => rows.length > 0);
   if (groups.length === 0) return null;

@@ -19,8 +19,8 @@ export function KeepConcept({ model }: { readonly model: ConceptModel }) {
     return (
       <div class="stack roomy">
         <p class="quiet">
-          This concept’s cards are being added to your reviews, within your limit of new cards. If you stop, you keep
-          the ones you have started.
+          This concept’s cards are being added to your reviews, up to your new-card limit. If you stop, you keep the
+          ones you’ve started.
         </p>
         <Button onClick={() => void toggle()} elementRef={button}>
           Stop adding cards
@@ -32,7 +32,7 @@ export function KeepConcept({ model }: { readonly model: ConceptModel }) {
   return (
     <div class="stack roomy">
       <p class="quiet">
-        You can add {counted(state.waiting, 'card')} that no lesson has taught you yet, within your limit of new cards.
+        You can add {counted(state.waiting, 'card')} from lessons you haven’t done, up to your new-card limit.
       </p>
       <Button onClick={() => void toggle()} elementRef={button}>
         Add to my reviews

@@ -28,7 +28,7 @@ export function YourMemory({
           </p>
         </>
       ) : (
-        <p class="quiet">Your forgetting curve will appear here once you have answered one of this concept’s cards.</p>
+        <p class="quiet">Your forgetting curve will appear here once you’ve answered one of this concept’s cards.</p>
       )}
     </section>
   );

@@ -45,14 +45,14 @@ export function ReviewSetUps({ setUps, review }: { readonly setUps: readonly Hel
                 <Alternative key={alternative.title} {...alternative} />
               ))}
               <div class="buttons even">
-                <Button href={href(setUp.path)}>Open the set-up</Button>
+                <Button href={href(setUp.path)}>Open configuration</Button>
                 <Button onClick={() => remove(setUp)}>Remove it</Button>
               </div>
             </Disclosure>
           ))}
         </Sheet>
       )}
-      <Button href={href('/design/')}>Add a set-up</Button>
+      <Button href={href('/design/')}>Add a configuration</Button>
     </section>
   );
 }

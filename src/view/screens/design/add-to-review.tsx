@@ -33,9 +33,7 @@ export function AddToReview({ design, setUp, report }: AddToReviewProps) {
         {filed ? (
           <ReviewChoice filed={filed} />
         ) : (
-          <p>
-            {report.hasFailed ? 'The search has failed, so there is nothing to add.' : 'The search is still running…'}
-          </p>
+          <p>{report.hasFailed ? 'The solver failed, so there’s nothing to add.' : 'The solver is still running…'}</p>
         )}
       </Dialog>
     </>
@@ -72,7 +70,7 @@ function ReviewChoice({ filed }: { readonly filed: FiledSetUp }) {
       <StorageNotice error={error} onRetry={() => void retry()} />
       <p ref={words}>
         {chosen?.isSaved
-          ? 'The set-up is in the review, with its findings under the six questions.'
+          ? 'The configuration is in the review, with its findings under the six questions.'
           : 'A review files these findings under the six questions, and ends with a list of open risks for your design document.'}
       </p>
       {chosen?.isSaved ? (

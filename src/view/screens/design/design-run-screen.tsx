@@ -17,7 +17,7 @@ import { WatchedFinding } from './watched-finding.tsx';
 export const designRunScreen: Screen<Design> = {
   isFocused: true,
   load: ({ model = '' }, content) => loadDesign(model, content),
-  title: ({ page }) => `A run of ${page.title} · Try your design`,
+  title: ({ page }) => `A run of ${page.title} · Test your design`,
   View: DesignRunView,
 };
 
@@ -33,7 +33,8 @@ function DesignRunView({ data: design }: { readonly data: Design }) {
   const question = model.questions.find(({ id }) => id === name?.question);
   const answer = report.answers?.answers.find((each) => each.question.id === name?.question);
   const finding = name && answer && namedFinding(answer, name);
-  const reason = linkError ?? (report.answers && !finding ? 'The search finds no such run for this set-up.' : null);
+  const reason =
+    linkError ?? (report.answers && !finding ? 'The solver finds no such run for this configuration.' : null);
   const answersPath = name && linkError === null ? setUpPath(model, setUp) : `/design/${model.id}/`;
   const runOrStatus = () => {
     if (reason !== null)

@@ -23,7 +23,7 @@ import { firstVisit, type Visit } from './visit.ts';
 export const designScreen: Screen<Design> = {
   isFocused: true,
   load: ({ model = '' }, content) => loadDesign(model, content),
-  title: ({ page }) => `${page.title} · Try your design`,
+  title: ({ page }) => `${page.title} · Test your design`,
   View: ({ data }) => <DesignView key={data.model.id} design={data} />,
 };
 

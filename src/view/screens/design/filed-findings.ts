@@ -38,7 +38,7 @@ import { allAlternatives, alternativesUnder } from './risk-alternatives.ts';
 import type { DesignReport } from './use-design-report.ts';
 import { withCodeOnly } from './with-code-only.ts';
 
-const SEE_PRICE = 'What gets worse is listed with the set-up.';
+const SEE_PRICE = 'What gets worse is listed with the configuration.';
 
 /** `null` until the search has all answers and has compared the alternatives. */
 export function filedSetUpOf(design: Design, setUp: SetUp, report: DesignReport): FiledSetUp | null {

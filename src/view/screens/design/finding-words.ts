@@ -17,7 +17,7 @@ export const faultCount = (count: number, more = ''): string =>
 
 const UP_TO = `up to ${faultCount(MOST_FAULTS)}`;
 
-const NONE_FOUND = `The search finds no way with ${UP_TO}.`;
+const NONE_FOUND = `The solver finds no way with ${UP_TO}.`;
 
 export const asSentence = (words: string): string => `${capitalized(words)}.`;
 
@@ -33,7 +33,9 @@ export function causeOf({ faults }: Finding): string {
 
 /** "one fault can lose a confirmed write" */
 export const findingClause = ({ effect }: DesignQuestion, finding: Finding): string =>
-  finding.faults.length === 0 ? `this set-up can ${effect} without any fault` : `${causeOf(finding)} can ${effect}`;
+  finding.faults.length === 0
+    ? `this configuration can ${effect} without any fault`
+    : `${causeOf(finding)} can ${effect}`;
 
 /** "One fault can lose a confirmed write." */
 export const findingHeadline = (question: DesignQuestion, finding: Finding): string =>
@@ -46,14 +48,14 @@ export function outsideWords(risk: OutsideRisk | null, named: DesignQuestion | u
   if (risk === null) return '';
   const { id, effect } = risk.answer.question;
   if (id === named?.id) return `Outside the model, ${risk.faults === 0 ? 'it needs no fault' : 'one fault is enough'}.`;
-  return `Outside the model, ${risk.faults === 0 ? `this set-up can ${effect} without any fault` : `one fault can ${effect}`}.`;
+  return `Outside the model, ${risk.faults === 0 ? `this configuration can ${effect} without any fault` : `one fault can ${effect}`}.`;
 }
 
 /** The worst risk that the search has found, and a second sentence if the small print names a worse one. */
 export function verdictHeadline(page: DesignPage, setUp: SetUp, answers: readonly DesignAnswer[]): string {
   const worst = worstRisk(answers);
   const finding = worst && easiestFinding(worst);
-  const found = worst && finding ? findingClause(worst.question, finding) : `the search finds no harm with ${UP_TO}`;
+  const found = worst && finding ? findingClause(worst.question, finding) : `the solver finds no harm with ${UP_TO}`;
   return sentences(
     asSentence(setUp.ruledOut.length > 0 ? `apart from the faults that you excluded, ${found}` : found),
     outsideWords(worstOutsideRisk(page, setUp.settings, answers), worst?.question),
@@ -100,7 +102,7 @@ export function causeWords(answer: DesignAnswer): string {
     return servers ? `In the model, it takes ${faultCount(servers.faults.length)}, such as ${ways}.` : NONE_FOUND;
   const otherwise = servers
     ? `it takes ${faultCount(servers.faults.length)}, such as ${ways}`
-    : `the search finds no way with ${UP_TO}`;
+    : `the solver finds no way with ${UP_TO}`;
   return `In the model, ${causeOf(zone)} can do it. Without a lost zone, ${otherwise}.`;
 }
 

@@ -32,7 +32,7 @@ export function ModelNotes({ design: { page, sources } }: { readonly design: Des
         </Disclosure>
       </Sheet>
       <p class="quiet">
-        The search tries every order of events with up to {faultCount(MOST_FAULTS)}. {basisWords(page)}
+        The solver tries every order of events with up to {faultCount(MOST_FAULTS)}. {basisWords(page)}
       </p>
       <OutageList outages={page.outages ?? []} />
     </div>

@@ -7,7 +7,7 @@ import { allAlternatives, isPartOf, type Risk } from './risk-alternatives.ts';
 import { SEARCH_FAILED, type DesignReport } from './use-design-report.ts';
 
 const TRADE_OFF =
-  'Only a set-up that risks its confirmed writes can keep writing through every cut in the network, so our list has none to compare.';
+  'Only a configuration that risks its confirmed writes can keep writing through every cut in the network, so our list has none to compare.';
 
 const NONE_LISTED =
   'No setting or placement on our list does better here and keeps the data as safe, but the list is not complete.';
@@ -23,8 +23,8 @@ export function isBestOnList(page: DesignPage, { ruledOut }: SetUp, report: Desi
 
 export function noAlternativeWords(page: DesignPage, report: DesignReport, risk: Risk): string {
   const { answers, combinations, hasFailed } = report;
-  if (!hasChanges(page)) return 'This course has no other set-ups to compare for this model.';
-  if (!answers || !combinations) return hasFailed ? SEARCH_FAILED : 'Comparing other set-ups…';
+  if (!hasChanges(page)) return 'This course has no other configurations to compare for this model.';
+  if (!answers || !combinations) return hasFailed ? SEARCH_FAILED : 'Comparing other configurations…';
   const isTradeOff = answers.answers.some(({ question }) => question.id === risk.question && question.isTradeOff);
   return `${isTradeOff ? TRADE_OFF : NONE_LISTED} ${unlistedWords(combinations.unlisted, risk)}`.trim();
 }

@@ -9,7 +9,7 @@ export function ShareSetUp({ path, title }: { readonly path: string; readonly ti
       <button type="button" class={page.opener} onClick={() => setOpen(true)}>
         Share
       </button>
-      <ShareDialog heading="Share this set-up" {...{ path, title, isOpen }} onClose={() => setOpen(false)}>
+      <ShareDialog heading="Share this configuration" {...{ path, title, isOpen }} onClose={() => setOpen(false)}>
         The link holds your settings and nothing else, so whoever opens it gets the same answers.
       </ShareDialog>
     </>

@@ -65,7 +65,7 @@ export function Verdict({ design, visit, report, headline, headingRef, onShow, h
           {setUp.ruledOut.length > 0 && <p>{ruledOutWords(setUp)}</p>}
           <RiskList {...{ design, setUp, report }} answers={found.answers} hasZones={found.hasZones} onTry={onTry} />
           <UnseenLosses setUp={setUp} />
-          {isBestOnList(design.page, setUp, report) && <p>No set-up on our list does better than this one.</p>}
+          {isBestOnList(design.page, setUp, report) && <p>No configuration on our list does better than this one.</p>}
           {worst && (
             <p class="quiet">
               Open a risk to compare it with other settings and placements.

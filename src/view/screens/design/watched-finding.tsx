@@ -74,7 +74,7 @@ export function WatchedFinding({ design, setUp, report, answer, finding, id }: W
   const count = alternativesUnder(report, id).length;
   const news =
     count > 0
-      ? `In the model, ${counted(count, 'other set-up does', 'other set-ups do')} better against this risk.`
+      ? `In the model, ${counted(count, 'other configuration does', 'other configurations do')} better against this risk.`
       : noAlternativeWords(design.page, report, id);
   useEffect(() => {
     if (open === 'alternatives') announce(withoutBackticks(news));

@@ -35,7 +35,7 @@ export function HistoryDialog({
   ...rest
 }: HistoryPartProps & { readonly isOpen: boolean; readonly onClose: () => void }) {
   return (
-    <Dialog title="What has happened" isOpen={isOpen} onClose={onClose}>
+    <Dialog title="What happened" isOpen={isOpen} onClose={onClose}>
       <HistoryPart {...rest} />
     </Dialog>
   );

@@ -72,7 +72,7 @@ export function SavedSetUps({ model }: { readonly model: LabModel }) {
       >
         <div class={styles.field}>
           <label class={styles.label} for={id}>
-            Name of this set-up
+            Configuration name
           </label>
           <input
             id={id}
@@ -89,7 +89,7 @@ export function SavedSetUps({ model }: { readonly model: LabModel }) {
       </form>
       <LengthNotice text={name.trim()} limit={LONGEST_NAME_CHARACTERS} />
       <StorageNotice error={error} onRetry={() => void setUps.retry()} />
-      <ul class={styles.faults} aria-label="Saved set-ups">
+      <ul class={styles.faults} aria-label="Saved configurations">
         {rows.filter(isPresent).map((row) => (
           <li key={row.key}>
             <a

@@ -26,7 +26,7 @@ interface SetUpDialogProps {
 export function SetUpDialog({ model, progress, isOpen, onClose }: SetUpDialogProps) {
   return (
     <Dialog
-      title="Set-up"
+      title="Configuration"
       isOpen={isOpen}
       onClose={onClose}
       actions={
@@ -37,7 +37,7 @@ export function SetUpDialog({ model, progress, isOpen, onClose }: SetUpDialogPro
     >
       <Cluster model={model} onClose={onClose} />
       <SurroundingsPart model={model} setUp={progress.setUp} />
-      <Disclosure summary="Saved set-ups">
+      <Disclosure summary="Saved configurations">
         <SavedSetUps model={model} />
       </Disclosure>
     </Dialog>

@@ -79,7 +79,7 @@ export function Workspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
         </button>
       )}
       <button type="button" class={classNames(page.opener, styles.setUp)} onClick={() => open('setUp')}>
-        Set-up
+        Configure
       </button>
       {model.error.value !== null && <p class={styles.error}>{model.error.value}</p>}
       {progress && moment && (

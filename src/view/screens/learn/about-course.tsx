@@ -35,13 +35,13 @@ export function AboutCourse({ index, front }: PartProps) {
           </blockquote>
         )}
         {track.difficulties.length + track.exactly.length > 0 && (
-          <Part title="Why it is hard">
+          <Part title="Why it’s hard">
             <Named entries={track.difficulties} />
             <Paragraphs texts={track.exactly} />
           </Part>
         )}
         {(leadsOn || index.modules.some(({ topics }) => topics.length > 0)) && (
-          <Part title="The path">
+          <Part title="Learning path">
             <ol class={styles.stops}>
               <li class="kicker quiet">{track.path.start}</li>
               {index.modules.map(({ id, title, hue, topics }) => (
@@ -54,12 +54,12 @@ export function AboutCourse({ index, front }: PartProps) {
               ))}
               <li class="kicker quiet">{track.path.end}</li>
             </ol>
-            {leadsOn && <h3>Where it leads</h3>}
+            {leadsOn && <h3>Next steps</h3>}
             <Named entries={track.leadsTo.toSorted((one, other) => Number(other.isOnPath) - Number(one.isOnPath))} />
           </Part>
         )}
         {(track.recap.length > 0 || track.recapIntro) && (
-          <Part title={track.recapTitle ?? 'What it builds on'}>
+          <Part title={track.recapTitle ?? 'Prerequisites'}>
             {track.recapIntro !== undefined && <Prose as="p" class="quiet" text={track.recapIntro} />}
             <Named entries={track.recap} />
           </Part>
@@ -67,7 +67,7 @@ export function AboutCourse({ index, front }: PartProps) {
         <Readings title="Books" readings={track.books} front={front} />
         <Readings title="Papers" readings={track.papers} front={front} />
         {!import.meta.env.WITHOUT_LAB && front.records > 0 && (
-          <Button href={href('/learn/records/')}>Seen on real servers</Button>
+          <Button href={href('/learn/records/')}>Recorded on real servers</Button>
         )}
       </FoldRow>
     </Rows>

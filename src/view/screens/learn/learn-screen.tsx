@@ -49,7 +49,7 @@ function LearnView({ data: { index, front, drawings } }: { readonly data: LearnD
               <div class={styles.sections}>
                 <CoreSections {...{ module, marks, extras, drawings }} state={states.get(module.id)} isShort />
                 <a class={styles.all} href={href(`/learn/${module.id}/`)}>
-                  {module.sections.length === 1 ? 'The section' : `All ${module.sections.length} sections`}
+                  {module.sections.length === 1 ? '1 section' : `All ${module.sections.length} sections`}
                   {module.items > 0 && ' and the check'}
                 </a>
               </div>
@@ -62,7 +62,7 @@ function LearnView({ data: { index, front, drawings } }: { readonly data: LearnD
           href={href('/you/finished/')}
           picture={<Ring nodes={index.modules.map(({ hue }) => ({ hue, isLit: true }))} centre={{ seal: true }} />}
           title={path.end}
-          note="You have passed every check. See where you stand."
+          note="You’ve passed every check. See where you stand."
         />
       )}
       {path.note !== undefined && passed === 0 && <p class={`quiet ${styles.note}`}>{path.note}</p>}

@@ -26,9 +26,7 @@ const loadHashRing = import.meta.env.WITHOUT_LAB
 /** Stands in for a figure that is downloaded after the core course. */
 const missing = (figure: string) => (
   <p class="quiet">
-    <MissingPart
-      offlineWords={`${figure} belongs here, but it is not on this device yet. It will be downloaded when you are online.`}
-    />
+    <MissingPart offlineWords={`${figure} will appear here once you’re online.`} />
   </p>
 );
 

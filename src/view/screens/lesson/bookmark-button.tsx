@@ -37,7 +37,7 @@ export function BookmarkButton({ section, model, bookmarks }: BookmarkButtonProp
   return (
     <IconButton
       icon={isChoosing ? 'cross' : 'bookmark'}
-      label={isChoosing ? 'Cancel the bookmark' : 'Bookmark a paragraph'}
+      label={isChoosing ? 'Cancel bookmarking' : 'Bookmark a paragraph'}
       onClick={() => setChoosing(!isChoosing)}
     />
   );

@@ -57,7 +57,7 @@ const offer = (title: string, amount: string, onClick: () => void) => (
 
 const practiceRow = ({ kind, id, title }: PracticeLink) => (
   <LinkRow key={`${kind} ${id}`} href={href(`/${kind}s/${id}/`)} end={kind}>
-    Play it: {title}
+    Puzzle: {title}
   </LinkRow>
 );
 
@@ -143,7 +143,7 @@ function DeeperLinks(lesson: LessonData) {
         Read as one page{content.sources.length > 0 && ', with its sources'}
       </LinkRow>
       {ask && <LinkRow href={href(`/questions/#${ask.question}`)}>Questions to ask</LinkRow>}
-      <LinkRow href={href(`/cards/?from=section:${id}`)}>See its cards</LinkRow>
+      <LinkRow href={href(`/cards/?from=section:${id}`)}>View cards</LinkRow>
       {content.designs
         .filter((link) => link.section === id)
         .map((link) => (

@@ -26,7 +26,7 @@ export function LessonEnd(props: EndProps) {
           <div class={css.skipped}>
             <p class="quiet">You marked this section as known.</p>
             <Button variant="quiet" onClick={() => model.markKnown(false)}>
-              Undo, and read it
+              Undo and read it
             </Button>
           </div>
         ) : (
@@ -57,7 +57,7 @@ function LessonWays(props: EndProps) {
           <Button href={href(`/puzzles/${puzzle.id}/?from=lesson${wasRead ? '&again' : ''}`)}>Play the puzzle</Button>
         )}
         <Button variant="go" href={way ? href(way.path) : undefined} isOff={!way}>
-          {way ? labelOf(way, puzzle !== undefined) : 'Go on'}
+          {way ? labelOf(way, puzzle !== undefined) : 'Continue'}
         </Button>
       </div>
       <StopButton day={day} way={way} />

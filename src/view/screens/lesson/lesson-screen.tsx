@@ -173,7 +173,7 @@ function useLessonAddress(model: LessonModel): void {
 function useTitle({ state }: LessonModel): string {
   const { section, at, repeated, onePageAt } = state.value;
   const inRound = onePageAt === null ? repeated.findIndex((index) => index === at) : -1;
-  const roundTitle = inRound < 0 ? undefined : `Once more: ${inRound + 1} of ${repeated.length}`;
+  const roundTitle = inRound < 0 ? undefined : `Retry: ${inRound + 1} of ${repeated.length}`;
   useEffect(() => void (roundTitle && announce(roundTitle)), [roundTitle]);
   return roundTitle ?? (isExtra(section, at) && onePageAt === null ? section.extraTitle : undefined) ?? section.title;
 }

@@ -42,7 +42,7 @@ export function ModuleContents({ content, section, read }: ModuleContentsProps) 
     </ol>
   );
   return (
-    <nav ref={list} class={styles.contents} aria-label="Sections of this module">
+    <nav ref={list} class={styles.contents} aria-label="Sections in this module">
       <p class={styles.contentsTitle}>
         {module} {content.module.title}
       </p>

@@ -67,7 +67,7 @@ export function OnePage({ content, section, model, bookmarks, turnPage }: OnePag
         <div class={`buttons ${styles.pinned}`}>
           <Button onClick={() => turnPage(() => model.showOnePage(null))}>Step by step</Button>
           <Button variant="go" onClick={() => turnPage(model.goToCards)}>
-            {model.state.value.isFinished ? 'Done' : 'To the cards'}
+            {model.state.value.isFinished ? 'Done' : 'Go to flashcards'}
           </Button>
         </div>
       </Foot>

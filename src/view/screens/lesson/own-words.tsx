@@ -85,23 +85,23 @@ export function OwnWordsQuestion({ block, model }: OwnWordsProps) {
       )}
       <LengthNotice text={words} />
       <div class="stack roomy" ref={next} tabIndex={-1}>
-        {step === 'write' && <Button onClick={() => goTo('compare')}>Compare with a good answer</Button>}
+        {step === 'write' && <Button onClick={() => goTo('compare')}>Show a model answer</Button>}
         {step === 'compare' && (
           <>
             <Choices
               type="checkbox"
-              legend="A good answer makes these points. Which of them did yours have?"
+              legend="A good answer makes these points. Which did you cover?"
               options={points.map((point) => ({ id: point.id, text: <Prose text={point.text} /> }))}
               chosen={ticked}
               onChoose={(point) => model.workInOwnWords(block, { stage: step, ticked: toggled(ticked, point) })}
             />
-            <Button onClick={finish}>{ticked.length === 0 ? 'I had none of them' : 'Done'}</Button>
+            <Button onClick={finish}>{ticked.length === 0 ? 'None of these' : 'Done'}</Button>
           </>
         )}
         {step === 'done' && (
           <>
             <p>
-              You had {had} of {points.length} points. A good answer says:
+              You covered {had} of {points.length} points. A good answer says:
             </p>
             <ul class="bullets">
               {points.map((point) => (

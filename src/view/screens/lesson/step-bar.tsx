@@ -26,7 +26,7 @@ export function StepBar({ model, turnPage }: StepBarProps) {
   const lastLit = typeof at === 'number' && repeated.length === 0 ? at : section.steps.length;
   const missed = missedSteps(state);
   const stops = section.steps.map(({ page }, index): Stop => {
-    const number = isExtra(section, index) ? `deeper step ${index - section.mainSteps + 1}` : `step ${index + 1}`;
+    const number = isExtra(section, index) ? `optional step ${index - section.mainSteps + 1}` : `step ${index + 1}`;
     return {
       name: `Go to ${number}${page ? `: ${page.title}` : ''}`,
       isLit: index <= lastLit,
@@ -37,10 +37,10 @@ export function StepBar({ model, turnPage }: StepBarProps) {
   });
   const [main, extra] = [stops.slice(0, section.mainSteps), stops.slice(section.mainSteps)];
   const isOpen = typeof at !== 'number';
-  const end: Stop = { name: 'Go to the ending', isSquare: true, isLit: hasEnded(state), isOpen, go: model.goToEnd };
+  const end: Stop = { name: 'Go to wrap-up', isSquare: true, isLit: hasEnded(state), isOpen, go: model.goToEnd };
   const row = isInExtra ? [end, ...extra] : [...main, end];
   const open = row.findIndex((stop) => stop.isOpen);
-  const label = isInExtra ? `Deeper step ${open} of ${extra.length}` : `Step ${open + 1} of ${main.length}`;
+  const label = isInExtra ? `Optional step ${open} of ${extra.length}` : `Step ${open + 1} of ${main.length}`;
   const dots = (name: string, count: number, go: () => void) => (
     <button type="button" class={styles.dots} title={name} aria-label={name} onClick={() => turnPage(go)}>
       {Array.from({ length: count }, (_, index) => (
@@ -49,10 +49,10 @@ export function StepBar({ model, turnPage }: StepBarProps) {
     </button>
   );
   return (
-    <nav class={styles.bar} aria-label="Steps of this section" data-step-bar>
-      {isInExtra && dots('Go to the main steps', main.length, () => model.goTo(0))}
+    <nav class={styles.bar} aria-label="Steps in this section" data-step-bar>
+      {isInExtra && dots('Go to main steps', main.length, () => model.goTo(0))}
       <div class={styles.steps}>
-        <Beads beads={row} at={open} label={isOpen ? 'The ending' : label} />
+        <Beads beads={row} at={open} label={isOpen ? 'Wrap-up' : label} />
         <span hidden id={missedId}>
           Missed on the first try
         </span>
@@ -70,7 +70,7 @@ export function StepBar({ model, turnPage }: StepBarProps) {
           ))}
         </div>
       </div>
-      {!isInExtra && extra.length > 0 && dots('Go to the deeper steps', extra.length, model.playExtra)}
+      {!isInExtra && extra.length > 0 && dots('Go to optional steps', extra.length, model.playExtra)}
     </nav>
   );
 }

@@ -23,7 +23,7 @@ import styles from './lesson-screen.module.css';
 export const summaryScreen: Screen<LessonData> = {
   isFocused: true,
   load: loadLesson,
-  title: ({ section }) => `${section.title}: the whole idea`,
+  title: ({ section }) => `${section.title}: summary`,
   description: ({ section }) => plainText(section.takeaway ?? section.title),
   View: ({ data: { content, section } }) => (
     <div class={`page ${styles.lesson}`} data-wide data-worked data-hue={content.module.hue}>
@@ -106,7 +106,8 @@ export function ShareSummary({ section }: { readonly section: Lesson }) {
           isOpen={isOpen}
           onClose={() => setOpen(false)}
         >
-          The link opens this summary and leads into the lesson. It holds none of your answers, and needs no account.
+          The link opens this summary, with a link to the lesson. Your answers aren’t included, and no account is
+          needed.
         </ShareDialog>
       </span>
     </>

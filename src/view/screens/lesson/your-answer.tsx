@@ -16,7 +16,7 @@ export function YourAnswer({ place, describedBy }: { readonly place: NotePlace; 
       />
       {writing.text('text') !== '' && (
         <p class="quiet">
-          Kept in <a href={href('/you/notes/')}>your notes</a>.
+          Saved to <a href={href('/you/notes/')}>your notes</a>.
         </p>
       )}
     </>

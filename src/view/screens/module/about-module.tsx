@@ -25,8 +25,8 @@ export function AboutModule({ content, sources, conceptNames }: AboutModuleProps
   return (
     <Rows>
       {(module.objectives.length + summary.keyConcepts.length > 0 || openingCase) && (
-        <FoldRow title="What it is about">
-          <Texts title="What you will be able to do" texts={module.objectives} />
+        <FoldRow title="Overview">
+          <Texts title="What you’ll learn" texts={module.objectives} />
           <ul class="chips" aria-label="Key concepts" data-print="no">
             {summary.keyConcepts.map((concept) => (
               <li key={concept}>
@@ -37,7 +37,7 @@ export function AboutModule({ content, sources, conceptNames }: AboutModuleProps
           {isComplete && openingCase && (
             // A text prints a case in frames as its first screen.
             <div class="stack loose" data-print={openingCase.frames && summary.sections[0]?.isText ? 'no' : undefined}>
-              <h3>The opening case: {openingCase.title}</h3>
+              <h3>Case study: {openingCase.title}</h3>
               <CaseText openingCase={openingCase} />
             </div>
           )}

@@ -93,7 +93,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
             module.items > 0 && <TestOut module={module.id} state={state} />
           ) : (
             <Notice>
-              The sections of this module are not written yet. You can already read its concepts and review their cards.
+              This module’s sections haven’t been written yet. You can already read its concepts and review their cards.
             </Notice>
           )}
         </div>
@@ -116,7 +116,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
           <div class={styles.deeper}>
             <Rows>
               <FoldRow title="Go deeper" end={counted(module.deeper.length, 'section')}>
-                <p class="quiet">For people who build or run these systems. The check does not ask about them.</p>
+                <p class="quiet">For people who build or run these systems. Not covered in the check.</p>
                 <DeeperSections {...{ module, marks, extras, drawings }} />
               </FoldRow>
             </Rows>
@@ -142,7 +142,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
 }
 
 function nextWords(next: ModuleState['next'], marks: SectionMarks): string {
-  if (!next) return 'See what is next';
+  if (!next) return 'See what’s next';
   if (next.kind === 'check') return next.open ? 'Finish your check' : 'Take the check';
   return `${marks.get(next.section.id) === 'open' ? 'Continue' : 'Start'}: ${next.section.title}`;
 }
@@ -162,7 +162,7 @@ function testOutWords(check: string, state: ModuleState | undefined) {
   if (score)
     return (
       <>
-        Your best check so far is {score}. <a href={check}>Try it again</a> whenever you are ready.
+        Your best score so far is {score}. <a href={check}>Try it again</a> whenever you’re ready.
       </>
     );
   if (state?.state === 'read') return 'Every section is done, so only the check is left.';
@@ -178,11 +178,11 @@ function Tools({ module: { id, status } }: { readonly module: ModuleSummary }) {
   return (
     <div data-print="no">
       <Rows>
-        <FoldRow title="Cards and printout">
+        <FoldRow title="Cards and printing">
           <div class="lines">
-            <LinkRow href={href(`/cards/?module=${id}`)}>Cards of this module</LinkRow>
+            <LinkRow href={href(`/cards/?module=${id}`)}>This module’s cards</LinkRow>
             <LinkRow href={href(`/cards/cram/?module=${id}`)}>Cram this module</LinkRow>
-            <LinkRow href={href('/you/settings/#deadline')}>Be ready by a date</LinkRow>
+            <LinkRow href={href('/you/settings/#deadline')}>Set a deadline</LinkRow>
           </div>
           {status === 'complete' && <Button onClick={() => print()}>Print this module</Button>}
         </FoldRow>

@@ -45,7 +45,7 @@ export function Ending({ model: { outage, focusKey }, sources }: EndingProps) {
         {outage.model && (
           <Disclosure summary="Try it in a design model">
             <Prose as="p" text={outage.model.note} />
-            <Button href={href(outage.model.path)}>Open this set-up in the model</Button>
+            <Button href={href(outage.model.path)}>Open this configuration in the model</Button>
           </Disclosure>
         )}
         <Disclosure summary={nounFor(sources.length, 'Source')}>

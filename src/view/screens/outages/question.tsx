@@ -78,7 +78,7 @@ const Mark = ({ isRight }: { readonly isRight: boolean }) => (
     <span class={styles.mark}>
       <Icon name={isRight ? 'check' : 'cross'} />
     </span>
-    <span class="hidden-text">{isRight ? 'Right: ' : 'Not right: '}</span>
+    <span class="hidden-text">{isRight ? 'Correct: ' : 'Incorrect: '}</span>
   </>
 );
 

@@ -49,7 +49,7 @@ function ChecksView({ data: { modules, drills } }: { readonly data: ChecksData }
         href={href('/practise/mixed/')}
         picture={<Ring nodes={five} />}
         title="Quiz"
-        note="Five questions on what you have read."
+        note="Five questions on what you’ve read."
       />
       <div class={styles.modules}>
         {modules.map((module) => (
@@ -81,8 +81,8 @@ function Drills({ drills, module }: { readonly drills: readonly FamilySummary[];
   if (drills.length === 0) return null;
   return (
     <Rows>
-      <FoldRow title={`Quiz on one rule of ${module}`} end={drills.length}>
-        <p class="quiet">Each of these asks new examples every time.</p>
+      <FoldRow title={`Practise one topic from ${module}`} end={drills.length}>
+        <p class="quiet">You get new examples every time.</p>
         <div class="lines">
           {drills.map(({ id, title }) => (
             <LinkRow key={id} href={href(`/practise/drills/${id}/`)}>

@@ -115,7 +115,7 @@ function BetweenSets({ family, bank, model, comesBack }: BetweenSetsProps) {
         title={hasBegun ? `${right} of ${DRILLS_PER_SET} right` : family.title}
       >
         {advice(answers, model.level())}
-        {comesBack && ` The card with this rule will come back ${comesBack}.`}
+        {comesBack && ` The card for this topic will come back ${comesBack}.`}
       </RoundHead>
       <Sheet tone="list">
         <LinkRow href={href(pathOfParagraph(family.teaches, family.module))}>
@@ -144,10 +144,10 @@ const endsOnTop = (answers: readonly DrillAnswer[]): boolean =>
 
 function advice(answers: readonly DrillAnswer[], level: number): string {
   if (answers.length === 0 && level > 1)
-    return `You go on at level ${level} of ${levels.length}, where you left off. Each set has five new questions.`;
+    return `You’ll continue at level ${level} of ${levels.length}, where you left off. Each set has five new questions.`;
   if (answers.length === 0)
-    return 'Each set has five new questions. They get harder after two right answers in a row and easier after a miss.';
+    return 'Each set has five new questions. They get harder after two correct answers in a row and easier after a miss.';
   if (endsOnTop(answers))
-    return 'You solved the last question at the hardest level, so this is a good place to stop. You will get more out of another set in a few days.';
-  return `You can stop here, or go on at level ${level}.`;
+    return 'You solved the last question at the hardest level, so this is a good place to stop. You’ll get more out of another set in a few days.';
+  return `You can stop here or continue at level ${level}.`;
 }

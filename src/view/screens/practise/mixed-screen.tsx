@@ -73,7 +73,7 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
           {extra && <Button onClick={() => model.askExtra(extra.item)}>Try a similar question</Button>}
         </ReturningQuestion>
       )}
-      {questions === null && <p class="read">Five questions from the sections that you have read.</p>}
+      {questions === null && <p class="read">Five questions from the sections you’ve read.</p>}
       {questions?.length === 0 && <NothingRead />}
       {questions && questions.length > 0 && !open && <Afterwards model={model} queue={queue} />}
       <StorageNotice error={error} onRetry={() => void model.retry()} />
@@ -86,9 +86,9 @@ function NothingRead() {
     <>
       <RoundHead
         ring={{ nodes: Array.from({ length: 5 }, () => ({ isLit: false })), centre: { count: '5', unit: 'questions' } }}
-        title="Nothing to ask yet"
+        title="No questions yet"
       >
-        Read a section first, then come back for five questions on what you have read.
+        Read a section first, then come back for five questions on what you’ve read.
       </RoundHead>
       <Foot>
         <Button variant="go" href={href('/learn/')}>
@@ -127,7 +127,7 @@ function Afterwards({ model, queue }: { readonly model: MixedModel; readonly que
         headingRef={heading}
       >
         {missed.length === 0
-          ? 'You knew them all, although questions are harder when topics are mixed.'
+          ? 'You got them all, even with the topics mixed.'
           : `${returning}Read up on what you missed:`}
       </RoundHead>
       {missed.length > 0 && (

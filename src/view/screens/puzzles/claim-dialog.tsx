@@ -38,7 +38,7 @@ export function ClaimDialog({ reasons, isOpen, onClose, onClaim }: ClaimDialogPr
       onClose={close}
       actions={
         <Button variant="go" isOff={!isReady} onClick={claim}>
-          It is impossible
+          It’s impossible
         </Button>
       }
     >
@@ -50,7 +50,7 @@ export function ClaimDialog({ reasons, isOpen, onClose, onClaim }: ClaimDialogPr
           onChoose={setChosen}
         />
       ) : (
-        <p>You are about to say that no moves lead to the goal. If you are wrong, you can go on playing.</p>
+        <p>You’re about to say that no moves lead to the goal. If you’re wrong, you can keep playing.</p>
       )}
     </Dialog>
   );

@@ -55,7 +55,7 @@ export function Claiming({ model, roundInPlay: { game, round }, claim, onWatch, 
   const isRefuted = miss !== null && !isClaimRight(round);
   return (
     <>
-      <Goal round={round} note="A good try ends here." />
+      <Goal round={round} note="This attempt gets stuck here." />
       <div class={page.board} data-table={isOnStage ? 'stage' : 'timeline'}>
         {isOnStage ? (
           <PointingContext.Provider value={hasFacts ? pointing : null}>
@@ -65,7 +65,7 @@ export function Claiming({ model, roundInPlay: { game, round }, claim, onWatch, 
           <TimelineOfRun
             {...{ game, replay, telling }}
             ending={{ state, marks: { pieces: [], meaning: 'safe' } }}
-            title="The good try"
+            title="Example attempt"
             scrolls
           >
             <Present
@@ -79,7 +79,7 @@ export function Claiming({ model, roundInPlay: { game, round }, claim, onWatch, 
       </div>
       {miss ? (
         <p key="verdict" class={css.said} ref={said} data-verdict="false">
-          <strong>{isRefuted ? 'No, it can be done.' : 'That is not the obstacle.'}</strong> <Prose text={miss.why} />
+          <strong>{isRefuted ? 'No, it can be done.' : 'That’s not the obstacle.'}</strong> <Prose text={miss.why} />
         </p>
       ) : (
         <p key="question" class={css.said} ref={said}>
@@ -99,7 +99,7 @@ export function Claiming({ model, roundInPlay: { game, round }, claim, onWatch, 
       </PointingContext.Provider>
       <div class={page.bottom}>
         <div class={`${page.actions} ${styles.wide}`}>
-          {!miss && <Button onClick={onWatch}>Watch the try</Button>}
+          {!miss && <Button onClick={onWatch}>Watch the attempt</Button>}
           <Button variant={miss ? 'go' : 'plain'} onClick={onEnd}>
             {miss && !isRefuted ? 'Back to the board' : 'Keep trying'}
           </Button>
@@ -107,7 +107,7 @@ export function Claiming({ model, roundInPlay: { game, round }, claim, onWatch, 
       </div>
       {isWide && isOnStage && (
         <aside class={page.beside} aria-label="Messages over time">
-          <RunHistory game={game} replay={replay} telling={telling} title="The good try" />
+          <RunHistory game={game} replay={replay} telling={telling} title="Example attempt" />
         </aside>
       )}
     </>

@@ -27,11 +27,11 @@ export function Goal({ round, rule, parts = [], canFold = false, note }: GoalPro
   const [isOpen, setOpen] = useState(false);
   const missing = parts.filter(({ isReached }) => !isReached).map(({ text }) => text);
   return (
-    <section class={styles.goal} aria-label="The goal" data-goal ref={section} data-open={!isFolded || isOpen}>
+    <section class={styles.goal} aria-label="Goal" data-goal ref={section} data-open={!isFolded || isOpen}>
       {isFolded && (
         <button type="button" class={styles.fold} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-          <span class="hidden-text">{!isOpen && 'Still to reach '}</span>
-          <span>{isOpen ? 'The goal' : missing.map((text) => `○ ${text}`).join(' ')}</span>
+          <span class="hidden-text">{!isOpen && 'Remaining goals: '}</span>
+          <span>{isOpen ? 'Goal' : missing.map((text) => `○ ${text}`).join(' ')}</span>
           <Icon name="chevron" />
         </button>
       )}

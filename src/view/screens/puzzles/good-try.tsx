@@ -21,13 +21,13 @@ export function GoodTry({ model, roundInPlay: { game, round, start }, onWatched 
   useShortcuts({ Escape: onWatched });
   return (
     <>
-      <Goal round={round} note="This is a good try." />
-      <div class={css.played} ref={run} role="group" aria-label="A good try, which a question follows">
+      <Goal round={round} note="Here’s an example attempt." />
+      <div class={css.played} ref={run} role="group" aria-label="Example attempt, followed by a question">
         <PlayedRun
           game={game}
           path={nearMissOf(game, round)}
           given={start.length}
-          title="The moves of the try"
+          title="Moves in this attempt"
           marks={undefined}
           evidence={round.claim?.evidence}
           telling={tellingOf(model.puzzle)}

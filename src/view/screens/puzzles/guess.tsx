@@ -25,7 +25,7 @@ export function Guess({ model, roundInPlay: { round } }: StageProps) {
   const keep = () => {
     if (chosen === null) return;
     model.predict(chosen);
-    announce('Your guess is noted. You will hear at the end whether it was right.');
+    announce('Guess saved. You’ll find out at the end.');
     // The line that opened the dialog is gone by then, so the focus has nothing to return to.
     requestAnimationFrame(() => moveFocus(document.querySelector<HTMLElement>('[data-goal] > p')));
   };
@@ -43,7 +43,7 @@ export function Guess({ model, roundInPlay: { round } }: StageProps) {
         onClose={() => setOpen(false)}
         actions={
           <Button variant="go" isOff={chosen === null} onClick={keep}>
-            Keep my guess
+            Lock in my guess
           </Button>
         }
       >

@@ -54,7 +54,7 @@ export function HelpDialog({ isOpen, onClose, onShowMove, ...stage }: HelpDialog
       <Button isOff={attempt.hints === round.hints.length} onClick={hint}>
         {hintLabel(attempt.hints, round.hints.length)}
       </Button>
-      <p class="quiet">The next two ask the solver, which can give the answer away.</p>
+      <p class="quiet">The next two hints use the solver and may give the answer away.</p>
       <Button isOff={isSearching} onClick={() => void ask('reach')}>
         Can I still get there?
       </Button>
@@ -74,6 +74,6 @@ export function HelpDialog({ isOpen, onClose, onShowMove, ...stage }: HelpDialog
 
 /** A round has two hints, unless it comes from the first release. */
 function hintLabel(read: number, count: number): string {
-  if (read === count) return count === 2 ? 'You have read both hints' : 'You have read every hint';
-  return ['Give me a nudge', 'Tell me the idea'][read] ?? 'Give me another hint';
+  if (read === count) return count === 2 ? 'You’ve read both hints' : 'You’ve read every hint';
+  return ['Give me a nudge', 'Explain the approach'][read] ?? 'Give me another hint';
 }

@@ -17,23 +17,23 @@ function moveName({ roundInPlay, attempt }: StageProps, position: number): strin
 export function outlookWords(stage: StageProps, outlook: GoalOutlook, question: OutlookQuestion): string {
   switch (outlook.kind) {
     case 'open':
-      return `Yes. The shortest way from here takes ${counted(outlook.left, 'more move')}.`;
+      return `Yes. The shortest solution from here takes ${counted(outlook.left, 'more move')}.`;
     case 'lost': {
       const { states, moves } = stage.attempt.play.replay;
       const { openUntil } = outlook;
       const answer = question === 'move' ? 'No move helps from here.' : 'Not from here.';
-      return `${answer} The goal went out of reach with ${moveName(stage, openUntil)}: ${stage.roundInPlay.game.say(states[openUntil], moves[openUntil])}.`;
+      return `${answer} The goal became unreachable at ${moveName(stage, openUntil)}: ${stage.roundInPlay.game.say(states[openUntil], moves[openUntil])}.`;
     }
     case 'never': {
       const advice = stage.roundInPlay.round.reasons?.length === 0 ? 'Tap Impossible.' : 'Tap Impossible, and say why.';
       return question === 'move'
-        ? `There is no move to show, because none leads to the goal. ${advice}`
+        ? `No move leads to the goal. ${advice}`
         : `No, and no other moves would have got you there. ${advice}`;
     }
     case 'failed':
       return outlook.why;
     default:
-      return 'There are too many ways to try them all in two seconds, so this device does not know.';
+      return 'The solver couldn’t check every possibility in two seconds.';
   }
 }
 

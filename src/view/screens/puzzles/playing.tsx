@@ -133,7 +133,7 @@ function openingOf({ intro, story }: ProvenPuzzle, { change, rules }: ProvenRoun
   return summary === undefined ? [...story, ...(rules === undefined ? [] : [rules])] : [summary];
 }
 
-const DEAD_END = 'No move is left. You can undo one, ask for a hint, or say that it is impossible.';
+const DEAD_END = 'No moves left. Undo, get a hint, or declare it impossible.';
 
 const Told = ({ texts }: { readonly texts: readonly string[] }) => (
   <div class={styles.told}>
@@ -185,7 +185,7 @@ interface MovesDialogProps extends StageProps {
 function MovesDialog({ isOpen, onClose, ...stage }: MovesDialogProps) {
   const { model, attempt } = stage;
   return (
-    <Dialog title="What has happened" isOpen={isOpen} onClose={onClose}>
+    <Dialog title="What happened" isOpen={isOpen} onClose={onClose}>
       <RunSoFar {...stage} />
       <OtherPaths
         play={attempt.play}

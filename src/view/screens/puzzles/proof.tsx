@@ -33,13 +33,13 @@ export function Proof({ round, sought = 'the goal', isStarted = false }: ProofPr
   }, [isStarted]);
   return (
     <section class="stack" aria-busy={isRunning} aria-labelledby="proof">
-      <h2 id="proof">The proof</h2>
+      <h2 id="proof">Proof</h2>
       <Certificate truth={truth} sought={sought} />
       {isRunning && (
         <>
           <progress class={styles.progress} max={truth.states} value={proof.states} aria-label="States searched" />
           <p class="quiet">
-            Your device tries everything again: {formattedCount(proof.states, 'position')} so far, up to{' '}
+            Rechecking on this device: {formattedCount(proof.states, 'position')} so far, up to{' '}
             {formattedCount(proof.depth, 'move')} from the start.
           </p>
         </>
@@ -50,7 +50,7 @@ export function Proof({ round, sought = 'the goal', isStarted = false }: ProofPr
           {proof.outcome.kind === 'impossible' &&
             truth.kind === 'impossible' &&
             proof.outcome.digest !== truth.digest &&
-            ' But these are other positions than those of the proof above.'}
+            ' But these positions don’t match the proof above.'}
         </p>
       )}
       <div class="buttons">
@@ -68,18 +68,18 @@ function Certificate({ truth, sought }: { readonly truth: ProvenRound['truth']; 
   if (truth.kind === 'possible')
     return (
       <p>
-        A search tried all ways of one move, then all of two, and so on. After{' '}
-        {formattedCount(truth.states, 'position')} it reached {sought} in {formattedCount(truth.par, 'move')}, so no way
-        is shorter.
+        The solver tried every one-move sequence, then every two-move sequence, and so on. After{' '}
+        {formattedCount(truth.states, 'position')} it reached {sought} in {formattedCount(truth.par, 'move')}, so
+        there’s no shorter solution.
       </p>
     );
   return (
     <>
       <p>
-        A search tried every move in every position. It found {formattedCount(truth.states, 'position')}, up to{' '}
-        {formattedCount(truth.depth, 'move')} from the start, and {sought} is not among them.
+        The solver tried every move in every position. It found {formattedCount(truth.states, 'position')}, up to{' '}
+        {formattedCount(truth.depth, 'move')} from the start, and {sought} isn’t among them.
       </p>
-      <p class="quiet">The limits of the search: {truth.bounds.join(', ')}.</p>
+      <p class="quiet">Search limits: {truth.bounds.join(', ')}.</p>
     </>
   );
 }

@@ -35,7 +35,7 @@ export function PuzzleEnd({ way, ...props }: PuzzleEndProps) {
         {detail}
         {!attempt.isClaimed &&
           attempt.wrongClaims > 0 &&
-          '\nIt counts as solved with help, because you had called it impossible.'}
+          '\nIt counts as solved with help, because you’d declared it impossible.'}
       </Verdict>
       <LastPicture {...props} />
       <div class={styles.lesson} id={lessonId}>
@@ -59,7 +59,7 @@ function WaysOn({ model, roundInPlay: { round }, puzzle: { rounds, repair }, way
     return (
       <>
         <div class="buttons even">
-          {repair && <Button onClick={model.openRepair}>Optional: you repair it</Button>}
+          {repair && <Button onClick={model.openRepair}>Fix it (optional)</Button>}
           <Button variant="go" href={way.href}>
             {way.label}
           </Button>
@@ -74,7 +74,7 @@ function WaysOn({ model, roundInPlay: { round }, puzzle: { rounds, repair }, way
         {canSkip && <Button onClick={open(required)}>Skip the optional round</Button>}
         {!canSkip && way.isCourse && <Button href={way.href}>{way.label}</Button>}
         <Button variant="go" onClick={open(next)}>
-          {next ? 'Next round' : 'Next: you repair it'}
+          {next ? 'Next round' : 'Next: fix it'}
         </Button>
       </div>
       {canSkip && way.isCourse && (
@@ -87,7 +87,7 @@ function WaysOn({ model, roundInPlay: { round }, puzzle: { rounds, repair }, way
 }
 
 const claimTitle = ({ attempt }: StageProps): string =>
-  helpIn(attempt) + attempt.wrongClaims > 0 ? 'Right, with help: it cannot be done' : 'Right: it cannot be done';
+  helpIn(attempt) + attempt.wrongClaims > 0 ? 'Correct (with help): it’s impossible' : 'Correct: it’s impossible';
 
 function verdictOf(stage: StageProps) {
   const { roundInPlay, attempt } = stage;
@@ -96,7 +96,7 @@ function verdictOf(stage: StageProps) {
   if (truth.kind === 'impossible')
     return {
       title: claimTitle(stage),
-      detail: `A search has tried all ${formattedCount(truth.states, 'position')}.${nearMiss ? '\nHere is how a good try ends.' : ''}`,
+      detail: `The solver checked all ${formattedCount(truth.states, 'position')}.${nearMiss ? '\nHere’s where a good attempt gets stuck.' : ''}`,
     };
   const { replay } = attempt.play;
   // The opening of a round lies on a shortest way, so what is left of that way is the shortest from there.
@@ -104,8 +104,8 @@ function verdictOf(stage: StageProps) {
   const moves = formattedCount(replay.moves.length - given, 'move');
   const title = outcome ?? 'Solved';
   if (replay.moves.length > truth.par)
-    return { title, detail: `You took ${moves}, and the shortest way takes ${truth.par - given}.` };
+    return { title, detail: `You took ${moves}; the minimum is ${truth.par - given}.` };
   // If nothing can follow the solution, the rules fix how many moves there are, and then being short is no achievement.
   const isFixed = game.system.moves(lastState(replay)).length === 0;
-  return { title, detail: `You took ${moves}${isFixed ? '' : ', and no way is shorter'}.` };
+  return { title, detail: `You took ${moves}${isFixed ? '' : ', the fewest possible'}.` };
 }

@@ -86,15 +86,14 @@ function useWayBack({ module, section }: ProvenPuzzle): { readonly path: string;
   const { navigation } = useServices();
   const [isFromLesson, setFromLesson] = useState(false);
   useEffect(() => setFromLesson(new URLSearchParams(navigation.address().query).get('from') === 'lesson'), []);
-  if (isFromLesson) return { path: `/learn/${module}/${section}/#${SUMMARY_ID}`, name: 'The section' };
+  if (isFromLesson) return { path: `/learn/${module}/${section}/#${SUMMARY_ID}`, name: 'Lesson' };
   return { path: '/puzzles/', name: 'Puzzles' };
 }
 
 const linkWords: Readonly<Record<LinkError, string>> = {
   stale:
-    'This puzzle has changed since the link was made, so its moves no longer lead where they did. You start from the beginning.',
-  broken:
-    'This link does not lead to a position of this puzzle. Perhaps a part of it is missing. You start from the beginning.',
+    'This puzzle has changed since the link was made, so its moves no longer lead where they did. You’ll start from the beginning.',
+  broken: 'This link is invalid or incomplete, so the puzzle starts from the beginning.',
 };
 
 interface StageProps {
@@ -111,7 +110,7 @@ function Stage({ data, model, sources }: StageProps) {
   const day = useDay() ?? null;
   const way = () => wayAfterPuzzle(model, day, data.puzzles, navigation.address().query);
   if (isRepairing && repair) return <RepairRound model={model} repair={repair} way={way()} />;
-  if (gameError !== null) return <p>This puzzle cannot be set up here: {gameError}.</p>;
+  if (gameError !== null) return <p>Couldn’t load this puzzle: {gameError}.</p>;
   // Until the log has been read, the goal is all that can be shown.
   if (rows === null || !roundInPlay || !attempt) return <Goal round={round} />;
   const stage = { model, roundInPlay, attempt };

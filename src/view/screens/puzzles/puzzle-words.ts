@@ -10,13 +10,13 @@ export const caveat =
 export function proofWords(outcome: ProofOutcome, seen: number, sought: string): string {
   switch (outcome.kind) {
     case 'impossible':
-      return `Your device has tried all ${formattedCount(outcome.states, 'position')}, and ${sought} is not among them.`;
+      return `Your device checked all ${formattedCount(outcome.states, 'position')}, and ${sought} isn’t among them.`;
     case 'possible':
-      return `Your device has found a shortest way too. It takes ${formattedCount(outcome.moves.length, 'move')}.`;
+      return `Your device also found a shortest solution. It takes ${formattedCount(outcome.moves.length, 'move')}.`;
     case 'unknown':
       return `Your device gave up after ${formattedCount(outcome.states, 'position')}.`;
     case 'stopped':
-      return `You stopped the search after ${formattedCount(seen, 'position')}.`;
+      return `You stopped the solver after ${formattedCount(seen, 'position')}.`;
     case 'failed':
       return outcome.why;
   }

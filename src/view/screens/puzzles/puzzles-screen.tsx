@@ -68,7 +68,7 @@ function PuzzlesView({ data: { puzzles, modules, names, drawings } }: { readonly
       <p class="quiet">
         {puzzles.length === 0
           ? 'There are no puzzles yet.'
-          : 'You are the network, the clocks and bad luck. Reach the goal in few moves, or say that it is impossible.'}
+          : 'You are the network, the clocks and bad luck. Reach the goal in as few moves as you can, or declare it impossible.'}
       </p>
       {first.length > 0 && (
         <section class="stack roomy">

@@ -30,21 +30,21 @@ export function RepairResult({ repair, choice, on, telling }: RepairResultProps)
     <>
       {truth?.kind === 'possible' && (
         <Verdict
-          title={`The search breaks it in ${formattedCount(truth.par, 'move')}`}
+          title={`The solver breaks it in ${formattedCount(truth.par, 'move')}`}
           isRight={false}
           describedBy={whyId}
         >
-          It can still happen that <Prose text={harm.text} />.
+          This can still happen: <Prose text={harm.text} />.
         </Verdict>
       )}
       {verdict === 'stalls' && (
-        <Verdict title="Safe, but it prevents too much" isRight={false} describedBy={whyId}>
-          It is no longer possible that <Prose text={good.text} />.
+        <Verdict title="Safe, but too restrictive" isRight={false} describedBy={whyId}>
+          This is no longer possible: <Prose text={good.text} />.
         </Verdict>
       )}
       {verdict === 'holds' && (
-        <Verdict title="This repair holds" describedBy={whyId}>
-          {kit && costWords(costOf(on), leastCost(repair, kit))} The search has tried all{' '}
+        <Verdict title="This fix works" describedBy={whyId}>
+          {kit && costWords(costOf(on), leastCost(repair, kit))} The solver checked all{' '}
           {formattedCount(truth?.states ?? 0, 'position')}.
         </Verdict>
       )}
@@ -65,7 +65,7 @@ export function RepairResult({ repair, choice, on, telling }: RepairResultProps)
           ))}
         </section>
       )}
-      <Fold summary="The proof, and its limits">
+      <Fold summary="Proof and its limits">
         {(wasOpened) =>
           verdict === 'stalls' && goodTruth ? (
             <Proof
@@ -77,7 +77,7 @@ export function RepairResult({ repair, choice, on, telling }: RepairResultProps)
             truth && (
               <Proof
                 round={{ system, goal: harm.when, truth }}
-                sought="the harm"
+                sought="the failure"
                 isStarted={wasOpened && verdict === 'holds'}
               />
             )
@@ -89,4 +89,4 @@ export function RepairResult({ repair, choice, on, telling }: RepairResultProps)
 }
 
 const costWords = (cost: number, least: number): string =>
-  `It costs ${cost}, ${cost > least ? 'but a cheaper one holds too' : 'and no cheaper one holds'}.`;
+  `It costs ${cost}, ${cost > least ? 'but a cheaper fix also works' : 'and nothing cheaper works'}.`;

@@ -21,8 +21,8 @@ interface RepairRoundProps {
 
 const marks: Readonly<Record<RepairVerdict, string>> = {
   breaks: 'It broke.',
-  stalls: 'It prevents too much.',
-  holds: 'It holds.',
+  stalls: 'It’s too restrictive.',
+  holds: 'It works.',
 };
 
 const holds = (choice: RepairChoice): boolean => verdictOfRepair(choice) === 'holds';
@@ -52,7 +52,7 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
   if (attacked !== null) {
     const isSolved = tried.some(holds);
     const hasCheaper = kit !== undefined && holds(attacked) && costOf(on) > leastCost(repair, kit);
-    const change = hasCheaper ? 'Find a cheaper one' : 'Change the repair';
+    const change = hasCheaper ? 'Find a cheaper fix' : 'Change your fix';
     return (
       <>
         <RepairResult repair={repair} choice={attacked} on={on} telling={tellingOf(model.puzzle, repair)} />
@@ -64,7 +64,7 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
           )}
           <div class="buttons even">
             <Button variant={isSolved ? 'quiet' : 'go'} onClick={() => setAttacked(null)}>
-              {kit ? change : 'Try another repair'}
+              {kit ? change : 'Try another fix'}
             </Button>
             {isSolved && way.day && <StopButton day={way.day} />}
           </div>
@@ -85,10 +85,10 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
       <div class={styles.task} tabIndex={-1} ref={task}>
         <div class={styles.goal}>
           <p>
-            Repair it: it must never happen that <Prose text={repair.harm.text} />.
+            Fix it so this can never happen: <Prose text={repair.harm.text} />.
           </p>
           <p class={styles.rule}>
-            It must still be possible that <Prose text={repair.good.text} />.
+            This must still be possible: <Prose text={repair.good.text} />.
           </p>
         </div>
         <Prose as="p" class={styles.told} text={repair.problem} />
@@ -98,7 +98,7 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
       ) : (
         <div class={styles.choices}>
           <OptionList
-            legend="Which repair do you choose?"
+            legend="Choose a fix"
             options={choices.map(optionOf)}
             chosen={picked?.id ?? null}
             onChoose={(id) => setPicked(choices.find((choice) => choice.id === id) ?? null)}
@@ -107,7 +107,7 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
       )}
       <Foot>
         <Button variant="go" isOff={chosen === null} onClick={attack}>
-          {kit && on.length === 0 ? 'Watch it fail as it is' : 'Let the search attack it'}
+          {kit && on.length === 0 ? 'Watch it fail without a fix' : 'Test my fix'}
         </Button>
       </Foot>
     </>

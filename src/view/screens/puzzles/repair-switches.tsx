@@ -21,7 +21,7 @@ export function RepairSwitches({ kit: { switches, budget }, on, onChange }: Repa
   };
   return (
     <fieldset class={styles.switches}>
-      <legend class="hidden-text">Build your repair</legend>
+      <legend class="hidden-text">Build your fix</legend>
       <p class={styles.budget} data-over={spent > budget}>
         {spendingWords(spent, budget)}
         <Coins count={Math.max(budget, spent)} filled={spent} />

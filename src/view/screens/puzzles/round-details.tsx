@@ -38,7 +38,7 @@ export function RoundDetails({ puzzle, module, sources, ...stage }: RoundDetails
   const { model, roundInPlay, attempt } = stage;
   const { round } = roundInPlay;
   return (
-    <Fold summary="How it went, and the proof">
+    <Fold summary="Replay and proof">
       {(wasOpened) => (
         <>
           {round.explanation.slice(round.lesson === undefined ? 1 : 0).map((text) => (
@@ -57,8 +57,7 @@ export function RoundDetails({ puzzle, module, sources, ...stage }: RoundDetails
           <Cards ids={puzzle.cards} />
           <p class="quiet">
             Read more in <a href={href(`/learn/${puzzle.module}/${puzzle.section}/`)}>the section of {module?.id}</a>{' '}
-            that this puzzle belongs to, or on{' '}
-            <a href={href(`/concepts/${puzzle.concept}/`)}>the page of its concept</a>.
+            that this puzzle belongs to, or on <a href={href(`/concepts/${puzzle.concept}/`)}>its concept page</a>.
           </p>
           <ReferenceLinks of={{ section: puzzle.section }} />
           {sources.length > 0 && <SourceList sources={sources} />}
@@ -82,12 +81,12 @@ function Replays({ model, roundInPlay: { round, game }, attempt }: StageProps) {
   return (
     <>
       {isOther && (
-        <div class={page.actions} role="group" aria-label="Which way">
+        <div class={page.actions} role="group" aria-label="Solution to show">
           <Button isPressed={isOwn} onClick={() => setOwn(true)}>
-            Your way
+            Your solution
           </Button>
           <Button isPressed={!isOwn} onClick={() => setOwn(false)}>
-            A shortest way
+            Shortest solution
           </Button>
         </div>
       )}
@@ -130,10 +129,10 @@ function Whys({ roundInPlay: { round, game }, attempt }: Pick<StageProps, 'round
   }, [game, round]);
   return (
     <>
-      {own.length > 0 && <Steps title="Why each step" steps={own} />}
+      {own.length > 0 && <Steps title="Each move explained" steps={own} />}
       {stored.length > 0 && (
         <Steps
-          title={own.length > 0 ? 'Another way, just as short' : 'Why each step of a shortest way'}
+          title={own.length > 0 ? 'Another solution, equally short' : 'Shortest solution explained'}
           steps={stored}
         />
       )}
@@ -165,7 +164,7 @@ function Traps({ roundInPlay: { round } }: { readonly roundInPlay: RoundInPlay }
   if (round.traps.length === 0) return null;
   return (
     <section class="stack">
-      <h2>What does not work</h2>
+      <h2>What doesn’t work</h2>
       <ul class={styles.whys}>
         {round.traps.map(({ id, text }) => (
           <li key={id}>
@@ -191,7 +190,7 @@ function Cards({ ids }: { readonly ids: readonly string[] }) {
   if (cards.length === 0) return null;
   return (
     <section class="stack">
-      <h2>{cards.length === 1 ? 'A card joins your reviews' : `${cards.length} cards join your reviews`}</h2>
+      <h2>{cards.length === 1 ? '1 card added to your reviews' : `${cards.length} cards added to your reviews`}</h2>
       <ul class={styles.whys}>
         {cards.map(({ id, prompt }) => (
           <li key={id}>

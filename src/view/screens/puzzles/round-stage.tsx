@@ -20,13 +20,13 @@ export function RoundStage({ board, opening, caption, letArrive, ...stage }: Rou
       </div>
       <div class={styles.line}>
         {!hasRoom && opening}
-        {caption || <p aria-hidden="true">Tap a machine to see what it holds and can do.</p>}
+        {caption || <p aria-hidden="true">Tap a machine to see its state and actions.</p>}
         {free.map(({ index, verb }) => (
           <Button key={index} variant={index === board.shown ? 'go' : 'plain'} onClick={() => board.onMove(index)}>
             {verb}
           </Button>
         ))}
-        {letArrive && <Button onClick={letArrive}>Let the rest arrive</Button>}
+        {letArrive && <Button onClick={letArrive}>Deliver the rest</Button>}
       </div>
     </>
   );

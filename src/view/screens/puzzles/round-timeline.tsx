@@ -57,7 +57,7 @@ export function RoundTimeline({
           <div class={styles.aboveTray}>
             {isBeginning && <b aria-hidden="true">{whatToTap(board)}</b>}
             {timersLeft(game, lastState(replay))}
-            {letArrive && <Button onClick={letArrive}>Let the rest arrive</Button>}
+            {letArrive && <Button onClick={letArrive}>Deliver the rest</Button>}
           </div>
         </TimelineBoard>
       </div>

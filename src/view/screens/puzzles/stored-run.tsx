@@ -37,14 +37,14 @@ interface RunProps {
 export function StoredRun({ system, ...run }: RunProps & { readonly system: PuzzleSystem }) {
   const [loaded, setLoaded] = useState<GameResult | null>(null);
   useEffect(() => {
-    const lost = () => failed({ path: 'protocol', reason: 'its code could not be loaded' });
+    const lost = () => failed({ path: 'protocol', reason: 'its code couldn’t be loaded' });
     void loadGame(system).catch(lost).then(setLoaded);
   }, []);
   if (loaded === null) return null;
   return loaded.ok ? (
     <PlayedRun game={loaded.value} {...run} />
   ) : (
-    <p>This run cannot be shown: {loaded.error.reason}.</p>
+    <p>This run can’t be shown: {loaded.error.reason}.</p>
   );
 }
 

@@ -46,7 +46,7 @@ export function Story({ model, bounds }: StoryProps) {
         ))}
         {!isRepairing && (
           <p>
-            <strong>The goal:</strong> <Prose text={round.ask} />
+            <strong>Goal:</strong> <Prose text={round.ask} />
           </p>
         )}
         <div class={page.actions} role="group" aria-label="Rounds">
@@ -67,12 +67,12 @@ export function Story({ model, bounds }: StoryProps) {
             ))}
           {repair && (
             <Button isPressed={isRepairing} onClick={() => (model.openRepair(), close())}>
-              Repair
+              Fix
               {model.isRepaired() && <span class="quiet">solved</span>}
             </Button>
           )}
         </div>
-        {!isRepairing && <p class="quiet">The limits of this round: {bounds.join(', ')}.</p>}
+        {!isRepairing && <p class="quiet">Round limits: {bounds.join(', ')}.</p>}
         <p class="quiet">{caveat}</p>
         {!isRepairing && roundInPlay?.game.picture.kind === 'worlds' && attempt && (
           <Button variant="quiet" href={labLinkOfPuzzle(round.system, scriptOf(roundInPlay.game, attempt.play.replay))}>

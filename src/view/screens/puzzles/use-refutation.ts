@@ -33,7 +33,9 @@ export function useRefutation({ model, roundInPlay: { round }, attempt }: StageP
     if (reason.why === undefined) return;
     const refuted = new Set([...(last?.refuted ?? []), reason]);
     const verdict =
-      refuted.size === round.reasons?.length ? 'No reason holds, so it can be done.' : 'That reason is wrong.';
+      refuted.size === round.reasons?.length
+        ? 'None of these reasons applies: it can be done.'
+        : 'That reason is wrong.';
     setLast({ after: indexes, text: `**${verdict}** ${reason.why}`, refuted });
   };
   return { claim, refutation: last?.after === indexes ? last.text : null };

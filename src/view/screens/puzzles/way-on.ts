@@ -27,7 +27,7 @@ export function wayAfterPuzzle(
   const { rows, standing } = state.value;
   const params = new URLSearchParams(query);
   const way = day && params.get('from') === 'lesson' ? wayAfterSection(day, puzzle.section, params.has('again')) : null;
-  if (way?.step) return { label: 'Go on with the course', href: href(way.path), isCourse: true, day };
+  if (way?.step) return { label: 'Continue the course', href: href(way.path), isCourse: true, day };
   const taught = puzzles.filter(({ section }) => standing.known.has(section));
   const next = nextPuzzle(taught, rows ?? [], puzzle.id);
   if (next) return { label: `Next: ${next.title}`, href: href(`/puzzles/${next.id}/`), isCourse: false, day };

@@ -25,13 +25,11 @@ export const modelsScreen: Screen<ModelsData> = {
     ]);
     return { pages, modules, drawings };
   },
-  title: () => 'Try your design',
+  title: () => 'Test your design',
   View: ({ data: { pages, modules, drawings } }) => (
     <div class="page" data-columns data-hue={modules.at(-1)?.hue}>
-      <PageHeader title="Try your design" back={{ path: '/practise/', name: 'Practise' }} />
-      <p class="quiet">
-        Enter your settings, and watch the shortest way in which they go wrong. Nothing leaves this device.
-      </p>
+      <PageHeader title="Test your design" back={{ path: '/practise/', name: 'Practise' }} />
+      <p class="quiet">Enter your settings and see the shortest path to a failure. Nothing leaves this device.</p>
       <ul id="models" class={grid.above}>
         {pages.models.map(({ id, title, module }) => (
           <li key={id}>

@@ -79,7 +79,7 @@ function QuestionsView({ data }: { readonly data: QuestionsData }) {
           <ClosingTile {...data} />
           <ReviewTile pages={data.pages} />
           <Rows>
-            {hasModels && <LinkRow href={href('/design/')}>Try your design</LinkRow>}
+            {hasModels && <LinkRow href={href('/design/')}>Test your design</LinkRow>}
             {workedExamples.length > 0 && <ExampleLinks examples={workedExamples} />}
             {sources.length > 0 && (
               <FoldRow title="Sources" end={sources.length}>
@@ -139,7 +139,7 @@ function QuestionRow({ question, data }: { readonly question: Question; readonly
       {section && <Button href={href(linkPath(section, data.modules))}>Read “{titles[section]}”</Button>}
       {more.length > 0 && (
         <>
-          <h3 class="kicker">More about it</h3>
+          <h3 class="kicker">Learn more</h3>
           <ul class={classNames('chips', styles.links)}>
             {more.map((to) => (
               <li key={to}>

@@ -34,9 +34,9 @@ export function RecordDetails({ record, pages }: RecordDetailsProps) {
     <References sources={sources} meanings={pages.meanings}>
       <div class={classNames('page', styles.page)} data-wide>
         <PageHeader
-          title="Seen on real servers"
+          title="Recorded on real servers"
           isHeading={false}
-          back={{ path: '/learn/records/', name: 'Seen on real servers' }}
+          back={{ path: '/learn/records/', name: 'Recorded on real servers' }}
         />
         <header class="stack">
           <p class="kicker">{seenOnAndWhen(record)}</p>

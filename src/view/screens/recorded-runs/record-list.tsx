@@ -24,7 +24,7 @@ export function RecordList({ records }: { readonly records: readonly RecordPage[
   };
   return (
     <div class="page">
-      <PageHeader title="Seen on real servers" back={{ path: '/learn/', name: 'Learn' }} />
+      <PageHeader title="Recorded on real servers" back={{ path: '/learn/', name: 'Learn' }} />
       <p class="read">
         We ran small clusters on one machine, cut their links and killed their processes, and wrote down what they
         answered. Each run lists the commands, so you can repeat it on scratch servers.

@@ -25,7 +25,7 @@ export const recordsScreen: Screen<RecordsData> = {
   },
   title: ({ record, removed }) => {
     if (removed) return `The run ${removed.id} was removed`;
-    return record?.title ?? 'Seen on real servers';
+    return record?.title ?? 'Recorded on real servers';
   },
   View: ({ data: { pages, record, removed } }) => {
     if (removed) return <RemovedRun model={removed.model} />;
@@ -37,14 +37,14 @@ export const recordsScreen: Screen<RecordsData> = {
 function RemovedRun({ model }: { readonly model: string }): JSX.Element {
   return (
     <div class="page">
-      <PageHeader title="This run was removed" back={{ path: '/learn/records/', name: 'Seen on real servers' }} />
+      <PageHeader title="This run was removed" back={{ path: '/learn/records/', name: 'Recorded on real servers' }} />
       <p class="read">
         It followed a procedure for changing a running server. The course no longer prints such procedures, because
         following them can lose data, so do not rely on a copy that you have kept.
       </p>
       <p class="read">
-        <a href={href(`/design/${model}/`)}>Try your design</a> compares set-ups of the same system, and links to the
-        maker’s own instructions.
+        <a href={href(`/design/${model}/`)}>Test your design</a> compares configurations of the same system, and links
+        to the maker’s own instructions.
       </p>
     </div>
   );

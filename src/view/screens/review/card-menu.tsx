@@ -40,7 +40,7 @@ export function CardMenu({ isOpen, onClose, ...props }: CardMenuProps) {
       <Dialog title="Card options" isOpen={isOpen} onClose={onClose}>
         <div class="ways">
           {choice('Not today', bury)}
-          {choice('Put away', suspend)}
+          {choice('Suspend', suspend)}
           {choice('Edit', edit)}
           {report && choice('Report', report)}
         </div>
@@ -55,15 +55,15 @@ export function MissedOffer(props: CardActionsProps) {
   const { suspend, edit, dialog } = useCardActions(props);
   const actions = (
     <>
-      <Button onClick={edit}>Edit it</Button>
-      <Button onClick={() => void suspend()}>Put it away</Button>
+      <Button onClick={edit}>Edit</Button>
+      <Button onClick={() => void suspend()}>Suspend</Button>
     </>
   );
   return (
     <>
       <Notice actions={actions}>
-        You have missed this card on {props.model.rowOf(props.card.id)?.missedDays} days. It may be easier to remember
-        if it asks for less.
+        You’ve missed this card on {props.model.rowOf(props.card.id)?.missedDays} days. It may be easier to remember if
+        it asks for less.
       </Notice>
       {dialog}
     </>
@@ -91,7 +91,7 @@ function useCardActions({ card, model, onSetAside }: CardActionsProps): CardActi
       onSetAside(when ? `Postponed. It comes back ${when}.` : 'Postponed.');
     },
     suspend: async () => {
-      if (await model.suspend()) onSetAside('Put away. You can bring it back from Flashcards.');
+      if (await model.suspend()) onSetAside('Suspended. You can unsuspend it in Flashcards.');
     },
     edit: () => open({ kind: 'edit', card, row: model.rowOf(card.id) }),
     report: 'text' in card ? null : () => open({ kind: 'report', what: 'card', reported: card }),

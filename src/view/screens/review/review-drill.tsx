@@ -59,9 +59,9 @@ export function ReviewDrill({ drill, preview, onGrade, onClose, onLookUp }: Revi
       restored={work}
       onWork={(changed) => set({ work: changed })}
       onLookUp={onLookUp}
-      kicker={isMissed ? 'A question that you missed' : 'A quiz question in place of a card you know'}
+      kicker={isMissed ? 'A question you missed' : 'A quiz question in place of a card you know'}
       isWaiting={!preview}
-      hint={outcome ?? 'Your answer grades the card.'}
+      hint={outcome ?? 'Your answer rates this card.'}
       onRight={() => answer(true)}
       onMissed={() => answer(false)}
       onNext={isLast ? onClose : () => set({ at: at + 1, work: undefined })}

@@ -76,7 +76,7 @@ export function ReviewOver({ model, modules, queue }: ReviewOverProps) {
         {graded.size > 0 && isReminderOffered && <ReminderOffer settings={settings} />}
         {graded.size === 0 && !canGoOn && scheduled.length > 0 && (
           <Button variant="quiet" href={href(`/cards/cram/${filter?.query ?? '?show=started'}`)}>
-            Cram (changes no dates)
+            Cram (won’t affect schedule)
           </Button>
         )}
       </div>
@@ -132,11 +132,11 @@ const nextReviewWords = (queue: TodaysQueue): string =>
 function nextOfFilterWords(reviewed: TodaysQueue): string {
   const { filter, rows, settings, today } = reviewed;
   const next = nextDueDay(reviewed);
-  const due = next === Infinity ? '' : `The next of them is due ${describeDue(next, today)}.`;
+  const due = next === Infinity ? '' : `The next one is due ${describeDue(next, today)}.`;
   const isWaiting = (card: string): boolean => filter?.ids.has(card) === true && !rows.get(card)?.memory;
   if (!filter?.isAtLimit || ![...reviewed.toStart, ...reviewed.ownToStart()].some(isWaiting))
     return due || 'None of them is in your reviews yet.';
-  return `${due} The new ones wait, because your limit is ${counted(settings.newCardsPerDay, 'new card')} a day.`.trim();
+  return `${due} New cards are on hold because your limit is ${counted(settings.newCardsPerDay, 'new card')} a day.`.trim();
 }
 
 function otherDueWords(whole: TodaysQueue, ids: ReadonlySet<string>): string {

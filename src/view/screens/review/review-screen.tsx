@@ -191,7 +191,7 @@ function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: 
           card={shownWords(card, row)}
           isShown={isShown}
           takesFocus
-          position={retry ? 'Another try' : `Card ${at} of ${of}`}
+          position={retry ? 'Retry' : `Card ${at} of ${of}`}
         />
         {isShown && isRestarted && 'revReason' in card && (
           <p class="quiet">This card has changed, so it starts over: {card.revReason}</p>
@@ -209,7 +209,7 @@ function AnswerButtons({ model }: { readonly model: ReviewModel }) {
   const hasKeys = shortcutsEnabled.value;
   if (!isShown) {
     return (
-      <Foot keys="Space shows the answer · Z undoes">
+      <Foot keys="Space: show answer · Z: undo">
         <div class={styles.show}>
           <Button variant="go" onClick={model.show}>
             Show answer
@@ -219,7 +219,7 @@ function AnswerButtons({ model }: { readonly model: ReviewModel }) {
     );
   }
   return (
-    <Foot keys="Keys 1–4 · Space is Good · Z undoes">
+    <Foot keys="1–4: rate · Space: Good · Z: undo">
       <Grades
         due={dueWords(preview)}
         onGrade={(grade) => void model.grade(grade)}

@@ -20,7 +20,7 @@ const kindNames: Record<Findable['kind'], string> = {
   module: 'Module',
   record: import.meta.env.WITHOUT_LAB ? '' : 'Recorded run',
   whatIf: import.meta.env.WITHOUT_LAB ? '' : 'In the lab',
-  design: import.meta.env.WITHOUT_LAB ? '' : 'Try your design',
+  design: import.meta.env.WITHOUT_LAB ? '' : 'Test your design',
   page: 'Page',
   card: 'Card',
   ownCard: 'Your card',

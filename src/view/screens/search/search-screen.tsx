@@ -130,7 +130,7 @@ function NothingFound({ query }: { readonly query: string }) {
 function Unavailable({ model }: { readonly model: SearchModel }) {
   return (
     <Notice actions={<Button onClick={() => void model.load()}>Try again</Button>}>
-      <MissingPart offlineWords="The search index is not on this device yet. Go online to download it." />
+      <MissingPart offlineWords="The search index isn’t on this device yet. Go online to download it." />
     </Notice>
   );
 }

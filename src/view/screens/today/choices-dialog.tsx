@@ -5,7 +5,7 @@ import { OpenChoices } from '#features/writing/open-choices.tsx';
 export function ChoicesDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog title="Choose a version" isOpen onClose={onClose}>
-      <p>Quorum keeps every version until you have chosen.</p>
+      <p>Quorum keeps every version until you choose.</p>
       <OpenChoices />
     </Dialog>
   );

@@ -35,7 +35,7 @@ function Sections({ module, day: { plan, rows } }: { readonly module: ModuleSumm
   const stops = (isDeeper ? module.deeper : module.sections).map(({ id, title }) => {
     return { id, title, path: `/learn/${module.id}/${id}/`, isDone: known.has(id) };
   });
-  const check = { id: 'check', title: 'The check', path: `/check/${module.id}/`, isDone: passed.has(module.id) };
+  const check = { id: 'check', title: 'Module check', path: `/check/${module.id}/`, isDone: passed.has(module.id) };
   return (
     <ol class={styles.stops}>
       {[...stops, ...(module.items > 0 && !isDeeper ? [check] : [])].map(({ id, title, path, isDone }) => (

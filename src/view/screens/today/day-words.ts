@@ -15,7 +15,7 @@ const LONG_REVIEW_MINUTES = 10;
 export function headline({ plan: { tasks, open }, queue, isDone }: Day): string {
   const [first] = open;
   if (isDone) return 'Done for today';
-  if (!first) return queue ? 'Nothing is due' : 'The cards are not on this device yet';
+  if (!first) return queue ? 'Nothing is due' : 'Cards not downloaded yet';
   if (first.kind === 'review' && first.isWelcome) return 'Welcome back';
   const minutes = counted(
     open.reduce((sum, task) => sum + task.minutes, 0),

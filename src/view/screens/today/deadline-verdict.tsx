@@ -44,10 +44,9 @@ function verdictWords({ deadline, today }: DeadlineProps, { toLearn, missing }: 
     return count > 0 ? counted(count, kind) : [];
   });
   const left = `${steps.join(' and ')} to do ${time}`;
-  if (missing > 0)
-    return `You are not on course, because about ${counted(missing, 'card')} will not fit into your daily limit.`;
-  if (!deadline.isPaceEnough) return `You are not on course yet, with ${left}.`;
-  if (steps.length > 0) return `At this pace you are on course, with ${left}.`;
-  if (toLearn > 0) return `You are on course, with ${counted(toLearn, 'card')} to start ${time}.`;
-  return 'You are ready, because no section or check is left and every card is started.';
+  if (missing > 0) return `You’re behind: about ${counted(missing, 'card')} won’t fit within your daily limit.`;
+  if (!deadline.isPaceEnough) return `You’re not on track yet, with ${left}.`;
+  if (steps.length > 0) return `At this pace you’re on track, with ${left}.`;
+  if (toLearn > 0) return `You’re on track, with ${counted(toLearn, 'card')} to start ${time}.`;
+  return 'You’re ready: no sections or checks are left, and you’ve started every card.';
 }

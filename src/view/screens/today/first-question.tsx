@@ -68,7 +68,7 @@ export function FirstQuestion({ hook, start, answered, onAnswer }: FirstQuestion
         <span class="hidden-text">Not quite. </span>
         <Prose text={option.why} />
         <span class="hidden-text">
-          {option.drawing && ` The picture now shows: ${option.drawing.meaning}`} Try again, or show the answer.
+          {option.drawing && ` The diagram now shows: ${option.drawing.meaning}`} Try again, or show the answer.
         </span>
       </Verdict>
     ),
@@ -81,7 +81,7 @@ export function FirstQuestion({ hook, start, answered, onAnswer }: FirstQuestion
   );
   const show = (
     <Button variant="quiet" onClick={() => setShown(true)}>
-      {earlier ? 'See it again' : 'Show answer'}
+      {earlier ? 'Replay' : 'Show answer'}
     </Button>
   );
   return (
@@ -112,7 +112,7 @@ export function FirstQuestion({ hook, start, answered, onAnswer }: FirstQuestion
           {/* The options scroll out of view when the run plays, so this reason stands above the run. */}
           <div class={`stack ${styles.solved}`} ref={top}>
             <Verdict kind={isShown ? 'shown' : 'true'}>
-              <strong>{isShown ? <Prose text={`The answer is “${right?.text}”.`} /> : 'Right.'}</strong>{' '}
+              <strong>{isShown ? <Prose text={`The answer is “${right?.text}”.`} /> : 'Correct.'}</strong>{' '}
               <Prose text={right?.why ?? ''} />
             </Verdict>
             <Deferred load={loadReplay} props={{ run: hook.run, title: 'What happened', top, outcome }} />

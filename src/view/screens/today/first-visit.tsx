@@ -64,7 +64,7 @@ export function FirstVisit({ track: { title, hook, modules, subject }, answered,
             Restore a backup
           </Button>
           <Button variant="quiet" href={href('/you/sync/')}>
-            Join your other device
+            Sync with another device
           </Button>
         </div>
       </section>

@@ -22,7 +22,7 @@ export function NeedsYou({ openChoices }: { readonly openChoices: number }) {
       {openChoices > 0 && (
         <Notice>
           <div class={styles.needed}>
-            <p>{counted(openChoices, 'text was', 'texts were')} changed in two places.</p>
+            <p>{counted(openChoices, 'item has', 'items have')} conflicting edits.</p>
             <Button onClick={() => setChoosing(true)}>Choose</Button>
           </div>
         </Notice>
@@ -35,7 +35,9 @@ export function NeedsYou({ openChoices }: { readonly openChoices: number }) {
 function SyncStopped() {
   const status = useSync()?.state.value ?? statusIn(keptText('localStorage', 'syncStatus'));
   const needsToken = needsNewToken(status.failed);
-  const cause = needsToken ? 'Sync has stopped, because your storage refuses its token.' : 'Sync needs your attention.';
+  const cause = needsToken
+    ? 'Sync has stopped: your storage provider rejected the token.'
+    : 'Sync needs your attention.';
   const words = needsLearner(status) ? cause : null;
   const atFirst = useRef(words);
   useEffect(() => {

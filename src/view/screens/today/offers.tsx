@@ -45,17 +45,17 @@ function offerWords(offer: Offer, day: Day): OfferWords {
       const { step } = offer;
       const { title, note, path } = stepWords(step, day.rows);
       const isBegun = step.kind === 'check' ? step.open !== undefined : step.at !== null;
-      const kind = step.kind === 'section' && step.number !== null ? 'The next section' : note;
+      const kind = step.kind === 'section' && step.number !== null ? 'Next section' : note;
       const kicker = `${isBegun ? 'Continue' : kind} · ${minutesForStep(step)} min`;
       return { module: step.module.id, sight: stepSight(step), kicker, title, path };
     }
     case 'newCards': {
-      const kicker = `A first review · ${minutesForCards(offer.cards)} min`;
+      const kicker = `First review · ${minutesForCards(offer.cards)} min`;
       return { sight: cardsRing(day, offer.cards), kicker, title: counted(offer.cards, 'new card'), path: '/review/' };
     }
     case 'puzzle': {
       const { id, module, title } = offer.puzzle;
-      return { module, sight: `puzzle:${id}`, kicker: 'A puzzle', title, path: `/puzzles/${id}/` };
+      return { module, sight: `puzzle:${id}`, kicker: 'Puzzle', title, path: `/puzzles/${id}/` };
     }
     case 'outage':
       return { ...offer.outage, sight: `incident:${offer.outage.id}`, kicker: 'This week’s real outage' };

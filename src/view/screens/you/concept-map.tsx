@@ -37,7 +37,7 @@ export function ConceptMap({ index, track, state: { memories, begun }, children 
             return <line key={`${from} ${to}`} {...{ x1, y1, x2, y2 }} data-hue={hue} />;
           })}
         </svg>
-        <ul aria-label="The key concepts">
+        <ul aria-label="Key concepts">
           {concepts.map(({ id, hue }) => {
             const [left, top] = placeOf(id);
             const memory = memories.get(id) ?? newConcept;

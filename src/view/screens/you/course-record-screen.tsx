@@ -43,7 +43,7 @@ export const courseRecordScreen: Screen<RecordData> = {
 };
 
 /** The same page at the address that the last pass leads to. */
-export const courseEndScreen: Screen<RecordData> = { ...courseRecordScreen, title: () => 'The end of the course' };
+export const courseEndScreen: Screen<RecordData> = { ...courseRecordScreen, title: () => 'Course complete' };
 
 function CourseRecordView({ data }: { readonly data: RecordData }) {
   const model = useWatched(createYouModel);
@@ -54,14 +54,14 @@ function CourseRecordView({ data }: { readonly data: RecordData }) {
   return (
     <div class="page" data-columns>
       <div data-print="no">
-        <PageHeader title={TITLE} back={{ path: '/you/', name: 'You' }} />
+        <PageHeader title={TITLE} back={{ path: '/you/', name: 'Progress' }} />
       </div>
       <StorageNotice error={model.error.value} onRetry={() => void model.load()} />
       {state && (
         <CourseRecord {...data} state={state} name={name}>
           {pass && <Offers {...data} sections={state.sections} pass={pass} />}
           <section class="stack roomy" data-print="no">
-            <h2>On paper</h2>
+            <h2>Print</h2>
             <label class="field">
               <span class="quiet">Name on the record (optional)</span>
               <input autocomplete="name" value={name} onInput={({ currentTarget }) => setName(currentTarget.value)} />

@@ -22,7 +22,7 @@ import { ModuleBars } from './module-bars.tsx';
 import type { YouState } from './you-model.ts';
 import { calibrationVerdict, courseWords, readingWords, shareWords } from './you-words.ts';
 
-export const FINISHED = 'You have finished the course';
+export const FINISHED = 'You’ve finished the course';
 
 interface CourseRecordProps {
   readonly index: TrackIndex;
@@ -74,7 +74,7 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
         <Checks state={state} modules={modules} />
       </div>
       <section class="stack roomy">
-        <h2>How long you would remember</h2>
+        <h2>How long you’ll remember (estimate)</h2>
         <ConceptMap {...{ index, track, state }} />
       </section>
       {children}
@@ -113,7 +113,7 @@ function Checks({ state, modules }: { readonly state: YouState; readonly modules
           </div>
           {printed.length < attempts.length && (
             <p class={`quiet ${styles.onPaper}`}>
-              Each check is listed with its first pass, or else with its latest attempt.
+              Shows your first passing attempt at each check, or your latest if you haven’t passed.
             </p>
           )}
         </FoldRow>
@@ -151,7 +151,7 @@ function resultWords({ result, answers, items }: CheckRow, isOpen: boolean): str
   if (result === null) return `${isOpen ? 'open' : 'left'}, ${answers.length} of ${items.length} answered`;
   const score = `${result.right} of ${result.of}`;
   if (result.passed) return `${score}, passed`;
-  return `${score}, not passed yet${result.right >= PASS_RIGHT ? ': one objective had no right answer' : ''}`;
+  return `${score}, not passed yet${result.right >= PASS_RIGHT ? ': one objective had no correct answer' : ''}`;
 }
 
 function Closing({ track: { quote, leadsTo } }: { readonly track: Track }) {
@@ -165,7 +165,7 @@ function Closing({ track: { quote, leadsTo } }: { readonly track: Track }) {
       )}
       {leadsTo.length > 0 && (
         <section class={`stack ${styles.tracks}`} data-print="no">
-          <h2>Where it leads</h2>
+          <h2>Next steps</h2>
           <ul>
             {leadsTo
               .toSorted((one, other) => Number(other.isOnPath) - Number(one.isOnPath))

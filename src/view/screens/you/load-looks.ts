@@ -20,7 +20,7 @@ export function loadLooks(
   const looks = anotherLook(deck.cards, rows).map(async ({ card, row }): Promise<NamedLook> => {
     const asked = questionBehind(row, studyRows.checks, studyRows.practice?.missed ?? []);
     const item = asked && (await loadQuestion(content, asked.module, asked.item));
-    const whileSure = `You missed ${item ? 'a question on this' : 'a related question'}, although you were sure.`;
+    const whileSure = `You missed ${item ? 'a question on this' : 'a related question'}, even though you were sure.`;
     return {
       name: nameOfQuestion(item ?? card),
       reason: row.isSureAndWrong ? whileSure : `You missed it on ${row.missedDays} days.`,

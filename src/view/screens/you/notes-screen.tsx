@@ -41,7 +41,7 @@ function NotesView({ data: { title, modules } }: { readonly data: TrackIndex }) 
   };
   return (
     <div class="page">
-      <PageHeader title="Your notes" back={{ path: '/you/', name: 'You' }} />
+      <PageHeader title="Your notes" back={{ path: '/you/', name: 'Progress' }} />
       <StorageNotice error={error} onRetry={() => void retry()} />
       {notes && seen.size === 0 && (
         <EmptyState title="No notes yet" action={<Button href={href('/learn/')}>Choose a section</Button>}>

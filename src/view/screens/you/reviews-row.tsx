@@ -34,10 +34,10 @@ export function ReviewsRow({ state, children }: ReviewsRowProps) {
     <FoldRow title="Your reviews" end={next && `${next.cards} ${when}`}>
       {next && (
         <>
-          <BarChart caption={`Cards on each of the next ${bars.length} days`} unit="Cards" bars={bars} />
+          <BarChart caption={`Cards due over the next ${bars.length} days`} unit="Cards" bars={bars} />
           <p class="quiet">
-            These are the coming days, with new cards, if you do every review and know every card. A review stays within{' '}
-            {counted(reviewMinutesOn(settings, today), 'minute')}, so extra cards move to another day.
+            This forecast includes new cards and assumes you do every review and get every card right. Reviews are
+            capped at {counted(reviewMinutesOn(settings, today), 'minute')}, so extra cards move to another day.
           </p>
         </>
       )}
@@ -49,7 +49,7 @@ export function ReviewsRow({ state, children }: ReviewsRowProps) {
           <p class="quiet">{reason}</p>
           {reworded && (
             <p>
-              Your words were: <q>{reworded.prompt}</q> {reworded.answer && <q>{reworded.answer}</q>}
+              Your version: <q>{reworded.prompt}</q> {reworded.answer && <q>{reworded.answer}</q>}
             </p>
           )}
         </div>

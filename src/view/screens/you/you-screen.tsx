@@ -38,7 +38,7 @@ export const youScreen: Screen<YouData> = {
     const [index, { track }] = await Promise.all([content.track(), content.front()]);
     return { index, track };
   },
-  title: () => 'You',
+  title: () => 'Progress',
   View: YouView,
 };
 
@@ -58,7 +58,7 @@ function YouView({ data }: { readonly data: YouData }) {
   }, [state === null]);
   return (
     <>
-      <YouPage title="You" notice={<StorageNotice error={model.error.value} onRetry={() => void model.load()} />}>
+      <YouPage title="Progress" notice={<StorageNotice error={model.error.value} onRetry={() => void model.load()} />}>
         {state ? (
           <Progress {...data} state={state} notes={notes?.length ?? 0} />
         ) : (
@@ -95,7 +95,7 @@ function Progress({ index, track, state, notes }: YouData & { readonly state: Yo
         </div>
       ) : (
         <section id="remembered" class={`stack roomy ${styles.memory}`}>
-          <h2 class={isCoursePassed ? 'hidden-text' : undefined}>How long you would remember</h2>
+          <h2 class={isCoursePassed ? 'hidden-text' : undefined}>How long you’ll remember (estimate)</h2>
           <ConceptMap {...{ index, track, state }}>{!isCoursePassed && memoryNote(state)}</ConceptMap>
         </section>
       )}

@@ -12,7 +12,7 @@ import type { YouState } from './you-model.ts';
 
 export type Headline = readonly [string, string];
 
-const FADING = 'Much of what you have learned is fading.';
+const FADING = 'Much of what you’ve learned is fading.';
 const RETURNS = 'A few reviews will bring it back.';
 
 export function courseWords(modules: readonly ModuleSummary[], standing: Standing): Headline {
@@ -25,7 +25,7 @@ export function courseWords(modules: readonly ModuleSummary[], standing: Standin
     (words) => words !== false,
   );
   return [
-    done === 0 ? `The course has ${all}.` : `You have done ${done} of ${all}.`,
+    done === 0 ? `The course has ${all}.` : `You’ve completed ${done} of ${all}.`,
     left.length === 0 ? '' : `${listed(left)} ${minutes + open === 1 ? 'remains' : 'remain'}.`,
   ];
 }
@@ -38,25 +38,25 @@ export function memoryHeadline(state: YouState, { keyConcepts }: TrackIndex): He
     return memory && hasLength(memory) && !memory.isFading ? [stageOf(memory.days)] : [];
   });
   const lasting = stages.filter((stage) => stage === 'weeks' || stage === 'months');
-  if (lasting.length === 0) return ['You have passed every check.', memoryNote(state)];
+  if (lasting.length === 0) return ['You’ve passed every check.', memoryNote(state)];
   const share =
     lasting.length === keyConcepts.length
       ? 'every key concept'
       : `${lasting.length} of the ${keyConcepts.length} key concepts`;
-  return [`You would remember ${share} for ${lasting.includes('weeks') ? 'weeks' : 'months'}.`, memoryNote(state)];
+  return [`You should remember ${share} for ${lasting.includes('weeks') ? 'weeks' : 'months'}.`, memoryNote(state)];
 }
 
 export function memoryNote(state: YouState): string {
-  if (state.queue === null) return 'The course’s cards are not on this device yet. Go online to download them.';
+  if (state.queue === null) return 'The course’s cards haven’t been downloaded yet. Go online to download them.';
   if (isMostlyFading(state)) return `${FADING} ${RETURNS}`;
-  return 'A concept fills as you review its cards.';
+  return 'Each concept fills up as you review its cards.';
 }
 
 export function ownCardsWords(queue: TodaysQueue): Headline {
   const [begun, all] = [ownCardsBegun(queue), counted(queue.ownCards.length, 'card')];
   return [
-    begun === 0 ? `You have ${all} of your own.` : `You have begun ${begun} of your ${all}.`,
-    'Each review makes a card last longer.',
+    begun === 0 ? `You have ${all} of your own.` : `You’ve started ${begun} of your ${all}.`,
+    'Each review helps you remember longer.',
   ];
 }
 
@@ -71,10 +71,10 @@ const isMostlyFading = ({ memories, begun }: YouState): boolean =>
 export function readingWords(modules: readonly ModuleSummary[], rows: readonly SectionRow[]): string {
   const core = modules.flatMap(({ sections }) => sections.map(({ id }) => id));
   const read = rows.filter(({ section, isRead, isSkipped }) => isRead && !isSkipped && core.includes(section)).length;
-  if (read === 0) return 'You have passed every check, so the sections are optional for you.';
+  if (read === 0) return 'You’ve passed every check, so the sections are optional for you.';
   const hasDeeper = modules.some(({ deeper }) => deeper.length > 0);
-  if (read === core.length) return `You have read the whole ${hasDeeper ? 'core' : 'course'} and passed every check.`;
-  return `You have passed every check, and read ${read} of the ${counted(core.length, hasDeeper ? 'core section' : 'section')}.`;
+  if (read === core.length) return `You’ve read the whole ${hasDeeper ? 'core' : 'course'} and passed every check.`;
+  return `You’ve passed every check, and read ${read} of the ${counted(core.length, hasDeeper ? 'core section' : 'section')}.`;
 }
 
 /** With fewer answers than this, the share of right ones may still be due to luck, and the text says so. */
@@ -97,8 +97,8 @@ export function calibrationVerdict({ confidence, of, verdict }: Calibration): st
       return of === 0 ? '' : 'Not enough answers to tell yet.';
     case 'too-confident':
       return confidence === 'sure'
-        ? 'When you are sure, you should be right nine times out of ten. Ask yourself first what could prove you wrong.'
-        : 'You were wrong more often than right. If you cannot explain an answer, mark it as a guess.';
+        ? 'When you’re sure, you should be right nine times out of ten. Ask yourself first what could prove you wrong.'
+        : 'You were wrong more often than right. If you can’t explain an answer, mark it as a guess.';
     case 'too-modest':
       return confidence === 'guess'
         ? 'These were better than guesses, so you know more than you think.'

@@ -58,6 +58,6 @@ export function AnsweredOptions({
 }
 
 function verdict(isRight: boolean, isChosen: boolean): string {
-  if (isRight) return 'Right: ';
-  return isChosen ? 'Wrong: ' : 'Not right: ';
+  if (isRight) return 'Correct: ';
+  return isChosen ? 'Wrong: ' : 'Incorrect: ';
 }

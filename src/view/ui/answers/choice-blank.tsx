@@ -34,7 +34,7 @@ export function FilledBlank({ number, options, chosen, right }: FilledBlankProps
       {!isRight && chosen !== null && (
         <>
           <span class="hidden-text">You chose: </span>
-          <del>{wordsOf(chosen)}</del> <span class="hidden-text">. Right: </span>
+          <del>{wordsOf(chosen)}</del> <span class="hidden-text">. Correct: </span>
         </>
       )}
       <ins>{wordsOf(right)}</ins>

@@ -16,7 +16,7 @@ interface MatchColumnsProps {
 /** Each pair has a colour and a kind of line of its own, so that crossing lines can be told apart. */
 const PAIR_COLOURS = 5;
 
-const sideNames = { left: 'Things to match', right: 'Possible matches' } as const;
+const sideNames = { left: 'Items to match', right: 'Possible matches' } as const;
 
 /** Two columns of cards. Tapping one card on each side joins them with a line, and frees their earlier partners. */
 export function MatchColumns({ cards, matches, onMatch }: MatchColumnsProps) {

@@ -49,7 +49,7 @@ export function OrderList({ steps, order, onReorder, right, ...group }: OrderLis
     put(order.indexOf(step), index);
   };
   return (
-    <QuestionGroup {...group} hint="Drag the steps by their dots, or use the arrows.">
+    <QuestionGroup {...group} hint="Drag the steps by their handles, or use the arrows.">
       <ol class={`stack ${css.steps}`} ref={list}>
         {order.map((step, index) => (
           <li

@@ -30,7 +30,7 @@ export function TryList({ options, onTap, hasKeys = false }: TryListProps) {
           <button type="button" data-print="yes" disabled={!onTap} aria-pressed={isMarked} onClick={() => onTap?.(id)}>
             {isMarked !== undefined && <span class={css.box}>{isMarked && <Icon name="check" />}</span>}
             <span class={css.text}>
-              {isRight !== undefined && <span class="hidden-text">{isRight ? 'Right: ' : 'Wrong: '}</span>}
+              {isRight !== undefined && <span class="hidden-text">{isRight ? 'Correct: ' : 'Wrong: '}</span>}
               {text}
             </span>
             <span class={css.mark} aria-hidden="true">

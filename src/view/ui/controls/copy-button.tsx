@@ -21,12 +21,12 @@ export function CopyButton({ text, instead = 'Select the text instead.', childre
   const copy = async (): Promise<void> => {
     const isCopied = await copied(text());
     setOutcome({ isCopied });
-    announce(isCopied ? 'Copied.' : `This browser does not copy. ${instead}`);
+    announce(isCopied ? 'Copied.' : `This browser doesn’t allow copying. ${instead}`);
   };
   return (
     <Button {...button} onClick={() => void copy()}>
       <span class={outcome ? 'hidden-text' : undefined}>{children}</span>
-      {outcome && <span aria-hidden="true">{outcome.isCopied ? 'Copied' : 'Could not copy'}</span>}
+      {outcome && <span aria-hidden="true">{outcome.isCopied ? 'Copied' : 'Couldn’t copy'}</span>}
     </Button>
   );
 }

@@ -58,7 +58,7 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
       class={css.frame}
       ref={frame}
       onScroll={followScroll}
-      {...(scrolls && { tabIndex: 0, role: 'group', 'aria-label': 'The picture' })}
+      {...(scrolls && { tabIndex: 0, role: 'group', 'aria-label': 'Diagram' })}
     >
       <Names layout={layout} />
       <svg

@@ -19,7 +19,7 @@ const SLICE = 40;
 
 /** The run as a list of sentences. It tells everything that the picture shows, so a reader needs only one of them. */
 export function StepList(props: StepListProps) {
-  const { steps, until = steps.length, current, onChoose, label = 'The steps, as text' } = props;
+  const { steps, until = steps.length, current, onChoose, label = 'Steps as text' } = props;
   const list = useRef<HTMLOListElement>(null);
   const count = useSlices(until, SLICE);
   useEffect(() => {

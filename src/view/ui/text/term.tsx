@@ -33,7 +33,7 @@ export function Term({ children, meaning, href }: TermProps) {
         {children}
       </button>
       <span class={css.meaning} id={meaningId} role="note" hidden={!isOpen}>
-        {meaning} {href !== undefined && <a href={href}>More about it</a>}
+        {meaning} {href !== undefined && <a href={href}>Learn more</a>}
       </span>
     </span>
   );

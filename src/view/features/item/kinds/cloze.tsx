@@ -24,7 +24,7 @@ export const drawnCloze: DrawnKind<ItemOf<'cloze'>, AnswerTo<'cloze'>> = {
       corrections: ofBlanks.flatMap(({ corrections }) => corrections),
     };
   },
-  below: { heading: 'Which words fill the gaps?', Prompt: Sentence },
+  below: { heading: 'Fill in the blanks.', Prompt: Sentence },
 };
 
 /** The sentence with its gaps, which show the words that were chosen. If there are several gaps, they are numbered. */

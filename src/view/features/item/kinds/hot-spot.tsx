@@ -12,7 +12,7 @@ export const drawnHotSpot: DrawnKind<ItemOf<'hot-spot'>, OneChosen> = {
   reasons: ({ spots }, { chosen }) => optionReasons(spots, chosen),
   Diagram: (props) => (
     <div class={styles.run}>
-      <HotSpotRun {...spotsOf(props)} run={props.item.run} title="The run that is asked about" />
+      <HotSpotRun {...spotsOf(props)} run={props.item.run} title="Diagram for this question" />
     </div>
   ),
   Answer: (props) => (

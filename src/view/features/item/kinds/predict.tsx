@@ -14,7 +14,7 @@ export const drawnPredict: DrawnKind<ItemOf<'predict'>, OneChosen> = {
     <div class={styles.run}>
       <RunBeforeAnswer
         run={props.item.run}
-        title="The run that is asked about"
+        title="Diagram for this question"
         shownBefore={props.item.shownBefore}
         isAnswered={props.isAnswered}
       />

@@ -46,7 +46,7 @@ export function LogPicture({ moment }: { readonly moment: Moment }) {
   };
   return (
     <>
-      <table class={css.logs} aria-label="The logs" data-names={hasLongNames} style={{ '--rows': rows.length }}>
+      <table class={css.logs} aria-label="Logs" data-names={hasLongNames} style={{ '--rows': rows.length }}>
         <thead>
           <tr>
             <th scope="col">{hasLongNames ? 'entry' : 'log'}</th>

@@ -60,7 +60,7 @@ function DialStep(props: WidgetProps<AskOf<'dial'>, Picked>) {
       controls={<Dial {...{ name, positions }} chosen={chosen.id} onTurn={(id) => onDraft([id])} />}
       confirm={
         <Button variant="go" onClick={() => onAnswer([chosen.id])}>
-          Check
+          Submit
         </Button>
       }
     />

@@ -49,7 +49,7 @@ export function Dial({ name, positions, chosen, onTurn }: DialProps) {
           <label key={id} data-position={id} data-right={isRight}>
             <input type="radio" name={group} checked={id === chosen} onChange={() => onTurn(id)} />
             <span>
-              {isRight !== undefined && <span class="hidden-text">{isRight ? 'Right: ' : 'Wrong: '}</span>}
+              {isRight !== undefined && <span class="hidden-text">{isRight ? 'Correct: ' : 'Wrong: '}</span>}
               {withUnits(label)}
               {spoken && <span class="hidden-text">, {spoken}</span>}
             </span>

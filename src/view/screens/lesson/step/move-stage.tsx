@@ -59,7 +59,7 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
   const hint = isMoving ? movesLeft(made.length) : undefined;
   const undo = (): void => {
     onDraft({ moves: made.slice(0, -1), hasReachedGoal: false });
-    announceMove(`Your last move is undone. ${movesLeft(made.length - 1)}`);
+    announceMove(`Move undone. ${movesLeft(made.length - 1)}`);
   };
   const confirm = (
     <Button variant={isLost ? 'go' : 'plain'} isOff={made.length === 0} onClick={undo}>
@@ -110,5 +110,5 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
 /** An attempt ends as soon as the goal is out of reach, so the move that the board narrates is the one that lost it. */
 function whereItWentWrong(setUp: MoveSetUp, made: MovePath): Pick<StepFrameProps, 'lead' | 'mistake'> {
   const effect = standingAfter(setUp, made) === 'lost' ? 'put the goal out of reach' : 'left you too few moves';
-  return { lead: `Your last move has ${effect}.`, mistake: { why: replyTo(setUp, made) ?? setUp.ask.missed } };
+  return { lead: `Your last move ${effect}.`, mistake: { why: replyTo(setUp, made) ?? setUp.ask.missed } };
 }

@@ -79,7 +79,7 @@ function Page({ content, step, page, model, bookmarks }: PageStepProps) {
       <article class="stack loose">
         {opening && (
           <Sheet>
-            <h2>The opening case: {opening.title}</h2>
+            <h2>Case study: {opening.title}</h2>
             <CaseText openingCase={opening} />
           </Sheet>
         )}
@@ -93,7 +93,7 @@ function Page({ content, step, page, model, bookmarks }: PageStepProps) {
         )}
         {recalled && (
           <div class={styles.fold}>
-            <Disclosure summary={`The opening case: ${recalled.title}`}>
+            <Disclosure summary={`Case study: ${recalled.title}`}>
               <CaseText openingCase={recalled} />
             </Disclosure>
           </div>

@@ -36,7 +36,7 @@ export function pickingOf(options: readonly StepOption[], isSeveral: boolean, an
       lead: isSeveral && latest && blamed && <Prose text={leadOf(options, latest, blamed)} />,
       confirm: isSeveral && (
         <Button variant="go" isOff={draft.length === 0} onClick={() => onAnswer(draft)}>
-          Check
+          Submit
         </Button>
       ),
     },
@@ -44,7 +44,7 @@ export function pickingOf(options: readonly StepOption[], isSeveral: boolean, an
 }
 
 function leadOf(options: readonly StepOption[], picked: Picked, blamed: StepOption): string {
-  if (!blamed.isRight) return `You marked “${blamed.text}”.`;
+  if (!blamed.isRight) return `You selected “${blamed.text}”.`;
   const right = options.filter(({ isRight }) => isRight);
-  return `You have found ${right.filter(({ id }) => picked.includes(id)).length} of ${right.length}. About “${blamed.text}”:`;
+  return `You’ve found ${right.filter(({ id }) => picked.includes(id)).length} of ${right.length}. About “${blamed.text}”:`;
 }

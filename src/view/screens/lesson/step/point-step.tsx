@@ -21,7 +21,7 @@ function PointStep(props: WidgetProps<AskOf<'point'>, Picked>) {
     isPressed: picking.isMarked(target.id),
     onTap: onTap && (() => onTap(target.id)),
   }));
-  const hint = ask.isSeveral ? 'Mark each one in the picture.' : 'Choose it in the picture.';
+  const hint = ask.isSeveral ? 'Select all that apply in the diagram.' : 'Select it in the diagram.';
   return (
     <StepFrame
       {...props}

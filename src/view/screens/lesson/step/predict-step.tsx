@@ -44,7 +44,7 @@ function PredictStep(props: WidgetProps<AskOf<'predict'>, Picked>) {
               label={title}
               zoom={UNIT_PX}
             />
-            <ol class="hidden-text" aria-label="What has happened">
+            <ol class="hidden-text" aria-label="What happened">
               {run.events.slice(0, answer ? undefined : shownBefore).map(({ text }, index) => (
                 <li key={index}>{plainText(text)}</li>
               ))}

@@ -43,7 +43,7 @@ export function StepWithOptions({ options, isSeveral = false, ...props }: StepWi
       {...frame}
       layout="controls"
       placesVerdicts={placesVerdicts}
-      hint={isSeveral ? 'Mark each one that fits.' : undefined}
+      hint={isSeveral ? 'Select all that apply.' : undefined}
       controls={
         <>
           <TryList options={tried} onTap={onTap} hasKeys />

@@ -40,7 +40,7 @@ export function MissVerdict(props: VerdictProps & { readonly lead?: ComponentChi
       <p>
         <strong class={isInOption && why ? 'hidden-text' : undefined}>Not quite. </strong>
         {lead} {why && <Prose text={why} />}
-        {!answer && change && <span class="hidden-text"> The picture now shows: {change.meaning}</span>}
+        {!answer && change && <span class="hidden-text"> The diagram now shows: {change.meaning}</span>}
         {!answer && <span class={why ? 'hidden-text' : undefined}> Try again, or show the answer.</span>}
       </p>
     </div>
@@ -57,10 +57,10 @@ export function AnswerVerdict({ step, answer, turn, isInOption = false }: Verdic
     <div id={answerIdOf(step)} data-verdict={isRight === false ? undefined : verdict} ref={words}>
       <p>
         <span class={isInOption ? 'hidden-text' : undefined}>
-          {isRight ? <strong>Right.</strong> : ask && <Prose text={`The answer is: ${rightAnswerOf(ask)}`} />}{' '}
+          {isRight ? <strong>Correct.</strong> : ask && <Prose text={`The answer is: ${rightAnswerOf(ask)}`} />}{' '}
         </span>
         <Prose text={why} />
-        {after && <span class="hidden-text"> The picture now shows: {after.meaning}</span>}
+        {after && <span class="hidden-text"> The diagram now shows: {after.meaning}</span>}
       </p>
     </div>
   );
