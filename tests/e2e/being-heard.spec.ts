@@ -35,9 +35,9 @@ test('a guess does not repeat its question, and its verdict stays apart from the
   await firstAnswer(page, false).tap();
   await expect.poll(() => namesHeard(page)).toContain('Wrong: ');
   await firstAnswer(page, true).click();
-  await expect.poll(() => namesHeard(page)).toContain('Right: ');
+  await expect.poll(() => namesHeard(page)).toContain('Correct: ');
   await answerStep(page, await openStep(page, 'choose'), true);
-  await expect.poll(() => namesHeard(page)).toContain('Right: ');
+  await expect.poll(() => namesHeard(page)).toContain('Correct: ');
 });
 
 test('whoever opens a section from its module has the focus on the story of its first step', async ({ page }) => {
@@ -58,7 +58,7 @@ test('the guesses of a design and of an outage do not repeat their questions eit
 
 test('the table of logs has no columns for entries that nobody holds', async ({ page }) => {
   await open(page, 'lab/#protocol=raft&size=3&seed=1&rounds=2&loss=0&copies=0&time=1500');
-  const logs = page.getByRole('table', { name: 'The logs' });
+  const logs = page.getByRole('table', { name: 'Logs' });
   await expect(logs.getByRole('columnheader')).toHaveText(['log', '1', '2']);
   await expect(logs.getByRole('cell')).toHaveCount(6);
 });

@@ -41,12 +41,12 @@ async function takeCheck(page: Page, module: string, mistakes = 0, isLast = fals
     const changedFact = page.getByText('With one fact changed').locator('..');
     if (item.twin && missed.includes(item)) {
       await expect(changedFact).toContainText(plainText(item.twin.answer));
-      await expectFocusOn(page, /You gave the answer: .+ The right answer is: /);
+      await expectFocusOn(page, /Your answer: .+ The correct answer is: /);
     } else await expect(changedFact).toBeHidden();
     await expect(page.getByRole('img', { name: `${items.indexOf(item) + 1} answered` })).toBeVisible();
-    await tap(page, /^(Next|See the result)$/);
+    await tap(page, /^(Next|See results)$/);
   }
-  if (isLast) await expectAnnounced(page, 'You have finished the course');
+  if (isLast) await expectAnnounced(page, 'You’ve finished the course');
   else await expect(heading(page, `: ${10 - mistakes} of 10`)).toBeFocused();
   return items.filter((item) => missed.includes(item));
 }
@@ -58,10 +58,10 @@ const beginningOf = ({ prompt, text = prompt }: Item) => lettersOf(plainText(tex
 /** Also looks the answer up, which must neither lose it nor ask the question again. */
 async function answerRight(page: Page, item: Item): Promise<void> {
   await putTogether(page, item, true);
-  await tap(page, 'Check');
-  await tap(page, 'Show me where');
+  await tap(page, 'Submit');
+  await tap(page, 'See the lesson');
   await tap(page, /^Back to the (check|review)$/);
-  await expect(page.getByText('Right.', { exact: true })).toBeVisible();
+  await expect(page.getByText('Correct.', { exact: true })).toBeVisible();
   await tap(page, 'Next');
 }
 
@@ -79,14 +79,14 @@ test('a senior tests out of two modules, skips a section, takes a note, finishes
 
   await open(page, 'learn/5.2/');
   await expect(page.getByText(/^You passed this module with 10 of 10/)).toBeVisible();
-  await tap(page, 'See what is next');
+  await tap(page, 'See what’s next');
   await expect(page.getByRole('link', { name: /^The course \d checks? \(done/ })).toBeVisible();
-  await expect(page.getByRole('link', { name: /^The next section/ })).toHaveAttribute('href', /learn\/5\.3\//);
+  await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', /learn\/5\.3\//);
   await tap(page, /new cards/);
   await expect(openCard(page)).toBeVisible();
 
   await open(page, '');
-  await tap(page, /^The next section/);
+  await tap(page, /^Next section/);
   await sectionIsOpen(page);
   await tap(page, 'Skip section');
   await page.locator('[data-summary] summary', { hasText: 'Go deeper' }).tap();
@@ -106,9 +106,9 @@ test('a senior tests out of two modules, skips a section, takes a note, finishes
   await open(page, 'check/5.3/');
   await takeCheck(page, '5.3', 1, true);
   await expect(
-    page.getByRole('main').getByText('You have passed every check, so the sections are optional for you.'),
+    page.getByRole('main').getByText('You’ve passed every check, so the sections are optional for you.'),
   ).toBeInViewport();
-  await expect(page.getByRole('list', { name: 'The key concepts' }).getByRole('link')).toHaveCount(10);
+  await expect(page.getByRole('list', { name: 'Key concepts' }).getByRole('link')).toHaveCount(10);
   const { hook, quote, leadsTo } = trackFront().track;
   const offers = heading(page, 'New to you').locator('..');
   const added = await offers.getByText('Added since you finished').count();
@@ -146,10 +146,10 @@ test('somebody fails a check, works through the mistakes, meets them again next 
   await page.locator('summary', { hasText: 'Checks' }).click();
   await tap(page, /not passed yet/);
   await misses(page).first().tap();
-  for (const next of ['Next mistake', 'Next mistake', 'Retry the misses']) {
+  for (const next of ['Next mistake', 'Next mistake', 'Retry missed questions']) {
     await expect(page.locator('main h1')).toBeFocused();
     await expect(page.getByText('Not quite.', { exact: true })).toBeVisible();
-    await expect(page.getByRole('link', { name: 'Show me where' })).toBeInViewport();
+    await expect(page.getByRole('link', { name: 'See the lesson' })).toBeInViewport();
     const number = await page.getByText(/^Question \d+ of 10$/).innerText();
     await tap(page, next);
     await expect(page.getByText(number)).toBeHidden();
@@ -164,7 +164,7 @@ test('somebody fails a check, works through the mistakes, meets them again next 
   await tap(page, /^Review \d+ cards/);
   const left = new Map(missed.map((item) => [beginningOf(item), item]));
   while (left.size > 0) {
-    await expect(page.getByText('A question that you missed')).toBeVisible();
+    await expect(page.getByText('A question you missed')).toBeVisible();
     const shown = lettersOf(await page.locator('main article').innerText());
     const [beginning, item] = [...left].find(([letters]) => shown.includes(letters)) ?? [];
     if (beginning === undefined || item === undefined) throw new Error(`This question was not missed: ${shown}`);
@@ -175,7 +175,7 @@ test('somebody fails a check, works through the mistakes, meets them again next 
   await takeCheck(page, '5.1');
   await open(page, '');
   await expect(page.getByRole('link', { name: /^The course \d checks? \(done/ })).toBeVisible();
-  await expect(page.getByRole('link', { name: /^The next section/ })).toHaveAttribute('href', /learn\/5\.2\//);
+  await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', /learn\/5\.2\//);
 });
 
 test('the result names the idea of a missed twin, and leads to the step that teaches it', async ({ page }) => {
@@ -185,7 +185,7 @@ test('the result names the idea of a missed twin, and leads to the step that tea
   expect(twin).toBeDefined();
   await expect(page.getByText(`${idea}.`)).toBeVisible();
   await misses(page).tap();
-  await tap(page, 'Show me where');
+  await tap(page, 'See the lesson');
   const [section, id] = teaches.split('#');
   const step = stepNamed(moduleContent('5.2').sections.find((each) => each.id === section)?.steps, id!);
   await expect(page.locator(`[data-step][data-state] #${step?.id}`)).toBeVisible();
@@ -201,7 +201,7 @@ test('after looking up a miss, the learner is back at that place in the list of 
   const link = misses(page).last();
   await expect(link).not.toBeInViewport();
   await link.tap();
-  await tap(page, 'Back to the result');
+  await tap(page, 'Back to results');
   await expect(link).toBeFocused();
   await expect(link).toBeInViewport();
 });

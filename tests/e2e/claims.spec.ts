@@ -27,7 +27,7 @@ test('a wrong tap leads back to the own position, and after a reload the right o
 
   await button(page, 'Timers run out only twice').dblclick();
   await expect(verdict(page)).toBeFocused();
-  await expect(verdict(page)).toHaveText(/^That is not the obstacle\. Two timers are enough/);
+  await expect(verdict(page)).toHaveText(/^That’s not the obstacle\. Two timers are enough/);
   await button(page, 'Back to the board').click();
   await expect(machine(page, 'B')).toContainText('voted for B');
 
@@ -35,15 +35,15 @@ test('a wrong tap leads back to the own position, and after a reload the right o
   await expect(page.getByText('1 move', { exact: true })).toBeVisible();
   await button(page, 'Impossible').click();
   await button(page, 'Each server has one vote in a term').tap();
-  await expect(page.getByRole('heading', { name: 'Right, with help: it cannot be done' })).toBeFocused();
+  await expect(page.getByRole('heading', { name: 'Correct (with help): it’s impossible' })).toBeFocused();
 });
 
 test('with the keyboard, a learner watches the try, backs out, and then names the rule', async ({ page }) => {
   await open(page, PUZZLE);
   await press(page, button(page, 'Impossible'));
   await expect(question(page)).toBeFocused();
-  await press(page, button(page, 'Watch the try'));
-  await expect(page.getByRole('group', { name: 'The moves of the try' })).toBeVisible();
+  await press(page, button(page, 'Watch the attempt'));
+  await expect(page.getByRole('group', { name: 'Moves in this attempt' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(question(page)).toBeFocused();
   await page.keyboard.press('Escape');
@@ -52,7 +52,7 @@ test('with the keyboard, a learner watches the try, backs out, and then names th
   await expect(question(page)).toBeFocused();
   await tabTo(page, button(page, 'Each server has one vote in a term'));
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('heading', { name: 'Right: it cannot be done' })).toBeFocused();
+  await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeFocused();
 });
 
 test('in a possible round every rule is wrong, the player tries on, and no button suggests the crash', async ({
@@ -83,12 +83,12 @@ test('the first claim plays the good try and then asks, while a later one asks a
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await open(page, PUZZLE);
   await button(page, 'Impossible').click();
-  await expect(page.getByRole('group', { name: /^A good try/ })).toBeFocused();
+  await expect(page.getByRole('group', { name: /^Example attempt/ })).toBeFocused();
   await expect(page.getByText(/^Move \d of 8:$/)).toBeVisible();
   await expect(button(page, 'Go to the question')).toBeInViewport({ ratio: 1 });
   await expect(question(page)).toBeFocused();
   await button(page, 'Keep trying').click();
   await button(page, 'Impossible').click();
-  await expect(button(page, 'Watch the try')).toBeVisible();
+  await expect(button(page, 'Watch the attempt')).toBeVisible();
   await expect(button(page, 'Go to the question')).toHaveCount(0);
 });

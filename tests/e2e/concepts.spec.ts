@@ -89,7 +89,7 @@ test('released addresses open what is now folded or has moved', async ({ page })
   await open(page, 'concepts/raft/#what-commits');
   await expect(page.locator('#what-commits')).toBeInViewport();
   await open(page, 'questions/#models');
-  await expect(title(page)).toHaveText('Try your design');
+  await expect(title(page)).toHaveText('Test your design');
 });
 
 test('after the last check, the main button leads once to the closing section, which ends with the table', async ({
@@ -104,6 +104,6 @@ test('after the last check, the main button leads once to the closing section, w
   await page.getByRole('button', { name: 'Skip section' }).click();
   await expect(page.getByRole('rowheader', { name: /\?$/ })).toHaveCount(6);
   await open(page, 'you/finished/');
-  await expect(page.getByRole('heading', { name: 'You have finished the course' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'You’ve finished the course' })).toBeVisible();
   await expect(mainButton(page)).toHaveText('Done');
 });

@@ -39,7 +39,7 @@ test('an unknown address gets our own page when the host cannot be reached', asy
   }
   for (const path of ['lern', 'no/such/page/', 'old.html']) {
     await open(page, host.url + path);
-    await expect(page.getByRole('heading', { name: 'No such page' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Page not found' })).toBeVisible();
   }
   await page.getByRole('link', { name: 'Go to Today' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Today');

@@ -20,7 +20,7 @@ test('a review holds a set-up, files its finding, asks about traps, and exports 
   await open(page, 'questions/review/');
   await page.getByLabel('Which system?').fill('Checkout');
   await page.getByRole('textbox', { name: /^1\./ }).fill('We retry three times, so it is safe.');
-  await page.getByRole('link', { name: 'Add a set-up' }).tap();
+  await page.getByRole('link', { name: 'Add a configuration' }).tap();
   await page
     .getByRole('link', { name: /A retried call/ })
     .first()
@@ -28,7 +28,7 @@ test('a review holds a set-up, files its finding, asks about traps, and exports 
   await page.getByRole('button', { name: 'Show the answers' }).tap();
   await page.getByRole('button', { name: 'Add to a review' }).tap();
   await page.getByRole('dialog').getByRole('button', { name: 'Checkout' }).tap();
-  await expectFocusOn(page, 'The set-up is in the review');
+  await expectFocusOn(page, 'The configuration is in the review');
   await page.getByRole('link', { name: 'Open the review' }).tap();
 
   const risks = page.getByRole('region', { name: 'Open risks' });

@@ -30,7 +30,7 @@ test('offline, an engineer gets from Practise to the run, tries the change and t
     await expect.poll(() => page.evaluate(async (path) => (await caches.match(`/${path}`))?.ok, file)).toBe(true);
   await context.setOffline(true);
   await open(page, 'practise/');
-  await page.getByRole('link', { name: 'Try your design' }).click();
+  await page.getByRole('link', { name: 'Test your design' }).click();
   const worker = page.waitForEvent('worker');
   await page.getByRole('link', { name: 'A retried call' }).click();
   expect((await worker).url()).toContain('design-search');
@@ -49,7 +49,7 @@ test('offline, an engineer gets from Practise to the run, tries the change and t
   // What is known when the dialog opens has the focus, and is not announced as well.
   await page.keyboard.press('Escape');
   await press(page, 'Compare');
-  await expectFocusOn(page, 'In the model, 1 other set-up does better');
+  await expectFocusOn(page, 'In the model, 1 other configuration does better');
   await expect(page.getByRole('dialog').getByRole('status')).not.toContainText('better');
   await alternative.locator('summary').click();
   await press(page, 'Show its verdict');
@@ -103,7 +103,7 @@ test('a new set-up ends the old search, and shows no answer until its own has co
   await release(3);
   await expectAnnounced(page, 'can leave the caller without an answer');
   await press(page, 'Show the answers');
-  await expect(twice(page)).toContainText('The search finds no way');
+  await expect(twice(page)).toContainText('The solver finds no way');
 });
 
 test('without a worker, the page searches by itself', async ({ page }) => {
@@ -192,7 +192,7 @@ test('a textbook Kafka cluster is told that nothing would improve it, and still 
 }) => {
   await open(page, `design/kafka/#${kafka}&zones=1%2B1%2B1&controllerZones=spread&offsets=3&v=1`);
   await expect(verdict(page)).toHaveText(/One fault can stop writing .* one fault can lose a confirmed record\.$/);
-  await expect(page.getByText('No set-up on our list does better than this one.')).toBeVisible();
+  await expect(page.getByText('No configuration on our list does better than this one.')).toBeVisible();
   await expect(page.locator('[data-severity="outage"]')).toContainText('A network cut stops writing 1 fault');
 });
 

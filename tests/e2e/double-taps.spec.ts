@@ -45,7 +45,7 @@ test('a double tap on how sure one is keeps the verdict of a check, and a later 
   await doubleTap(button(page, 'Think so'), expectVerdict(page));
   await expectVerdict(page)();
   await readAnswer(page);
-  await button(page, 'See the result').tap();
+  await button(page, 'See results').tap();
   await expect(page.getByRole('heading', { name: 'Not yet: 0 of 1' })).toBeVisible();
 });
 
@@ -54,18 +54,18 @@ test('a double click with a mouse keeps the verdict too', async ({ page }) => {
   await putTogether(page, choice, false);
   await button(page, 'Think so').dblclick();
   await expectVerdict(page)();
-  await expect(button(page, 'See the result')).toBeVisible();
+  await expect(button(page, 'See results')).toBeVisible();
 });
 
 test('a double tap on Answer keeps the verdict of a question outside a check', async ({ page }) => {
   await askOnly(page, bank, choice);
   await putTogether(page, choice, false);
   await button(page, 'Think so').click();
-  await button(page, 'See the result').click();
+  await button(page, 'See results').click();
   await page.getByRole('link', { name: 'Retry this one' }).click();
-  await expect(button(page, 'Check')).toBeVisible();
+  await expect(button(page, 'Submit')).toBeVisible();
   await putTogether(page, choice, false);
-  await doubleTap(button(page, 'Check'), expectVerdict(page));
+  await doubleTap(button(page, 'Submit'), expectVerdict(page));
   await expectVerdict(page)();
   await expect(button(page, 'Next')).toBeVisible();
 });
@@ -74,7 +74,7 @@ test('a double tap on the right option of a step keeps its verdict, although the
   page,
 }) => {
   await openStep(page, (step) => hasThreeOptions(step) && optionsOfAsk(step.ask!)[2]?.isRight === true);
-  const isRight = () => expectFocusOn(page, /^Right\./);
+  const isRight = () => expectFocusOn(page, /^Correct\./);
   await doubleTap(page.locator('[data-option] > button').last(), isRight);
   await isRight();
   await expect(page.locator('[data-step] details')).toHaveJSProperty('open', false);
@@ -97,7 +97,7 @@ test('a button that stays as it is can be tapped twice in a row', async ({ page 
   await expect(page.getByText('This device isn’t ready for offline use')).toBeVisible();
   await expect(page.getByText('Saved answers and changes')).toBeAttached();
   const fold = page.locator('summary', { hasText: 'Report a mistake' });
-  const field = page.getByLabel('What is wrong?');
+  const field = page.getByLabel('What’s wrong?');
   await page.evaluate(() =>
     document.querySelectorAll('details:has(details)').forEach((each) => each.setAttribute('open', '')),
   );

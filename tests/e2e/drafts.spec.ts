@@ -39,7 +39,7 @@ async function rewordFirstCard(page: Page): Promise<void> {
   await page.getByRole('list', { name: 'Cards' }).getByRole('button').first().tap();
   await page
     .getByRole('dialog')
-    .getByRole('button', { name: /^(Edit|Reword|Put it)/ })
+    .getByRole('button', { name: /^(Edit|Reword)/ })
     .tap();
 }
 

@@ -57,12 +57,12 @@ test('a search that was typed and sent early finds its results, and typing goes 
 test('the first step of a lesson keeps its answer', async ({ page }) => {
   const { path, step } = findStep(({ ask }, at) => at === 0 && ask?.kind === 'choose' && !ask.isSeveral);
   await beforeTheApp(page, path, () => enterAnswer(page, step.ask!, answerTo(step.ask!, true)));
-  await expect(page.locator('[data-verdict]')).toContainText('Right.');
+  await expect(page.locator('[data-verdict]')).toContainText('Correct.');
   await expect.poll(async () => (await storedRows(page, 'prompt')).length).toBe(1);
 });
 
 test('an impatient learner who taps three times only has the answer shown', async ({ page }) => {
-  const steps = page.getByRole('navigation', { name: 'Steps of this section' }).getByRole('button');
+  const steps = page.getByRole('navigation', { name: 'Steps in this section' }).getByRole('button');
   await beforeTheApp(page, 'learn/5.1/what-a-design-assumes/', () =>
     page.getByRole('button', { name: 'Show answer' }).click({ clickCount: 3 }),
   );

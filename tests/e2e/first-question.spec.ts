@@ -24,7 +24,7 @@ test('each wrong answer plays out beside its reason, and only the first try is l
   }
   expect(files.filter((file) => /assets\/(lesson|pictures)/.test(file))).toEqual([]);
   await firstAnswer(page, true).click();
-  await expectFocusOn(page, `Right. ${plainText(options.find(({ isRight }) => isRight)!.why)}`);
+  await expectFocusOn(page, `Correct. ${plainText(options.find(({ isRight }) => isRight)!.why)}`);
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
   await expect(page.locator('[data-verdict]')).toBeInViewport();
   await expect

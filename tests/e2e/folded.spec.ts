@@ -50,13 +50,13 @@ test('offline, the figure of a card comes with its answer, and not before', asyn
 
 test('a link to the deadline unfolds it, and a skipped section leads to its own cards only', async ({ page }) => {
   await open(page, 'learn/5.1/');
-  await page.getByText('Cards and printout').tap();
-  await page.getByRole('link', { name: 'Be ready by a date' }).tap();
+  await page.getByText('Cards and printing').tap();
+  await page.getByRole('link', { name: 'Set a deadline' }).tap();
   await expect(page.locator('#deadline input[type=date]')).toBeInViewport();
   await open(page, 'learn/5.1/slow-or-dead/');
   await page.getByRole('button', { name: 'Skip section' }).tap();
   await page.locator('[data-summary] summary', { hasText: 'Go deeper' }).tap();
-  await page.getByRole('link', { name: 'See its cards' }).tap();
+  await page.getByRole('link', { name: 'View cards' }).tap();
   const own = deck().cards.filter(({ section }) => section === 'slow-or-dead');
   await expect(page.getByRole('list', { name: 'Cards' }).getByRole('listitem')).toHaveCount(own.length);
   await expect(page.getByRole('button', { name: 'Slow or dead', pressed: true })).toBeVisible();

@@ -18,7 +18,7 @@ async function answerNext(page: Page, number: number, isRight: boolean): Promise
   const item = await openItem(page, '5.3');
   await answerItem(page, item, isRight || !canBeMissed(item), 'Think so');
   await expect(page.getByRole('img', { name: `${number} answered` })).toBeVisible();
-  await page.getByRole('button', { name: /^(Next|See the result)$/ }).click();
+  await page.getByRole('button', { name: /^(Next|See results)$/ }).click();
 }
 
 for (const isRight of [true, false]) {

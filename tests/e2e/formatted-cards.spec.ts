@@ -73,10 +73,10 @@ test('a formatted card with a formula and a picture is previewed, and reviewed o
   await expect(card.getByRole('link', { name: 'run', exact: true })).toHaveCount(0);
   await expect.poll(() => page.evaluate(() => [...document.fonts].map(({ status }) => status))).toEqual(['loaded']);
   expect(await overflow(page)).toEqual([]);
-  await button(page, 'Enlarge the picture').tap();
-  await expectPicture(page.getByRole('dialog', { name: 'Picture' }), 1);
+  await button(page, 'Enlarge image').tap();
+  await expectPicture(page.getByRole('dialog', { name: 'Image' }), 1);
   await button(page.getByRole('dialog'), 'Close').tap();
-  await expect(button(page, 'Enlarge the picture')).toBeFocused();
+  await expect(button(page, 'Enlarge image')).toBeFocused();
   expect(trouble).toEqual([]);
 });
 
@@ -109,12 +109,12 @@ test('a long answer leaves its question in view, and a card that keeps being mis
     await showAnswer(page);
     await expect(page.getByText('Paxos?')).toBeInViewport({ ratio: 1 });
     if (day === 6) break;
-    await expect(button(page, 'Edit it')).toHaveCount(0);
+    await expect(button(page, 'Edit')).toHaveCount(0);
     await gradeButton(page, 'Again').tap();
     await expect(counter(page)).toContainText('retry');
   }
-  await expect(page.getByText('You have missed this card on 5 days.')).toBeVisible();
-  await button(page, 'Edit it').tap();
+  await expect(page.getByText('You’ve missed this card on 5 days.')).toBeVisible();
+  await button(page, 'Edit').tap();
   await side(page, 'Answer').fill('Prepare, then accept.');
   await saveCard(page);
   await expect(page.getByRole('group', { name: 'Card' })).toContainText('Prepare, then accept.');
@@ -148,7 +148,7 @@ test('pictures come from the clipboard and the camera, and whatever is no pictur
 
   await side(page, 'Answer').focus();
   await choosePicture(page, { ...pictureFile(3), buffer: pictureFile(3).buffer.subarray(0, 30) });
-  await expect(page.getByRole('dialog')).toContainText('“log.png” is damaged, or is no picture');
+  await expect(page.getByRole('dialog')).toContainText('“log.png” is damaged, or isn’t an image');
   await expect(side(page, 'Answer')).toHaveValue('');
 
   const photo = await page.evaluate(() => {
@@ -161,7 +161,7 @@ test('pictures come from the clipboard and the camera, and whatever is no pictur
   await choosePicture(
     page,
     { name: 'photo.jpg', mimeType: 'image/jpeg', buffer: Buffer.concat([jpeg.subarray(0, 2), exif, jpeg.subarray(2)]) },
-    'Take a photo',
+    'Take photo',
   );
   await expect(page.getByRole('list', { name: 'Preview' }).locator('img').nth(1)).toHaveJSProperty(
     'naturalHeight',
@@ -175,7 +175,9 @@ test('a card of 40,000 characters is saved, one more is refused, and a long word
   const word = 'Identifier'.repeat(11);
   await beginCard(page, word, 'a'.repeat(40_001 - word.length));
   await button(page, 'Save').tap();
-  await expect(page.getByRole('dialog')).toContainText('A card holds 40,000 characters, and this one has 40,001.');
+  await expect(page.getByRole('dialog')).toContainText(
+    'A card is limited to 40,000 characters, and this one has 40,001.',
+  );
   await side(page, 'Answer').fill('a'.repeat(40_000 - word.length));
   await saveCard(page);
   await open(page, `search/?q=${word}`);

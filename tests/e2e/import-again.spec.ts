@@ -49,7 +49,10 @@ async function edit(page: Page, question: string, answer: string): Promise<void>
   await button(page, 'Edit').tap();
   await page.getByRole('textbox', { name: 'Answer' }).fill(answer);
   await button(page, 'Save').tap();
-  await page.getByText('Your changes are saved.').first().waitFor();
+  await page
+    .getByText(/Changes saved\.|Your changes are saved\./)
+    .first()
+    .waitFor();
 }
 
 test(

@@ -59,7 +59,7 @@ test('a row is reviewed, updated with a reworded card that keeps its schedule, a
   await expect(cards(page)).toHaveCount(2);
   await expect(cards(page).filter({ hasText: 'Why does a lock' })).toContainText(/tomorrow|in \d/i);
   await button(page, 'Remove locks-2.md').tap();
-  await expect(page.getByRole('dialog')).toContainText('deletes 2 cards, of which you have reviewed 1 and edited none');
+  await expect(page.getByRole('dialog')).toContainText('deletes 2 cards, of which you’ve reviewed 1 and edited none');
   await page.getByRole('dialog').getByRole('button', { name: 'Remove', exact: true }).tap();
   await expect(cards(page)).toHaveCount(0);
   await button(page, 'Undo').tap();
@@ -74,7 +74,7 @@ test('Update asks again about another deck with the same questions, which then g
   await page.getByRole('link', { name: 'Update french.csv' }).tap();
   await page.getByText('Choose the newer version').waitFor();
   await choose(page, 'german.csv', 'Question,Answer\ndog,der Hund\ncat,die Katze');
-  await expect(page.getByRole('group', { name: /No card matches.*“french.csv”/ })).toBeVisible();
+  await expect(page.getByRole('group', { name: /No matching cards.*“french.csv”/ })).toBeVisible();
   await expect(button(page, 'Import 2 cards')).toBeDisabled();
   await page.getByRole('radio', { name: 'No, it’s a different deck' }).check();
   await apply(page);

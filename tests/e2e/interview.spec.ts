@@ -22,7 +22,7 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
   await context.setOffline(true);
 
   await test.step('they cram a module that they have not read, and a miss comes back', async () => {
-    await page.getByText('Cards and printout').tap();
+    await page.getByText('Cards and printing').tap();
     await page.getByRole('link', { name: 'Cram this module' }).tap();
     await expect(page.getByText(`0 of ${core} known`)).toBeVisible();
     const missed = await focusedSide(page).textContent();
@@ -30,7 +30,7 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
     await expect(focusedSide(page)).toHaveText(missed ?? '');
     await page.reload();
     await expect(page.getByText(`3 of ${core} known`)).toBeVisible();
-    await expect(page.getByText('Once more')).toBeVisible();
+    await expect(page.getByText('Retry', { exact: true })).toBeVisible();
     expect((await stored(page)).events).toEqual([]);
   });
 

@@ -15,7 +15,7 @@ test('a section counts as read, and its last prompt as graded, even if the learn
   page,
 }) => {
   await open(page, 'learn/5.1/two-machines-is-enough/');
-  await page.getByRole('button', { name: 'Go to the ending' }).click();
+  await page.getByRole('button', { name: 'Go to wrap-up' }).click();
   const count = Number(/of (\d+)$/.exec((await page.getByText(/^From memory/).textContent()) ?? '')?.[1]);
   for (let number = 1; number <= count; number++) {
     await expect(page.getByText(`From memory · ${number} of ${count}`)).toBeVisible();

@@ -28,7 +28,7 @@ test('a learner can answer the first question, read a section and get to its car
   await press(page, firstAnswer(page, false));
   await expectFocusOn(page, /^Not quite\./);
   await press(page, firstAnswer(page, true));
-  await expectFocusOn(page, /^Right\./);
+  await expectFocusOn(page, /^Correct\./);
   await tabTo(page, button(page, 'Next step'));
   await page.keyboard.press('Enter');
   await expect(button(page, 'Next step')).toBeFocused();
@@ -46,7 +46,7 @@ test('a learner can answer the first question, read a section and get to its car
   await expect(heading(page)).toBeFocused();
   await press(page, link(page, 'Done for today'));
   await expect(page.getByRole('heading', { level: 1, name: 'Today' })).toBeFocused();
-  await press(page, link(page, 'A first review'));
+  await press(page, link(page, 'First review'));
   await expect(openCard(page).and(page.locator(':focus-within'))).toBeVisible();
 });
 
@@ -124,7 +124,7 @@ test('a dial turns with the arrow keys, and once it is checked says what its fig
   const { ask } = await openStep(page, (step) => step.ask?.kind === 'dial' && step.ask.readings !== undefined);
   const [reading] = (ask?.kind === 'dial' && ask.readings) || [];
   const radios = page.getByRole('radiogroup').getByRole('radio');
-  await press(page, button(page, 'Check'));
+  await press(page, button(page, 'Submit'));
   await keysOf(page).turn(radios, 0, 1);
   await expect(radios.nth(1).and(page.getByRole('radio', { name: reading!, checked: true }))).toBeFocused();
 });
@@ -193,7 +193,7 @@ test('in a check, digits choose an option, a letter says how sure the learner is
     await expect(page.getByRole('img', { name: `Question ${number} of 10, ${number - 1} answered` })).toBeVisible();
     await expect(heading(page)).toBeFocused();
     await answerByKeys(page);
-    await expect(page.locator(':focus')).toContainText(/^(Right|Not quite|Partly right)/);
+    await expect(page.locator(':focus')).toContainText(/^(Correct|Not quite|Partly correct)/);
     await page.keyboard.press('Space');
   }
   await expect(page.getByRole('heading', { name: /of 10$/ })).toBeFocused();
@@ -224,7 +224,7 @@ async function answerByKeys(page: Page): Promise<void> {
     await page.keyboard.type('7');
   }
   const side = (name: string) => page.getByRole('group', { name }).getByRole('button');
-  for (const [index, thing] of (await side('Things to match').all()).entries()) {
+  for (const [index, thing] of (await side('Items to match').all()).entries()) {
     await press(page, thing);
     await press(page, side('Possible matches').nth(index));
   }
@@ -238,11 +238,11 @@ test('the first Tab offers to skip the navigation, and each tab moves the focus 
 }) => {
   await open(page, '');
   await page.keyboard.press('Tab');
-  await expect(link(page, 'Skip to the content')).toBeFocused();
+  await expect(link(page, 'Skip to content')).toBeFocused();
   await page.keyboard.press('Enter');
   await page.keyboard.press('Tab');
   await expect(page.locator('main :focus')).toHaveCount(1);
-  for (const name of ['Learn', 'Practise', 'You', 'Today']) {
+  for (const name of ['Learn', 'Practise', 'Progress', 'Today']) {
     await press(page, page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name, exact: true }));
     await expect(page.getByRole('navigation', { name: 'Main' }).locator('[aria-current=page]')).toHaveText(name);
     await expect(heading(page)).toBeFocused();
@@ -274,7 +274,7 @@ test('single-key shortcuts can be switched off', async ({ page, site }) => {
   await expect.poll(async () => (await storedRow(page, 'settings', 'all'))?.shortcuts).toBe(false);
   await openReview(page);
   // Where shortcuts work, the screen mentions them, so they must not be mentioned even for a moment.
-  await expect(page.getByText(/Space shows/)).toHaveCount(0);
+  await expect(page.getByText(/Space: show/)).toHaveCount(0);
   await page.keyboard.press('Space');
   await expect(button(page, 'Show answer')).toBeVisible();
   await press(page, button(page, 'Show answer'));

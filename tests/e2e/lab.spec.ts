@@ -96,7 +96,7 @@ test('the set-up refuses an impossible quorum, and offers the run that breaks an
   await open(page, 'lab/');
   await expect(page.locator('main header').first()).toContainText('Raft');
   await expect(page.getByRole('list', { name: 'What is wrong now' })).toHaveCount(0);
-  await button(page, 'Set-up').tap();
+  await button(page, 'Configure').tap();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('combobox', { name: /^Protocol/ }).selectOption('quorum-register');
   const type = async (label: RegExp, value: string) => {
@@ -121,12 +121,7 @@ test('all seven servers of a busy cluster stay in view, also when some of them a
   await open(page, 'lab/#protocol=raft&size=7&seed=1&rounds=50&time=900');
   await tapNode(page, 'F', 'Cut off');
   await tapNode(page, 'G', 'Crash');
-  const parts = [
-    labNode(page, 'A'),
-    labNode(page, 'G'),
-    page.getByRole('table', { name: 'The logs' }),
-    narration(page),
-  ];
+  const parts = [labNode(page, 'A'), labNode(page, 'G'), page.getByRole('table', { name: 'Logs' }), narration(page)];
   for (let step = 0; step < 8; step++) {
     await button(page, 'Next event').tap();
     for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
@@ -154,7 +149,7 @@ test('the nodes and the buttons stay where they are while faults come and go and
 test('on a phone that lies on its side, the whole lab is in view', async ({ page }) => {
   await page.setViewportSize({ width: phone.height, height: phone.width });
   await open(page, 'lab/');
-  const logs = page.getByRole('table', { name: 'The logs' });
+  const logs = page.getByRole('table', { name: 'Logs' });
   for (const part of [labNode(page, 'A'), labNode(page, 'E'), logs, narration(page), button(page, 'Pause')])
     await expect(part).toBeInViewport({ ratio: 0.99 });
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(phone.width);

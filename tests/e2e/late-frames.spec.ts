@@ -30,7 +30,7 @@ for (const { title, from, link } of [
   test(`${title}: a card that is ready before the first frame keeps the focus`, async ({ page, site }) => {
     await storeStudiedWeeks(page, site.url);
     await open(page, from);
-    if (title === 'Cram') await page.getByText('Cards and printout').click();
+    if (title === 'Cram') await page.getByText('Cards and printing').click();
     await followWithoutFrames(page.getByRole('link', { name: link }));
     const question = await focusedSide(page).innerText();
     await resumeFrames(page, title);
@@ -57,11 +57,11 @@ test('a new page is at its top before its first frame', async ({ page }) => {
 test('a shortcut works as soon as its screen is there', async ({ page }) => {
   await open(page, 'learn/');
   await page.getByText('About this course').click();
-  await followWithoutFrames(page.getByRole('link', { name: /^Seen on real servers/ }));
-  await expect(page.getByRole('heading', { level: 1, name: 'Seen on real servers' })).toBeVisible();
+  await followWithoutFrames(page.getByRole('link', { name: /^Recorded on real servers/ }));
+  await expect(page.getByRole('heading', { level: 1, name: 'Recorded on real servers' })).toBeVisible();
   await page.keyboard.press('/');
   await expect(page.getByRole('searchbox')).toBeFocused();
-  await resumeFrames(page, 'Seen on real servers');
+  await resumeFrames(page, 'Recorded on real servers');
   await expect(page.getByRole('searchbox')).toBeFocused();
 });
 
@@ -139,7 +139,7 @@ test('going back to an open card also restores the scroll position of the list b
   await page.getByRole('list', { name: 'Cards' }).getByRole('button').last().click();
   const scrolled = await page.evaluate(() => scrollY);
   expect(scrolled).toBeGreaterThan(0);
-  await page.getByRole('dialog').getByText('Where it is taught').click();
+  await page.getByRole('dialog').getByText('Related lessons').click();
   await page.getByRole('dialog').locator('a[href*="/learn/"]').first().click();
   await expect(page).not.toHaveTitle(/^Flashcards/);
   await stopFrames(page);

@@ -101,14 +101,14 @@ async function check(page: Page): Promise<string> {
   await open(page, 'check/5.1/');
   const { card, idea } = await takeCheckMissingOne(page, '5.1');
   await expect(page.getByRole('heading', { name: 'Passed: 9 of 10' })).toBeFocused();
-  await expect(page.getByRole('link', { name: `missed while sure ${idea}` })).toBeVisible();
+  await expect(page.getByRole('link', { name: `sure but wrong ${idea}` })).toBeVisible();
   return card;
 }
 
 async function thirdDay(context: BrowserContext, page: Page, missedCard: string): Promise<void> {
   await context.clock.setFixedTime(morningAfter(2));
   await open(page, 'review/');
-  await expect(page.getByText('A question that you missed')).toBeVisible();
+  await expect(page.getByText('A question you missed')).toBeVisible();
   await page.getByRole('button', { name: 'Show the card instead' }).click();
   const { events } = await stored(page);
   await gradeCard(page, 'Good');

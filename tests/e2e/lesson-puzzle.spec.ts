@@ -17,17 +17,17 @@ test('a learner gets the first board wrong, undoes that, and goes from the endin
   await message.click();
   await expect(verdictOf(page)).toBeFocused();
   await button(page, 'Undo').click();
-  await page.getByText('Lose a message').click();
+  await page.getByText('Drop a message').click();
   await message.click();
-  await expect(verdictOf(page)).toContainText('Right.');
+  await expect(verdictOf(page)).toContainText('Correct.');
 
-  await button(page, 'Go to the ending').click();
+  await button(page, 'Go to wrap-up').click();
   await recallAll(page);
   const puzzle = page.getByRole('link', { name: 'Play the puzzle' });
   await expect(puzzle).toBeInViewport({ ratio: 1 });
   await puzzle.click();
   await expect(page.getByText(/After four tries/).first()).toBeVisible();
-  await page.getByRole('link', { name: /The section/ }).click();
+  await page.getByRole('link', { name: /Lesson/ }).click();
   await expect(puzzle).toBeInViewport({ ratio: 1 });
 });
 

@@ -19,7 +19,7 @@ async function paste(field: Locator, text: string): Promise<void> {
 
 async function expectNothingCut(page: Page, field: Locator, kind: WritingKind, name: string): Promise<void> {
   const saved = async () => (await storedRows(page, kind)).map((row) => textOf(row, name));
-  const notice = page.locator('main p', { hasText: 'This text is not saved, because it has 40,001 characters' });
+  const notice = page.locator('main p', { hasText: 'This text isn’t saved, because it has 40,001 characters' });
   await paste(field, textOfLength(40_001));
   await expect(notice).toBeInViewport();
   expect(await overflow(page)).toEqual([]);
@@ -54,5 +54,5 @@ test('too many tags stay in the editor, which says why it cannot save them', asy
   await page.getByText('Tags, concept and more').tap();
   await paste(page.getByLabel('Tags, separated by spaces'), 'a'.repeat(5001));
   await page.getByRole('button', { name: 'Save', exact: true }).tap();
-  await expect(page.getByText('The tags of a card hold 5000 characters, and these have 5001.')).toBeVisible();
+  await expect(page.getByText('A card’s tags are limited to 5000 characters, and these have 5001.')).toBeVisible();
 });

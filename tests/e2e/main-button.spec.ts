@@ -82,12 +82,12 @@ async function passCheck(page: Page, module: string, mistakes: number): Promise<
     await page.getByRole('img', { name: `${index + 1} answered` }).waitFor();
     await mainButton(page).click();
   }
-  await page.getByRole('heading', { name: /: \d+ of 10$|^You have finished/ }).waitFor();
+  await page.getByRole('heading', { name: /: \d+ of 10$|^You’ve finished/ }).waitFor();
   if (mistakes === 0) return;
   await mainButton(page).click();
   for (const item of missed) {
     await putTogether(page, item, true);
-    for (const label of ['Check', 'Next']) await mainButton(page).filter({ hasText: label }).click();
+    for (const label of ['Submit', 'Next']) await mainButton(page).filter({ hasText: label }).click();
   }
   await expect(mainButton(page)).toHaveText('New attempt');
   await passAMinute(page);
@@ -139,7 +139,7 @@ test('on the first day, the main button leads past the offer to install, two sec
   expect(met.pages).toEqual(pagesOf('5.1').slice(0, 2));
   expect(met.puzzles).not.toEqual([]);
   await open(page, '');
-  await expect(page.getByRole('link', { name: /^The next section/ })).toHaveAttribute('href', pagesOf('5.1')[2]!);
+  await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', pagesOf('5.1')[2]!);
   await expect(mainButton(page)).toHaveCount(0);
 });
 

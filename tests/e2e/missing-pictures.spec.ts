@@ -177,7 +177,7 @@ test('a new answer is sent while the upload of a picture stalls', async ({ page,
   await expect.poll(() => stalls).toBe(1);
   const before = logWrites();
   const tabs = page.getByRole('navigation', { name: 'Main' });
-  await tabs.getByRole('link', { name: 'You' }).tap();
+  await tabs.getByRole('link', { name: 'Progress' }).tap();
   await page.getByRole('link', { name: /^Settings/ }).tap();
   await page.getByRole('radio', { name: 'Dark' }).check();
   await tabs.getByRole('link', { name: 'Today', exact: true }).tap();

@@ -28,7 +28,7 @@ test('Quorum does not affect other projects on the same host, and two deployment
 
     await page.context().setOffline(true);
     await open(page, `${host.url}learn/no-such-module/`);
-    await expect(page.getByRole('heading', { name: 'No such page' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Page not found' })).toBeVisible();
   } finally {
     await host.close();
   }

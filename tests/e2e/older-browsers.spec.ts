@@ -86,7 +86,7 @@ test.describe('without a service worker', () => {
     await page.getByRole('button', { name: 'Start', exact: true }).click();
     await expect(page.getByRole('button', { name: 'Think so' })).toBeVisible();
     for (const [address, title] of [
-      ['you/', /^You/],
+      ['you/', /^Progress/],
       ['practise/mixed/', /quiz/i],
     ] as const) {
       await open(page, address);

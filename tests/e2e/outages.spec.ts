@@ -75,7 +75,7 @@ test('an outage is heard step by step, and its card returns in the next review',
   await expect(page.getByRole('img', { name: /CoreDNS: out of memory/ })).toBeVisible();
   await page.getByRole('button', { name: /cut the cluster off/ }).click();
   await expectFocusOn(page, /Not quite\..*do reach the cluster.*The answer is “Too many lookups/);
-  await page.getByRole('button', { name: /^Right: Too many lookups/ }).click();
+  await page.getByRole('button', { name: /^Correct: Too many lookups/ }).click();
   await expectAnnounced(page, 'This is the answer. CoreDNS dies');
   await press(page, 'Next');
   await expectFocusOn(page, 'What do you do now?');
@@ -107,7 +107,7 @@ test('an outage is heard step by step, and its card returns in the next review',
   await open(page, 'review/');
   await expect(openCard(page)).toContainText('none of your alerts fires');
   await press(page, 'Show answer');
-  await page.getByRole('link', { name: 'Show me where' }).click();
+  await page.getByRole('link', { name: 'See the lesson' }).click();
   await expect(page.getByText(/^Retries multiply the load/)).toBeInViewport();
 });
 
@@ -128,7 +128,7 @@ test('a released address of a replay leads to its source, its model, and a link 
   await page.keyboard.press('Escape');
 
   await page.getByText('Try it in a design model').click();
-  await page.getByRole('link', { name: 'Open this set-up in the model' }).click();
+  await page.getByRole('link', { name: 'Open this configuration in the model' }).click();
   await press(page, 'Change settings');
   await expect(page.getByLabel('Persistence')).toHaveValue('none');
   await expect(page.getByRole('link', { name: /^Twilio, 2013/ })).toBeVisible();

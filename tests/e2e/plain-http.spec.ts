@@ -63,6 +63,6 @@ test('without HTTPS, a learner reads, reviews and takes a check, and is told wha
   await page.getByRole('group', { name: 'Possible moves' }).getByRole('button').first().press('Enter');
   await page.getByText(/^1 move$/).click();
   await page.getByRole('button', { name: 'Copy a link to this position' }).click();
-  await expect(page.getByText('This browser does not copy.')).toBeAttached();
+  await expect(page.getByText('This browser doesn’t allow copying.')).toBeAttached();
   expect(errors).toEqual([]);
 });

@@ -44,7 +44,7 @@ test('a printed section contains all its steps with their answers, although only
   const letters = (words: string) => words.replaceAll(/\P{L}/gu, '');
   for (const words of steps.flatMap(textsOfStep)) expect(letters(text)).toContain(letters(plainText(words)));
   // What is folded on the screen is printed too.
-  expect(text).toMatch(/At work.*sudo ss -tnp state established.*Run as printed on iproute2/s);
+  expect(text).toMatch(/At work.*sudo ss -tnp state established.*Tested as shown on iproute2/s);
   await expect(page.locator('[data-print="only"]')).toHaveCount(0);
 });
 

@@ -14,9 +14,9 @@ test('a learner solves a round by touch, and proves that another one is impossib
   await open(page, 'puzzles/charged-or-not/');
   await button(page, /^Guess first/).tap();
   await page.getByRole('radio').first().check();
-  await button(page, 'Keep my guess').tap();
+  await button(page, 'Lock in my guess').tap();
   await tapMachine(page, 'Customer', 'Pays 20');
-  await tapMessage(page, 'Lose');
+  await tapMessage(page, 'Drop');
   await button(page, 'Hint').tap();
   await button(page, 'Can I still get there?').tap();
   await dialog(page).getByRole('button', { name: 'Go back to before move 2' }).tap();
@@ -31,15 +31,15 @@ test('a learner solves a round by touch, and proves that another one is impossib
   await button(page, 'Story').tap();
   await dialog(page).getByRole('button', { name: 'Round 3' }).tap();
   await expectMoves(page, 1, 1);
-  await tapMessage(page, 'Lose');
+  await tapMessage(page, 'Drop');
   await tapMachine(page, 'Customer', /times out/);
   await tapMessage(page, 'Deliver');
-  await tapMessage(page, 'Lose');
+  await tapMessage(page, 'Drop');
   await claimRightly(page, roundOf('charged-or-not', 'a-false-yes'));
-  await expect(page.getByRole('heading', { name: 'Right: it cannot be done' })).toBeFocused();
-  await page.getByText('How it went, and the proof').tap();
+  await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeFocused();
+  await page.getByText('Replay and proof').tap();
   await expect(
-    page.getByRole('main').getByText(/^Your device has tried all .* and the goal is not among them\.$/),
+    page.getByRole('main').getByText(/^Your device checked all .* and the goal isn’t among them\.$/),
   ).toBeVisible();
 });
 
@@ -49,11 +49,11 @@ test('in a short window, the goal folds to what is still missing, opens with a t
   // In a shorter window, the whole page scrolls instead.
   await page.setViewportSize({ width: 320, height: 640 });
   await open(page, 'puzzles/where-to-lead/');
-  const goal = page.getByRole('region', { name: 'The goal' });
+  const goal = page.getByRole('region', { name: 'Goal' });
   const whole = goal.locator('p', { hasText: /^With three replicas/ });
   await tapMachine(page, 'Virginia', 'Put the leader here');
   await tapMachine(page, 'Ireland', 'Put a replica here');
-  const opener = goal.getByRole('button', { name: /^Still to reach ○ reads .*○ writes/ });
+  const opener = goal.getByRole('button', { name: /^Remaining goals: ○ reads .*○ writes/ });
   // The folded sentence is clipped instead of removed, so that it can keep the focus.
   await expect(whole).toHaveCSS('clip-path', 'inset(50%)');
   await opener.tap();
@@ -126,7 +126,7 @@ test('once the replicas are placed, the targets and the choices of W and R are i
   await open(page, 'puzzles/where-to-lead/');
   await tapMachine(page, 'Virginia', 'Put the leader here');
   for (const site of ['California', 'Ireland']) await tapMachine(page, site, 'Put a replica here');
-  const goal = page.getByRole('region', { name: 'The goal' });
+  const goal = page.getByRole('region', { name: 'Goal' });
   for (const target of ['reads ≤ 100 ms (now 74+)', 'writes ≤ 150 ms (now 74+)'])
     await expect(goal.getByText(target).first()).toBeInViewport({ ratio: 1 });
   const choices = machine(page, 'Virginia').locator('[data-makes]');
@@ -138,10 +138,10 @@ test('once the replicas are placed, the targets and the choices of W and R are i
 
 test('one tap lets the rest arrive, and one Undo takes all of it back', async ({ page }) => {
   await open(page, 'puzzles/counted-differently/');
-  const rest = button(page, 'Let the rest arrive');
+  const rest = button(page, 'Deliver the rest');
   const messages = waitingMessages(page);
   await expect(rest).toHaveCount(0);
-  await tapMessage(page, 'Deliver a copy', 'got no. 1');
+  await tapMessage(page, 'Duplicate', 'got no. 1');
   await tapMessage(page, 'Deliver', 'got no. 1');
   await expect(page.getByText('2 moves', { exact: true })).toBeVisible();
   const waiting = await messages.allTextContents();

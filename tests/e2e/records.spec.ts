@@ -22,7 +22,7 @@ test('the recorded runs are downloaded after the core course, and open offline',
   await context.setOffline(true);
   await open(page, 'learn/');
   await page.getByText('About this course').click();
-  await page.getByRole('link', { name: 'Seen on real servers' }).click();
+  await page.getByRole('link', { name: 'Recorded on real servers' }).click();
   await page.getByRole('searchbox').fill('deadline exceeded');
   await page.locator('main li a').first().click();
   await expect(page.getByText(/^Seen on \S+ [\d.]+ · /)).toBeVisible();

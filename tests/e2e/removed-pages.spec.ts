@@ -13,7 +13,7 @@ test('without a network, a removed run says so, and Back returns there from its 
   await context.setOffline(true);
 
   await open(page, 'learn/records/redis-switch-on-aof/');
-  await page.getByRole('link', { name: 'Try your design' }).click();
+  await page.getByRole('link', { name: 'Test your design' }).click();
   await expect(page).toHaveURL(/\/design\/redis\//);
   await page.goBack();
   await expect(page.getByRole('heading', { name: 'This run was removed' })).toBeVisible();

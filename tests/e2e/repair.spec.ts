@@ -78,7 +78,7 @@ test('the app works offline from a host that rewrites every page', async ({ page
     await site.close();
   }
   await open(page, `${site.url}learn/5.1/index.html`);
-  await expect(page).toHaveTitle(/^(?!No such page|Not on this device).* · Quorum$/);
+  await expect(page).toHaveTitle(/^(?!Page not found|Not on this device).* · Quorum$/);
   await expect(page.getByRole('link', { name: /The second machine/ }).first()).toBeVisible();
 });
 

@@ -54,7 +54,7 @@ test('a passed attempt keeps its score and its pass, and says that the question 
   await restore(page, site.url, [...attemptOfLastRelease(10), finish]);
   await open(page, `check/${module}/#${attempt}`);
   await expect(page.getByRole('heading', { name: 'A perfect score: 10 of 10' })).toBeVisible();
-  await page.getByText('10 right answers').click();
+  await page.getByText('10 correct answers').click();
   await page.getByRole('link', { name: 'This question has been replaced.' }).click();
   await expect(page.getByRole('heading', { name: 'This question has been replaced' })).toBeVisible();
   await open(page, 'learn/');
@@ -73,6 +73,6 @@ test('whoever has missed the other question of its objective can still pass', as
   const [stored] = await storedRows(page, 'check');
   const item = bank.items.find(({ id }) => id === withSubstitutes(stored!, bank).items[9]);
   await answerItem(page, item!, true, 'Sure');
-  await page.getByRole('button', { name: 'See the result' }).click();
+  await page.getByRole('button', { name: 'See results' }).click();
   await expect(page.getByRole('heading', { name: /^Passed.*9 of 10/ })).toBeVisible();
 });

@@ -78,7 +78,7 @@ test('the limit of new cards holds under a second filter, and the review says so
   for (let graded = 0; graded < 3; graded++) await gradeCard(page, 'Good');
   await expect(page.getByText('Done with these cards')).toBeVisible();
   await open(page, 'review/?tag=net&show=new');
-  await expect(page.getByText('The new ones wait, because your limit is 3 new cards a day.')).toBeVisible();
+  await expect(page.getByText('New cards are on hold because your limit is 3 new cards a day.')).toBeVisible();
   expect(pace).toContain('up to 3 new cards a day');
 });
 

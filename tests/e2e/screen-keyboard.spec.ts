@@ -61,7 +61,7 @@ test('Enter leads from a number to how sure one is, and gives the answer outside
   await page.keyboard.press('Enter');
   await expectFocusOn(page, /^How sure are you\?/);
   await button(page, 'Guess').click();
-  await button(page, 'See the result').click();
+  await button(page, 'See results').click();
   await page.getByRole('link', { name: 'Retry this one' }).click();
   await page.getByRole('textbox').fill('-7');
   await page.keyboard.press('Enter');

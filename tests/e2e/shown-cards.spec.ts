@@ -56,7 +56,7 @@ test('a new card loses no sign, even with a picture, and a screen reader is give
   await openReview(page);
   await expect(page.locator(':focus')).toHaveText(typed);
   await showAnswer(page);
-  await expect(page.locator(':focus')).toHaveText('# of nodes Picture: Two servers.');
+  await expect(page.locator(':focus')).toHaveText('# of nodes Image: Two servers.');
   await expect.poll(async () => (await page.locator('main img').boundingBox())?.width).toBeGreaterThan(250);
   expect(await overflow(page)).toEqual([]);
 });

@@ -29,6 +29,6 @@ test('a finished learner sees what a weekly review costs, chooses it, and is lef
   await open(page, '');
   await expect(page.getByRole('link', { name: /^Review \d+ cards$/ })).toBeVisible();
   await expect(page.getByRole('list', { name: 'If you have time' })).toContainText('real outage');
-  await tab(page, 'You');
+  await tab(page, 'Progress');
   await expect(page.getByRole('link', { name: /^Course record/ })).toContainText('finished');
 });

@@ -19,7 +19,7 @@ const useLargestText = (page: Page) => page.evaluate(() => (document.documentEle
 
 test('the table of facts stays in its place from move to move, and its words grow with the text', async ({ page }) => {
   await open(page, ON_STAGE);
-  const table = page.getByRole('table', { name: 'What the servers hold' });
+  const table = page.getByRole('table', { name: 'Server state' });
   const place = async () => [await table.boundingBox(), await shapeOfFacts(page)];
   const before = await place();
   await tapMachine(page, 'A', /timer runs out/);

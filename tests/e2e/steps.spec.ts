@@ -125,7 +125,7 @@ test('the parts of a picture stay where they are while a mistake and the answer 
   await expect(page.getByRole('table')).toHaveAccessibleName(/two values have won/);
   expect(await boxes()).toEqual(before);
   await page.getByRole('button', { name: /^db2/ }).click();
-  await expect(verdictOf(page)).toContainText('Right.');
+  await expect(verdictOf(page)).toContainText('Correct.');
   expect(await boxes()).toEqual(before);
 });
 
@@ -242,7 +242,7 @@ for (const [width, height, text] of [
     await page.setViewportSize({ width, height });
     await openStep(page, hasTimeouts);
     await page.evaluate((size) => (document.documentElement.dataset['text'] = size), text);
-    const [dial, check] = [page.getByRole('radiogroup'), button(page, 'Check')];
+    const [dial, check] = [page.getByRole('radiogroup'), button(page, 'Submit')];
     const [dialBox, checkBox] = [(await dial.boundingBox())!, (await check.boundingBox())!];
     expect(checkBox.y).toBeGreaterThanOrEqual(dialBox.y + dialBox.height);
     await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
@@ -265,7 +265,7 @@ test('moves are made on the stage by touch, and a miss is told where it went wro
     await expect(page.getByText(`${left} left.`)).toBeVisible();
   }
   await timers.first().tap();
-  await expect(verdictOf(page)).toContainText('Your last move has left you too few moves');
+  await expect(verdictOf(page)).toContainText('Your last move left you too few moves');
   await button(page, 'Undo').click();
   await expect(page.getByRole('article').getByText('2 moves left.')).toBeVisible();
   await expect(page.locator('main :focus')).toBeAttached();

@@ -97,18 +97,18 @@ test('an address that does not exist shows an error page, both online and offlin
   );
   expect((await request.get(new URL('/', site.url).href)).status()).toBe(404);
   await open(page, 'no-such-page/');
-  await expect(page.getByRole('heading', { name: 'No such page' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Page not found' })).toBeVisible();
   await installed(page);
   await page.context().setOffline(true);
   await page.reload();
   await started(page);
-  await expect(page.getByRole('heading', { name: 'No such page' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Page not found' })).toBeVisible();
   await page.getByRole('link', { name: 'Go to Today' }).click();
   await expect(page).toHaveURL(site.url);
   for (const path of ['concepts/uncertainty', 'learn/5.1/two-machines-is-enough/?from=mail']) {
     await open(page, path);
     await expect(page.locator('main h1')).toBeVisible();
-    await expect(page.getByText('No such page')).toBeHidden();
+    await expect(page.getByText('Page not found')).toBeHidden();
   }
 });
 

@@ -95,7 +95,7 @@ test('a second device joins from its first visit by scanning the code', async ({
     };
   }, picture.toString('base64'));
   await open(phone, '');
-  await phone.getByRole('link', { name: 'Join your other device' }).click();
+  await phone.getByRole('link', { name: 'Sync with another device' }).click();
   await phone.getByRole('button', { name: 'Scan code' }).click();
   await expect(phone.getByLabel('Or paste the code')).toHaveValue(code);
   expect(await phone.evaluate(() => Reflect.get(globalThis, 'camera').active)).toBe(false);
@@ -246,19 +246,19 @@ test('Today begins with a text that has two versions and with a refused token, a
     await syncNow(each);
   }
   await phone.close();
-  await expect(page.getByText('1 text with versions to choose from')).toBeVisible();
+  await expect(page.getByText('1 item with conflicting edits')).toBeVisible();
   github.tokens.clear();
   await syncNow(page);
   await syncNow(page);
 
   await open(page, '');
-  await expect(page.getByText('1 text was changed in two places.')).toBeInViewport();
+  await expect(page.getByText('1 item has conflicting edits.')).toBeInViewport();
   await expect(page.getByText('Sync has stopped')).toBeInViewport();
   await page.getByRole('button', { name: 'Choose', exact: true }).click();
   await expect(page.getByRole('dialog')).toContainText(/Named on the phone/);
   await page.getByRole('button', { name: 'Keep version 1' }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
-  await expect(page.getByText('changed in two places')).toBeHidden();
+  await expect(page.getByText('has conflicting edits')).toBeHidden();
 
   github.tokens.set('a-new-token', 'write');
   await page.getByRole('link', { name: 'Renew it' }).click();

@@ -19,7 +19,7 @@ async function wordsOn(page: Page): Promise<number> {
 
 const budgets = [
   { path: 'learn/', most: 200, ready: 'min left' },
-  { path: 'practise/', most: 90, ready: 'in all' },
+  { path: 'practise/', most: 90, ready: ' total' },
   { path: 'learn/5.1/', most: 400, ready: 'min left' },
   { path: 'learn/5.2/', most: 400, ready: 'Next · ' },
   { path: 'learn/5.3/', most: 400, ready: 'Next · ' },
@@ -111,7 +111,7 @@ test('on the narrowest phone the nodes of the map are apart, become a list with 
   await open(page, 'you/');
   await expect(shown(page, 'Your reviews')).toBeVisible();
   await page.setViewportSize({ width: 320, height: 568 });
-  const nodes = page.getByRole('list', { name: 'The key concepts' }).getByRole('link');
+  const nodes = page.getByRole('list', { name: 'Key concepts' }).getByRole('link');
   await expect(nodes).toHaveCount(10);
   for (const text of ['', 'larger']) {
     await page.evaluate((size) => Object.assign(document.documentElement.dataset, { text: size, visit: 'same' }), text);
@@ -134,7 +134,7 @@ test('on the narrowest phone the nodes of the map are apart, become a list with 
 
 test('with the largest text, Practise shows its five ways as rows on one screen', async ({ page }) => {
   await open(page, 'practise/');
-  await expect(shown(page, 'in all')).toBeVisible();
+  await expect(shown(page, ' total')).toBeVisible();
   const ways = main(page).getByRole('listitem');
   const columns = async () =>
     new Set(await ways.evaluateAll((items) => items.map((item) => item.getBoundingClientRect().left))).size;

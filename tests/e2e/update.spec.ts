@@ -42,7 +42,7 @@ for (const [place, now, next] of [
       expect(await isWaiting(page)).toBe(true);
       await runs(page, now);
       // This page has not loaded this code yet, and the server no longer has it.
-      for (const tab of ['Learn', 'Practise', 'You']) {
+      for (const tab of ['Learn', 'Practise', 'Progress']) {
         await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: tab, exact: true }).click();
         await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
       }

@@ -55,7 +55,7 @@ test('a retry of the missed questions keeps its answer', async ({ page }) => {
   await page.locator('main a[href$="/retry"]').click();
   await putTogether(page, missed, true);
   await page.reload();
-  await button(page, 'Check').click();
+  await button(page, 'Submit').click();
   await button(page, 'Next').click();
   await page.reload();
   await expect(page.getByRole('heading', { name: '1 of 1 right this time' })).toBeVisible();

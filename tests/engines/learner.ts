@@ -26,7 +26,7 @@ export async function readSection(screen: Screen): Promise<void> {
   for (let step = 2; !/From memory · 1 of/i.test(await screen.text()); step++) {
     await answerStep(screen);
     await screen.tap('button', 'Next');
-    await screen.waitFor('img', new RegExp(`^(Step ${step} of |The ending)`));
+    await screen.waitFor('img', new RegExp(`^(Step ${step} of |Wrap-up)`));
   }
   const [, count] = /From memory · 1 of (\d+)/i.exec(await screen.text()) ?? [];
   for (let number = 1; number <= Number(count); number++) {
@@ -55,12 +55,12 @@ async function answerStep(screen: Screen): Promise<void> {
 async function tryFirstAnswer(screen: Screen): Promise<void> {
   await screen.tapAny('[data-scene] button, [data-option] > button');
   await delay(SHORTEST_READING_MS);
-  for (const name of ['Check', 'Show answer']) {
+  for (const name of ['Submit', 'Show answer']) {
     if (!(await screen.has('button', name))) continue;
     await screen.tap('button', name);
     await delay(SHORTEST_READING_MS);
   }
-  await screen.waitForText(/Right\.|The answer is/);
+  await screen.waitForText(/Correct\.|The answer is/);
 }
 
 /** Shows the answer and waits, because the app ignores a grade that comes so soon that it could be a double tap. */

@@ -64,7 +64,7 @@ async function passCheck(page: Page): Promise<void> {
       true,
       'Sure',
     );
-    await page.getByRole('button', { name: /^(Next|See the result)$/ }).click();
+    await page.getByRole('button', { name: /^(Next|See results)$/ }).click();
   }
   await expect.poll(() => storedRows(page, 'check')).toMatchObject([{ result: { passed: true } }]);
 }
@@ -110,7 +110,7 @@ test(
     const paths = shipped().flatMap((file) => /^(.*)index\.html$/.exec(file)?.[1] ?? []);
     for (const path of paths) {
       await open(page, path);
-      await expect(page.locator('main h1'), path).not.toHaveText(/No such page|Not on this device/);
+      await expect(page.locator('main h1'), path).not.toHaveText(/Page not found|Not on this device/);
       const links = await page
         .locator('a[href^="/"]')
         .evaluateAll((all: HTMLAnchorElement[]) => all.map((link) => link.pathname));
@@ -128,7 +128,7 @@ test('no screen offers what the course does not have', otherCourses, async ({ pa
   await open(page, 'cards/?all');
   // The menu of concepts appears once the cards have loaded, and until then every course lacks these filters.
   await expect(page.locator('option', { hasText: 'Any concept' })).toBeAttached();
-  await expect.soft(page.locator('main')).not.toContainText(/The core|Go deeper|Any tag/);
+  await expect.soft(page.locator('main')).not.toContainText(/Core|Go deeper|Any tag/);
   await open(page, 'you/settings/');
   await page.getByRole('button', { name: 'Delete everything…' }).click();
   await expect(page.getByRole('dialog')).toContainText('written answers');
@@ -170,10 +170,8 @@ test(
     await gradeCard(page, 'Good');
     await passCheck(page);
     await open(page, 'you/finished/');
-    await expect(page.getByRole('heading', { name: 'You have finished the course' })).toBeVisible();
-    await expect(
-      page.getByText('You have read the whole course and passed every check.', { exact: true }),
-    ).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'You’ve finished the course' })).toBeVisible();
+    await expect(page.getByText('You’ve read the whole course and passed every check.', { exact: true })).toBeVisible();
     expect(await emptyHeadings(page)).toEqual([]);
   },
 );

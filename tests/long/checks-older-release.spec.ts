@@ -18,7 +18,7 @@ async function scoreEight(page: Page, items: readonly Item[], asked = items): Pr
   const weak = items.find(({ objective }) => items.filter((item) => item.objective === objective).every(canBeMissed));
   for (const item of asked) {
     await answerItem(page, item, item.objective !== weak?.objective, 'Sure');
-    await page.getByRole('button', { name: /^(Next|See the result)$/ }).click();
+    await page.getByRole('button', { name: /^(Next|See results|See the result)$/ }).click();
   }
 }
 
@@ -70,7 +70,7 @@ test(
     await open(laptop, 'check/5.1/');
     await laptop.getByRole('link', { name: '8 of 10 · not yet' }).click();
     await expect(laptop.getByRole('heading', { name: 'Not yet: 8 of 10' })).toHaveAccessibleDescription(
-      /you also needed a right answer for each objective/,
+      /you also needed a correct answer for each objective/,
     );
     for (const page of [phone, laptop]) {
       await open(page, 'learn/');

@@ -37,7 +37,7 @@ for (const module of sampleOf(['5.1', '5.2', '5.3'], 1)) {
     await restoreBackup(there, site.url, readFileSync(await download.path(), 'utf8'));
     expect(await storedRows(there, 'check')).toEqual(attempts);
     await open(there, `${site.url}check/${module}/#${attempts[0]?.items.find((id) => id.includes('/'))}`);
-    await expect(there.getByRole('link', { name: 'Show me where' })).toBeVisible();
+    await expect(there.getByRole('link', { name: 'See the lesson' })).toBeVisible();
     await there.close();
   });
 }
@@ -45,7 +45,7 @@ for (const module of sampleOf(['5.1', '5.2', '5.3'], 1)) {
 test('if the drills cannot be loaded, their page says so and a check asks ten written questions', async ({ page }) => {
   await page.route('**/drill-of-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'cut off' }));
   await open(page, 'practise/drills/compare-vectors/');
-  await expect(page.locator('main').getByText('Some questions are not on this device yet')).toBeVisible();
+  await expect(page.locator('main').getByText('Some questions haven’t been downloaded yet')).toBeVisible();
   await open(page, 'check/5.1/');
   await page.getByRole('button', { name: 'Start' }).click();
   await expect.poll(async () => (await itemsLeft(page, '5.1')).filter(({ id }) => !id.includes('/'))).toHaveLength(10);
@@ -60,7 +60,7 @@ test('a drill in a review can be answered and undone with the keyboard', async (
   await expect(page.locator('main h1')).toBeFocused();
   expect(await violationsOn(page, {})).toEqual([]);
   const before = (await counter(page).textContent()) ?? '';
-  const answer = page.getByRole('button', { name: 'Check', exact: true });
+  const answer = page.getByRole('button', { name: 'Submit', exact: true });
   for (const key of '123') if (await answer.isDisabled()) await page.keyboard.press(key);
   // The button also waits until the card's next dates have been read.
   await expect(answer).toBeEnabled();

@@ -142,7 +142,7 @@ test('the content that npm start has cached still fails the check, and stops a b
 
 test('the map lays out the added key concept without covering a name', async ({ page }) => {
   await openApp(page, `${ours.url}you/`);
-  const nodes = page.getByRole('list', { name: 'The key concepts' }).getByRole('link');
+  const nodes = page.getByRole('list', { name: 'Key concepts' }).getByRole('link');
   await expect(nodes.filter({ hasText: 'Backpressure and Load Shedding' })).toBeVisible();
   for (const width of [320, 820]) {
     await page.setViewportSize({ width, height: 740 });

@@ -116,7 +116,7 @@ test('offline, a large question has its answer ready, and the device finds what 
   await page.getByRole('button', { name: 'Watch the first run again' }).tap();
   await expect(panel).toContainText('Your device can try all of them.');
   await panel.getByRole('button', { name: /^Can / }).tap();
-  await expect(panel.getByText(/^Yes, and the shortest way takes \d+ steps\.$/)).toBeVisible();
+  await expect(panel.getByText(/^Yes, and the shortest sequence takes \d+ steps\.$/)).toBeVisible();
   expect(await violationsOn(page, { resultTypes: ['violations'] })).toEqual([]);
 });
 

@@ -87,7 +87,7 @@ async function finishCheck(page: Page, module: string): Promise<void> {
     if (!head) return;
     await answerItem(page, bank.items.find(({ id }) => id === head.id) ?? drillOf(head), true, 'Sure');
     await expect(page.getByRole('img', { name: `${attempt.answers.length + 1} answered` })).toBeVisible();
-    await page.getByRole('button', { name: /^(Next|See the result)$/ }).tap();
+    await page.getByRole('button', { name: /^(Next|See results|See the result)$/ }).tap();
   }
 }
 

@@ -101,9 +101,9 @@ test('after a miss, the verdict, the right option and the chosen one are in view
   await page.locator(`main input[value="${chosen && chosen.id}"]`).check();
   await page.getByRole('button', { name: 'Sure', exact: true }).click();
   await expect(page.getByText('Not quite.')).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole('link', { name: 'Show me where' })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('link', { name: 'See the lesson' })).toBeInViewport({ ratio: 1 });
   const foot = await page.locator('[data-foot]').boundingBox();
-  for (const hasText of [/^Right: /, /^Wrong: /]) {
+  for (const hasText of [/^Correct: /, /^Wrong: /]) {
     const option = await page.getByRole('listitem').filter({ hasText }).boundingBox();
     expect(option!.y).toBeGreaterThan(0);
     expect(option!.y + option!.height).toBeLessThanOrEqual(foot!.y);

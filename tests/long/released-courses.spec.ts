@@ -51,7 +51,7 @@ test.describe(`the course of ${FIRST_RELEASE}`, otherCourses, () => {
     const button = (name: string) => page.getByRole('button', { name, exact: true });
     const claim = async () => {
       await button('Impossible').click();
-      await button('It is impossible').click();
+      await button('It’s impossible').click();
     };
     const moves = page.getByRole('group', { name: 'Possible moves' });
     const play = async (...sentences: readonly string[]) => {
@@ -69,16 +69,16 @@ test.describe(`the course of ${FIRST_RELEASE}`, otherCourses, () => {
     ];
 
     await open(page, 'puzzles/charged-twice/');
-    await expect(page.getByRole('region', { name: 'The goal' })).toContainText('The shop has charged 0 times');
+    await expect(page.getByRole('region', { name: 'Goal' })).toContainText('The shop has charged 0 times');
     await claim();
     await expectAnnounced(page, 'It can be done.');
     await play(pay, first, retry, second);
-    await page.getByText('How it went, and the proof').click();
+    await page.getByText('Replay and proof').click();
     await expect(page.getByText('The customer has waited long enough.')).toBeVisible();
 
     await button('Next round').click();
     await claim();
-    await expect(page.getByRole('heading', { name: 'Right: it cannot be done' })).toBeFocused();
+    await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeFocused();
 
     await button('Next round').click();
     await play(pay, first, retry, 'Shop crashes', 'Shop restarts', second);
@@ -97,7 +97,7 @@ test.describe(`the course of ${RELEASE_WITH_STEPS}`, otherCourses, () => {
 
     await open(page, 'learn/records/redis-wait-for-failover/');
     await expect(page.getByRole('heading', { name: 'This run was removed' })).toBeVisible();
-    await page.getByRole('link', { name: 'Try your design' }).click();
+    await page.getByRole('link', { name: 'Test your design' }).click();
     await expect(page).toHaveURL(/\/design\/redis\//);
     await press(page, 'Show the answers');
     const advice = await openAlternative(page);

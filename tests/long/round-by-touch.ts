@@ -88,7 +88,7 @@ export async function playByTouch(
     const recent = recentChips(chipsOf(state), boardMoves(game, states[position], testOf(round.goal, game)));
     if (!hasTimeline(game) && (await isCrowdedOut(page, handle, recent))) tally.folded.push(where());
     if (rest.length > 0 && leadsAlong(game, round, path, position, rest)) {
-      await tap(page.getByRole('button', { name: 'Let the rest arrive' }));
+      await tap(page.getByRole('button', { name: 'Deliver the rest' }));
       position += rest.length;
     } else await makeMove(page, path[position++] ?? 0, handle, tap);
   }
@@ -101,7 +101,7 @@ export async function playByTouch(
   await page.getByRole('button', { name: 'Keep trying' }).waitFor();
   tally.flaws.push(...(await flawsOfBoard(page)).map((flaw) => `${puzzle}, ${round.id}, in the claim: ${flaw}`));
   await tap(await rightTarget(page, round.claim));
-  await expect(page.getByRole('heading', { name: 'Right: it cannot be done' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeVisible();
 }
 
 /** Whether the rest ends the round, or else is the next part of the way. */

@@ -54,18 +54,18 @@ test(
     const press = (name: string) => keys.press(page.getByRole('button', { name, exact: true }));
     await open(page, `${site.url}puzzles/one-vote-each/`);
     await press('Impossible');
-    await hear('A good try, which a question follows');
+    await hear('Example attempt, followed by a question');
     await hear('A leads term 1. C needs one more vote');
     await hear('Which rule stands in the way');
     await press('Timers run out only twice');
-    await hear('That is not the obstacle.');
+    await hear('That’s not the obstacle.');
     await hear('Two timers are enough');
     await press('Back to the board');
     await hear('Back at your own position.');
     await press('Impossible');
     await hear('Which rule stands in the way');
     await press('Each server has one vote in a term');
-    await hear('Right, with help');
+    await hear('Correct (with help)');
     await hear('Any two majorities share a server');
   },
 );
@@ -86,7 +86,7 @@ test('Orca speaks the reasons after a missed twin', screenReader, async ({ site 
   await putTogether(page, item, false);
   await reach(page.getByRole('button', { name: 'Sure', exact: true }));
   await orca.press('Return');
-  for (const words of ['You gave the answer', 'The right answer is']) await hear(words);
+  for (const words of ['Your answer', 'The correct answer is']) await hear(words);
 });
 
 test('Orca speaks the verdicts of the first question, and of a step with moves', screenReader, async ({ site }) => {
@@ -225,7 +225,7 @@ test('Orca says the formulas and pictures of a card in their places', screenRead
   await hear('How many of f plus g servers may fail');
   await orca.press('space');
   await hear('At most f here');
-  await hear('Picture Two servers');
+  await hear('Image Two servers');
 });
 
 const keys: Keys = {
@@ -288,7 +288,7 @@ async function hearReview(url: string): Promise<void> {
   await expect(gradeButton(page, 'Good')).toBeEnabled();
   const isCloze = (await sides.first().innerText()) !== question;
   await hear(await sides.nth(isCloze ? 0 : 1).innerText());
-  await hear('Press Space if you knew it, or 0 if you did not.');
+  await hear('Press Space if you knew it, or 0 if you didn’t.');
 
   await readAnswer(page);
   const before = await counter(page).innerText();
@@ -312,7 +312,7 @@ async function hearCheck(url: string): Promise<void> {
   await putTogether(page, await openItem(page, '5.1'), false);
   await reach(page.getByRole('button', { name: 'Sure', exact: true }));
   await orca.press('Return');
-  await hear('The right answer is');
+  await hear('The correct answer is');
 
   await reach(page.getByRole('button', { name: 'Next', exact: true }));
   await orca.press('Return');

@@ -103,9 +103,9 @@ test(
   async ({ page: laptop, newDevice, code }) => {
     const phone = await newDevice(STEPS_RELEASE);
     await open(laptop, 'puzzles/the-stand-in/');
-    for (const name of ['Story', 'Repair']) await button(laptop, name).tap();
+    for (const name of ['Story', 'Fix']) await button(laptop, name).tap();
     await laptop.getByRole('switch', { name: /^Reads wait/ }).check();
-    await button(laptop, 'Let the search attack it').tap();
+    await button(laptop, 'Test my fix').tap();
     const kinds = async (page: Page) => (await stored(page)).events.map(({ kind }) => kind);
     await expect.poll(() => kinds(laptop)).toContain('puzzleSolved');
     for (const page of [laptop, phone]) {

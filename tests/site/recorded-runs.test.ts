@@ -14,7 +14,7 @@ test('every released run that was removed says so, and links to a design model',
   for (const id of removed) {
     const page = site.read(`learn/records/${id}/index.html`);
     expect(page, id).toContain('This run was removed');
-    const [, model] = /href="\/(design\/\w+\/)[^>]*>Try your design/.exec(page) ?? [];
+    const [, model] = /href="\/(design\/\w+\/)[^>]*>Test your design/.exec(page) ?? [];
     expect(site.pages, id).toContain(`${model}index.html`);
   }
 });

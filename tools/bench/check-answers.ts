@@ -59,6 +59,7 @@ async function sendInPage(): Promise<number> {
   const send = await stopwatch.until(() => stopwatch.usable('Think so'));
   return stopwatch.timed(
     () => send.click(),
-    () => document.querySelector('main')?.textContent?.includes('Right.'),
+    // Older releases say "Right.".
+    () => /(Correct|Right)\./.test(document.querySelector('main')?.textContent ?? ''),
   );
 }

@@ -24,20 +24,20 @@ const pressing =
     for (const name of names) await press(page, name);
   };
 
-const openRepair = pressing('Story', 'Repair');
+const openRepair = pressing('Story', 'Fix');
 
 const attack =
   (...switches: readonly RegExp[]): NonNullable<Scene['act']> =>
   async (page) => {
     await openRepair(page);
     for (const name of switches) await page.getByRole('switch', { name }).check();
-    await press(page, 'Let the search attack it');
+    await press(page, 'Test my fix');
   };
 
 /** A puzzle, with everything that can be opened on it. */
 export const boardScenes: readonly Scene[] = [
   // One sentence on the board is all the practice that there is, but the name of this scene is released.
-  { name: 'puzzle-practice', path: puzzle, shows: 'Tap what a machine does next.' },
+  { name: 'puzzle-practice', path: puzzle, shows: 'Choose a machine’s next action.' },
   { name: 'puzzle-on-stage', path: 'puzzles/committed-and-gone/', shows: 'Guess first' },
   {
     name: 'puzzle-guess',
@@ -45,7 +45,7 @@ export const boardScenes: readonly Scene[] = [
     act: async (page) => {
       await page.getByRole('button', { name: /^Guess first/ }).click();
     },
-    shows: 'Keep my guess',
+    shows: 'Lock in my guess',
   },
   { name: 'puzzle-start', path: puzzle, shows: 'Guess first' },
   { name: 'puzzle', path: puzzle, act: ask, shows: 'from Customer' },
@@ -55,13 +55,13 @@ export const boardScenes: readonly Scene[] = [
     path: puzzle,
     act: async (page) => {
       await solve(page);
-      await page.getByText('How it went, and the proof').click();
+      await page.getByText('Replay and proof').click();
     },
     shows: 'Prove it on this device',
   },
-  { name: 'puzzle-story', path: puzzle, act: pressing('Story'), shows: /^The limits of this round/ },
+  { name: 'puzzle-story', path: puzzle, act: pressing('Story'), shows: /^Round limits/ },
   { name: 'puzzle-hints', path: puzzle, act: pressing('Hint'), shows: 'Can I still get there?' },
-  { name: 'puzzle-impossible', path: claimed, act: pressing('Impossible'), shows: 'A good try ends here.' },
+  { name: 'puzzle-impossible', path: claimed, act: pressing('Impossible'), shows: 'This attempt gets stuck here.' },
   {
     name: 'puzzle-wrong-tap',
     path: claimed,
@@ -72,14 +72,14 @@ export const boardScenes: readonly Scene[] = [
     name: 'puzzle-near-miss',
     path: claimed,
     act: pressing('Impossible', 'Each server has one vote in a term'),
-    shows: /Here is how a good try ends/,
+    shows: /Here’s where a good attempt gets stuck/,
   },
   { name: 'puzzle-repair', path: repaired, act: openRepair, shows: '0 of 5 spent' },
   {
     name: 'puzzle-repair-chosen',
     path: 'puzzles/where-to-lead/',
     act: openRepair,
-    shows: 'Which repair do you choose?',
+    shows: 'Choose a fix',
   },
   {
     name: 'puzzle-repair-broken',

@@ -167,7 +167,7 @@ export const cardScenes: readonly Scene[] = [
       await selectAll(page);
       await press(page, 'Actions');
     },
-    shows: /^Put away \(/,
+    shows: /^Suspend \(/,
   },
   { name: 'cards-own', path: 'cards/?card=own.card1.1', study: wroteCards, shows: 'Tags: on-call' },
   {
@@ -188,7 +188,7 @@ export const cardScenes: readonly Scene[] = [
       await press(page, 'New card');
       await page.getByLabel('Question', { exact: true }).fill('Our gateway waits {{c1::2 seconds}} for `payments`.');
     },
-    shows: 'Remark below the answer (optional)',
+    shows: 'Note (optional)',
   },
   {
     name: 'cards-formatted',
@@ -198,10 +198,10 @@ export const cardScenes: readonly Scene[] = [
       await press(page, 'New card');
       await page.getByLabel('Question', { exact: true }).fill('How does **cache-aside** read?');
       await page.getByRole('textbox', { name: 'Answer' }).fill(FORMATTED_ANSWER);
-      await page.getByLabel('Format it with Markdown').check();
+      await page.getByLabel('Use Markdown').check();
       await page.locator('math').scrollIntoViewIfNeeded();
     },
-    shows: 'Add a picture',
+    shows: 'Add image',
   },
   {
     name: 'cards-report',
@@ -211,7 +211,7 @@ export const cardScenes: readonly Scene[] = [
       await press(page, 'Show answer');
       await press(page, 'Report');
     },
-    shows: 'What is wrong?',
+    shows: 'What’s wrong?',
   },
   {
     name: 'cards-cram',

@@ -62,7 +62,7 @@ export const designScenes: readonly Scene[] = [
     shows: 'There are no answers for these settings.',
   },
   { name: 'design-damaged-link', path: `${retry}#work=own&retr`, shows: 'This link cannot be opened.' },
-  { name: 'design-share', path: retry, act: (page) => press(page, 'Share'), shows: 'Copy the link' },
+  { name: 'design-share', path: retry, act: (page) => press(page, 'Share'), shows: 'Copy link' },
   { name: 'design-run', path: run, act: watchToEnd, shows: 'Compare' },
   {
     name: 'design-zones',

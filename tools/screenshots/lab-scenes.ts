@@ -17,7 +17,7 @@ export const labScenes: readonly Scene[] = [
   { name: 'lab-server', path: lab, act: (page) => tapNode(page, 'D', 'Split the network'), shows: 'Who stays with D?' },
   { name: 'lab-question', path: lab, act: pressing('What if?', 'Cut off two of five'), shows: 'Yes' },
   { name: 'lab-history', path: lab, act: pressing('History'), shows: 'Copy a link to this moment' },
-  { name: 'lab-set-up', path: lab, act: pressing('Set-up'), shows: 'Another seed' },
+  { name: 'lab-set-up', path: lab, act: pressing('Configure'), shows: 'Another seed' },
   {
     name: 'lab-again',
     path: `${lab}&faults=600~cut~1~2`,

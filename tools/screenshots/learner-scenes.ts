@@ -23,10 +23,10 @@ async function takeNote(page: Page): Promise<void> {
 }
 
 export const learnerScenes: readonly Scene[] = [
-  { name: 'attempt-answer', path: 'check/5.1/', study: failed('answers'), shows: 'Show me where' },
+  { name: 'attempt-answer', path: 'check/5.1/', study: failed('answers'), shows: 'See the lesson' },
   { name: 'attempt-retry', path: 'check/5.1/', study: failed('retry'), shows: 'Retry 1 of 3' },
   { name: 'today-passed', path: '', study: passedAll, shows: 'See where you stand' },
-  { name: 'course-end', path: 'you/finished/', study: passedAll, shows: 'Where it leads' },
+  { name: 'course-end', path: 'you/finished/', study: passedAll, shows: 'Next steps' },
   {
     name: 'today-finished',
     path: '',

@@ -36,7 +36,7 @@ const itemScenes = kinds.flatMap((kind): readonly Scene[] => [
       await learner.takeCheck(bank, { items, answered: 1, missed: [0] });
       return `#${items[0]?.id}`;
     },
-    shows: 'Show me where',
+    shows: 'See the lesson',
   },
 ]);
 
@@ -67,7 +67,7 @@ const answerAll = (page: Page) => answerUntil(page, CARDS_DONE);
 
 async function answerDrill(page: Page): Promise<void> {
   await choose(page, 0);
-  await press(page, 'Check');
+  await press(page, 'Submit');
 }
 
 /** Two days ago, the learner knew a card of each family on the first try. */
@@ -129,7 +129,7 @@ export const practiceScenes: readonly Scene[] = [
     path: 'review/',
     study: asUsual,
     act: (page) => press(page, 'Show answer'),
-    shows: 'Show me where',
+    shows: 'See the lesson',
   },
   {
     name: 'review-figure',
@@ -144,14 +144,14 @@ export const practiceScenes: readonly Scene[] = [
       await press(page, 'Show answer');
       await page.getByRole('group', { name: 'Card' }).getByRole('img').waitFor();
     },
-    shows: 'Show me where',
+    shows: 'See the lesson',
   },
   {
     name: 'review-card-menu',
     path: 'review/',
     study: asUsual,
     act: (page) => press(page, 'Card options'),
-    shows: 'Put away',
+    shows: 'Suspend',
   },
   {
     name: 'review-reword',
@@ -186,7 +186,7 @@ export const practiceScenes: readonly Scene[] = [
       await learner.takeCheck(bank, { items, answered: 1 });
       return `#${items[0]?.id}`;
     },
-    shows: 'Show me where',
+    shows: 'See the lesson',
   },
   { name: 'check-perfect', path: check, study: finished([]), shows: 'A perfect score' },
   { name: 'check-passed', path: check, study: finished([2]), shows: '9 of 10' },

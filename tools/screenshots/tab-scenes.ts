@@ -65,12 +65,12 @@ async function reachCard(page: Page): Promise<void> {
 export const tabScenes: readonly Scene[] = [
   { name: 'learn-first-visit', path: 'learn/', shows: 'The numbers begin at 5.1' },
   { name: 'learn', path: 'learn/', study: halfWay, shows: 'min left' },
-  { name: 'learn-complete', path: 'learn/', study: passedAll, shows: 'You have passed every check' },
+  { name: 'learn-complete', path: 'learn/', study: passedAll, shows: 'You’ve passed every check' },
   { name: 'learn-unfolded', path: 'learn/', act: unfold, shows: 'START HERE' },
   { name: 'module', path: 'learn/5.1/', study: asUsual, shows: /^(Start|Continue): Clocks and the order of events/ },
   { name: 'module-unfolded', path: 'learn/5.2/', act: unfold, shows: 'Print this module' },
   { name: 'module-passed', path: 'learn/5.2/', study: passedAll, shows: 'You passed this module' },
-  { name: 'practise-first', path: 'practise/', shows: 'in all' },
+  { name: 'practise-first', path: 'practise/', shows: ' total' },
   { name: 'practise', path: 'practise/', study: halfWay, shows: '1 of 12 finished' },
   { name: 'practise-questions', path: 'practise/questions/', study: halfWay, shows: 'passed, 9 of 10' },
   { name: 'outages', path: 'outages/', study: halfWay, shows: '✓ finished' },
@@ -91,5 +91,5 @@ export const tabScenes: readonly Scene[] = [
   { name: 'you-first-visit', path: 'you/', shows: 'Course record' },
   { name: 'you', path: 'you/', study: halfWay, shows: 'Your reviews' },
   { name: 'you-finished', path: 'you/', study: passedAll, shows: 'Course record' },
-  { name: 'you-unfolded', path: 'you/', study: asUsual, act: unfold, shows: 'These are the coming days' },
+  { name: 'you-unfolded', path: 'you/', study: asUsual, act: unfold, shows: 'This forecast includes new cards' },
 ];

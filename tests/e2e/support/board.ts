@@ -33,7 +33,7 @@ export const tapFault = (page: Page, words: string): Promise<void> =>
   page.locator('[data-fault]', { hasText: words }).click();
 
 /** Delivers, loses or copies the first message on a timeline that has these words. */
-export async function tapMessage(page: Page, verb: 'Deliver' | 'Lose' | 'Deliver a copy', words = ''): Promise<void> {
+export async function tapMessage(page: Page, verb: 'Deliver' | 'Drop' | 'Duplicate', words = ''): Promise<void> {
   if (verb !== 'Deliver') await tapFault(page, verb);
   await waitingMessages(page)
     .and(page.locator('[data-makes]', { hasText: words }))

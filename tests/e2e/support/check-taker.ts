@@ -84,8 +84,9 @@ export async function answerItem(page: Page, item: Item, isRight: boolean, suren
     .getByRole('group', { name: /How sure are you/ })
     .getByRole('button', { name: sureness })
     .click();
-  await expect(page.getByText(isRight ? 'Right.' : 'Not quite.', { exact: true })).toBeVisible();
-  await expectFocusOn(page, isRight ? /^Right\./ : /^Not quite\./);
+  // Older releases say "Right.".
+  await expect(page.getByText(isRight ? /^(Correct|Right)\.$/ : 'Not quite.', { exact: true })).toBeVisible();
+  await expectFocusOn(page, isRight ? /^(Correct|Right)\./ : /^Not quite\./);
 }
 
 /** Takes a check with nine right answers, and returns the item that was answered wrongly while being sure. */
@@ -99,7 +100,7 @@ export async function takeCheckMissingOne(page: Page, module: string): Promise<I
     await answerItem(page, item, !isMiss, isMiss ? 'Sure' : 'Think so');
     if (isMiss) missed = item;
     await expect(page.getByRole('img', { name: `${number} answered` })).toBeVisible();
-    await page.getByRole('button', { name: /^(Next|See the result)$/ }).click();
+    await page.getByRole('button', { name: /^(Next|See results|See the result)$/ }).click();
     await expect(
       number < 10 ? page.locator('[data-answered=false] h1') : page.getByRole('heading', { name: /of 10$/ }),
     ).toBeFocused();

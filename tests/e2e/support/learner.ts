@@ -16,7 +16,7 @@ async function seeToTheEnd(figure: Locator): Promise<void> {
 /** Answers the question of the first visit, has the answer shown after a miss, and watches the run to its end. */
 export async function answerHook(page: Page, isRight: boolean): Promise<void> {
   await firstAnswer(page, isRight).click();
-  await expectFocusOn(page, isRight ? /^Right\./ : /^Not quite\./);
+  await expectFocusOn(page, isRight ? /^(Correct|Right)\./ : /^Not quite\./);
   if (!isRight) {
     await page.getByRole('button', { name: 'Show answer', exact: true }).click();
     await expectFocusOn(page, /^The answer is/);
@@ -26,9 +26,9 @@ export async function answerHook(page: Page, isRight: boolean): Promise<void> {
   await expect(page.getByRole('link', { name: 'Start the first lesson' })).toBeInViewport();
 }
 
-/** The progress in a section, for example "Step 2 of 7". The cards belong to the ending. */
+/** The progress in a section, for example "Step 2 of 7". The cards belong to the ending. Older releases say "Deeper step" and "The ending". */
 export const place = (page: Page): Locator =>
-  page.getByRole('img', { name: /^((Step|Deeper step) \d+ of \d+|The ending)$/ });
+  page.getByRole('img', { name: /^((Step|Optional step|Deeper step) \d+ of \d+|Wrap-up|The ending)$/ });
 
 /** Waits until a section has read the log, which is when its story, its title or its card takes the focus. */
 export const sectionIsOpen = (page: Page): Promise<void> =>
@@ -83,8 +83,8 @@ export async function answerAnyhow(page: Page): Promise<void> {
   if (!kind || ['read', 'own-words'].includes(kind)) return;
   if (kind === 'move') return moveAnyhow(page);
   if (kind !== 'dial') await options.or(page.locator('[data-step] [data-scene] button')).first().click();
-  // The other names are those of ac334263.
-  const confirm = page.getByRole('button', { name: /^(Check|This one|That is all)$/ });
+  // Older releases say "Check", and the last two names are those of ac334263.
+  const confirm = page.getByRole('button', { name: /^(Submit|Check|This one|That is all)$/ });
   const verdict = page.locator('[data-verdict]');
   await confirm.or(verdict).first().waitFor();
   if ((await verdict.count()) === 0) await confirm.click();

@@ -46,9 +46,9 @@ export function findStep(isWanted: IsWanted): FoundStep {
 /** Goes to a step of the open section by its bead. Unlike a tap, this leaves the focus to the app. */
 export async function goToStep(page: Page, { mainSteps }: Lesson, at: number): Promise<void> {
   const isExtra = at >= mainSteps;
-  const otherRow = page.getByRole('button', { name: `Go to the ${isExtra ? 'deeper' : 'main'} steps` });
+  const otherRow = page.getByRole('button', { name: `Go to ${isExtra ? 'optional' : 'main'} steps` });
   if ((await otherRow.count()) > 0) await otherRow.dispatchEvent('click');
-  const name = isExtra ? `Go to deeper step ${at - mainSteps + 1}` : `Go to step ${at + 1}`;
+  const name = isExtra ? `Go to optional step ${at - mainSteps + 1}` : `Go to step ${at + 1}`;
   await page.getByRole('button', { name, exact: true }).dispatchEvent('click');
 }
 

@@ -1,11 +1,11 @@
-/** Does what learners do with a card of their own. */
+/** Does what learners do with a card of their own. Where a label has two wordings, the second is that of older releases. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { pngOf } from '#tests/support/images.ts';
 import { open } from './app-test.ts';
 
 export const button = (page: Page | Locator, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 export const side = (page: Page, name: 'Question' | 'Answer') =>
-  page.getByRole('textbox', { name: name === 'Answer' ? /^(Answer|Remark)/ : /^Question/ });
+  page.getByRole('textbox', { name: name === 'Answer' ? /^(Answer|Note|Remark)/ : /^Question/ });
 export const pictureFile = (seed: number) => ({
   name: 'log.png',
   mimeType: 'image/png',
@@ -19,12 +19,13 @@ export async function beginCard(page: Page, question: string, answer: string): P
   await side(page, 'Answer').fill(answer);
 }
 
-export const askForMarkdown = (page: Page): Promise<void> => page.getByLabel('Format it with Markdown').check();
+export const askForMarkdown = (page: Page): Promise<void> =>
+  page.getByLabel(/Use Markdown|Format it with Markdown/).check();
 
 export async function choosePicture(
   page: Page,
   file: ReturnType<typeof pictureFile>,
-  way = 'Add a picture',
+  way: string | RegExp = /^(Add image|Add a picture)$/,
 ): Promise<void> {
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, way).tap()]);
   await chooser.setFiles(file);
@@ -33,7 +34,7 @@ export async function choosePicture(
 export async function saveCard(page: Page): Promise<void> {
   await page.getByRole('button', { name: /^Save( \d+ cards)?$/ }).tap();
   await page
-    .getByText(/to your reviews\.|Your changes are saved\./)
+    .getByText(/to your reviews\.|Changes saved\.|Your changes are saved\./)
     .first()
     .waitFor();
 }

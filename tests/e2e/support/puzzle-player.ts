@@ -56,16 +56,16 @@ export async function claimRightly(page: Page, { claim, reasons = [] }: ProvenRo
     .getByRole('radio')
     .nth(reasons.findIndex(({ why }) => why === undefined))
     .check();
-  await press(page, button(page, 'It is impossible'));
+  await press(page, button(page, 'It’s impossible'));
 }
 
 /** Wins an impossible round without a move, and waits until the device has proven it. */
 export async function refute(page: Page, round: ProvenRound): Promise<void> {
   await claimRightly(page, round);
-  await expect(page.getByRole('heading', { name: 'Right: it cannot be done' })).toBeFocused();
-  await press(page, page.locator('summary', { hasText: 'How it went' }));
+  await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeFocused();
+  await press(page, page.locator('summary', { hasText: 'Replay and proof' }));
   await page
     .getByRole('main')
-    .getByText(/^Your device has tried all .* and the goal is not among them\.$/)
+    .getByText(/^Your device checked all .* and the goal isn’t among them\.$/)
     .waitFor();
 }
