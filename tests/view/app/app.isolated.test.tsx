@@ -202,9 +202,9 @@ test('a lesson that was opened from a review leads back to the card as the learn
   await start('/review/');
   fireEvent.click(await screen.findByRole('button', { name: 'Show answer' }));
   const card = screen.getByRole('group', { name: 'Card' }).textContent;
-  const lesson = (await screen.findByRole<HTMLAnchorElement>('link', { name: 'Show me where' })).href;
+  const lesson = (await screen.findByRole<HTMLAnchorElement>('link', { name: 'See the lesson' })).href;
   const review = history.state;
-  follow('Show me where');
+  follow('See the lesson');
   await screen.findByRole('button', { name: 'Back to the review' });
   // A footnote that the learner taps in the lesson adds an entry to the history, but the way back must still work.
   history.pushState(null, '', '#source-harbour-1999');
@@ -271,7 +271,7 @@ test('a page that crashes says so, offers a backup, and still lets the learner g
     exportBackup: async () => ({ ok: true as const, value: { name: 'quorum.jsonl', text: 'log', events: 1 } }),
   };
   show(broken, { ...services, navigation, backup });
-  expect(await heading('This page broke')).toBeTruthy();
+  expect(await heading('Something went wrong')).toBeTruthy();
   expect(screen.getByText('a bug got through')).toBeTruthy();
   fireEvent.click(screen.getByRole('button', { name: 'Save a backup' }));
   await waitFor(() => expect(services.savedFiles).toEqual([{ name: 'quorum.jsonl', text: 'log' }]));
@@ -287,7 +287,7 @@ test('if a reload would lose answers, the new version waits and says why', async
     updateReady.value = true;
   });
   fireEvent.click(await screen.findByRole('button', { name: 'Update now' }));
-  expect(await screen.findByText(/A reload would lose them/)).toBeTruthy();
+  expect(await screen.findByText(/Reloading would lose them/)).toBeTruthy();
   expect(applied).toEqual([]);
   fireEvent.click(screen.getByRole('button', { name: 'Reload and lose them' }));
   await waitFor(() => expect(applied).toEqual(['apply']));
@@ -308,7 +308,7 @@ test('while the progress is rebuilt, a progress bar shows how far it is', async 
 
 test('the page has a link that skips the tabs, and one live region', async () => {
   await start('/practise/');
-  expect(screen.getByRole('link', { name: 'Skip to the content' }).getAttribute('href')).toBe('#main');
+  expect(screen.getByRole('link', { name: 'Skip to content' }).getAttribute('href')).toBe('#main');
   expect(screen.getByRole('main').id).toBe('main');
   expect(screen.getAllByRole('status')).toHaveLength(1);
   const tabs = screen.getByRole('navigation', { name: 'Main' });

@@ -26,7 +26,7 @@ test.each<[string, string, readonly string[], RegExp | null]>([
   ['/concepts/crossing/', 'Crossing', ['There is water between.'], /\d cards?\b|next review|North hears nothing/],
   ['/questions/review/', 'Design review', [], /<textarea/],
   ['/search/', 'Search', ['type="search"'], null],
-  ['/you/', 'You', ['The course has 1 section.', '/learn/9.1/two-harbours/'], personal],
+  ['/you/', 'Progress', ['The course has 1 section.', '/learn/9.1/two-harbours/'], personal],
   ['/you/settings/', 'Settings', ['Progress', 'Sync'], personal],
 ])('%s has its title and its text, but nothing that depends on the learner', async (path, name, texts, absent) => {
   const { html, title } = await render(path, fixtureContent());
@@ -42,5 +42,5 @@ test('the page of questions has all six of them', async () => {
 });
 
 test('a path without a page cannot be rendered', async () => {
-  await expect(render('/learn/8.8/', fixtureContent())).rejects.toThrow('/learn/8.8/ has no page: No such page');
+  await expect(render('/learn/8.8/', fixtureContent())).rejects.toThrow('/learn/8.8/ has no page: Page not found');
 });

@@ -52,7 +52,7 @@ async function answerDrill(level: Level, isRight: boolean) {
   const [right = ''] = rightTexts(drillOf(drillHead(family, level, SEED)));
   const [option] = screen.getAllByRole('radio', { name: (name) => name.includes(right) === isRight });
   if (option) fireEvent.click(option);
-  await press('Check');
+  await press('Submit');
 }
 
 async function answerSet(levels: readonly Level[], isRight: boolean) {
@@ -89,7 +89,7 @@ test('a family of drills goes on at the level where the learner left it', async 
   for (const level of [1, 1, 2, 2])
     await append(services, { kind: 'drillAnswered', family: family.id, level, isRight: true });
   await renderScreen(drillScreen, { family: family.id }, services);
-  expect(await screen.findByText(/^You go on at level 3 of 3/)).toBeTruthy();
+  expect(await screen.findByText(/^You’ll continue at level 3 of 3/)).toBeTruthy();
   await press('Start');
   await answerDrill(3, false);
   await waitFor(async () => expect((await valueOf(services.progress.rows('day')))[0]?.questions).toBe(5));
@@ -106,9 +106,9 @@ test('the next review asks the missed questions themselves, and two about one ca
   await renderScreen(reviewScreen, {}, services);
   for (const prompt of missed.map(wholeQuestion)) {
     await screen.findByRole('heading', { name: prompt });
-    expect(screen.getByText('A question that you missed')).toBeTruthy();
+    expect(screen.getByText('A question you missed')).toBeTruthy();
     fireEvent.click(screen.getByRole('radio', { name: /Engines ahead/ }));
-    await press('Check');
+    await press('Submit');
     await press('Next');
   }
   expect(missed).toHaveLength(2);
@@ -125,10 +125,10 @@ test('a missed twin returns as itself, so the same mistake is wrong again, and i
   services.pass({ days: 1 });
   await renderScreen(reviewScreen, {}, services);
   await screen.findByRole('heading', { name: wholeQuestion(missed!) });
-  expect(screen.getByText('A question that you missed')).toBeTruthy();
+  expect(screen.getByText('A question you missed')).toBeTruthy();
   expect(screen.queryByText('With one fact changed')).toBeNull();
   fireEvent.click(screen.getByRole('radio', { name: /Engines ahead/ }));
-  await press('Check');
+  await press('Submit');
   const box = screen.getByText('With one fact changed').parentElement!;
   expect([...box.querySelectorAll('dt, dd, p')].map(({ textContent }) => textContent)).toEqual([
     'Instead of',
@@ -151,13 +151,13 @@ test('the page of a concept links to its drills', async () => {
 test('Mixed five offers a drill after a miss, and has drills among its questions', async () => {
   await renderScreen(mixedScreen, {}, services);
   fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));
-  await press('Check');
+  await press('Submit');
   await press('Try a similar question');
   await answerDrill(1, false);
   await press('Next');
   expect(screen.getByText(/^Question 2 of/)).toBeTruthy();
   await answerDrill(2, true);
-  expect(screen.getByText('Right.')).toBeTruthy();
+  expect(screen.getByText('Correct.')).toBeTruthy();
   await expect.poll(grades).toEqual(['again']);
 });
 
@@ -237,7 +237,7 @@ test('a missed question of a deeper section offers a drill, after which the sect
   const View = () => <SectionQuestions bank={{ ...bank, drills: [] }} model={model} />;
   await renderScreen({ ...mixedScreen, View }, {}, services);
   fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));
-  await press('Check');
+  await press('Submit');
   await press('Try a similar question');
   expect(screen.getByText('Quiz · not scored')).toBeTruthy();
   await answerDrill(1, true);

@@ -272,8 +272,8 @@ test('one missed card after a pass does not mean that much is fading', async () 
   await log(cardGraded(await valueOf(previewGrades(services, card.id, majorOf(card))), 'again', 'review', 0));
   services.pass({ days: 7 });
   await show(youScreen);
-  await screen.findByText('How long you would remember');
-  expect(text()).not.toContain('Much of what you have learned is fading');
+  await screen.findByText('How long you’ll remember (estimate)');
+  expect(text()).not.toContain('Much of what you’ve learned is fading');
 });
 
 test('the record leads to nothing optional if the closing section was read before the last check', async () => {

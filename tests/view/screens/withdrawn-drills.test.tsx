@@ -122,7 +122,7 @@ test('a miss at the end of a deeper section offers another drill', async () => {
   await renderScreen({ ...mixedScreen, View }, {}, services);
   fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));
   services.pass({ ms: SHORTEST_READING_MS });
-  fireEvent.click(await screen.findByRole('button', { name: 'Check' }));
+  fireEvent.click(await screen.findByRole('button', { name: 'Submit' }));
   await screen.findByRole('button', { name: 'Try a similar question' });
   expectSoundDrill(model.state.value.questions?.drill);
 });

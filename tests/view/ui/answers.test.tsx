@@ -56,7 +56,7 @@ test('after the answer, every option explains itself, and the chosen one is mark
   );
   const [lost, kept] = screen.getAllByRole('listitem').map((item) => item.textContent);
   expect(lost).toBe('Wrong: It is lost\u00A0You chose this, sure. Nothing was lost.');
-  expect(kept).toBe('Right: It is kept\u00A0A majority has it.');
+  expect(kept).toBe('Correct: It is kept\u00A0A majority has it.');
   expect(screen.getByText('A key prevents it.').closest('details')?.open).toBe(false);
   expect(screen.queryByRole('radio')).toBeNull();
 });
@@ -196,9 +196,9 @@ test('after the answer, each row shows both the chosen match and the right one',
       .map((item) => item.textContent);
   expect(choicesFor('Lease')).toEqual([
     'Wrong: is released\u00A0You chose this. ',
-    'Right: runs out\u00A0It has a time.',
+    'Correct: runs out\u00A0It has a time.',
   ]);
-  expect(choicesFor('Lock')).toEqual(['Right: is released\u00A0You chose this. It has none.']);
+  expect(choicesFor('Lock')).toEqual(['Correct: is released\u00A0You chose this. It has none.']);
 });
 
 test('a spare match is offered like the others, and after the answer it is shown as left over', () => {
@@ -215,8 +215,10 @@ test('a spare match is offered like the others, and after the answer it is shown
   expect(document.body.textContent).not.toContain('Neither is copied.');
   rerender(<MatchList {...matching} isAnswered />);
   const lease = screen.getByRole('list', { name: 'Lease' }).textContent;
-  expect(lease).toBe('Wrong: is copied\u00A0You chose this. Right: runs out\u00A0It has a time.');
-  expect(screen.getByRole('list', { name: 'Left over' }).textContent).toBe('Right: is copied\u00A0Neither is copied.');
+  expect(lease).toBe('Wrong: is copied\u00A0You chose this. Correct: runs out\u00A0It has a time.');
+  expect(screen.getByRole('list', { name: 'Left over' }).textContent).toBe(
+    'Correct: is copied\u00A0Neither is copied.',
+  );
 });
 
 test('a learner fills a gap from its list, and after the answer the gap shows both the chosen word and the right one', () => {
@@ -237,7 +239,7 @@ test('a learner fills a gap from its list, and after the answer the gap shows bo
   rerender(<FilledBlank number={2} options={words} chosen="b" />);
   expect(document.body.textContent).toBe('2waits');
   rerender(<FilledBlank options={words} chosen="b" right="a" />);
-  expect(document.body.textContent).toContain('You chose: waits . Right: expires');
+  expect(document.body.textContent).toContain('You chose: waits . Correct: expires');
 });
 
 test('a number field has a unit, and explains what is wrong with the input', () => {

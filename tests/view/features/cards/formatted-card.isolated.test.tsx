@@ -29,10 +29,10 @@ test('a card shows its list, its formula and its picture, and says which picture
   const answer = `- a\n  - $\\frac{1}{2}$\n\n${imageMarkdown(here.id, 'A log')} ${imageMarkdown(missing.id)}`;
   const text: CardText = { ...emptyCardText, markup: 'markdown', prompt: '**Why** $x={{c1::2}}$', answer };
   const { container } = show(<CardFace card={{ id: 'own.key.1', text, concept: '', module: '' }} isShown />, services);
-  await screen.findByText('This picture is not on this device.');
+  await screen.findByText('This image isn’t on this device.');
   await waitFor(() => expect(container.querySelector('ul ul math mfrac')).not.toBeNull());
   expect(container.querySelector('strong')?.textContent).toBe('Why');
-  fireEvent.click(await screen.findByRole('button', { name: 'Enlarge the picture' }));
+  fireEvent.click(await screen.findByRole('button', { name: 'Enlarge image' }));
   await screen.findByRole('button', { name: 'Zoom in on: A log' });
 });
 
@@ -58,7 +58,7 @@ test.each([
   const field = screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Answer' });
   expect(field.value).toBe(stored);
   fireEvent.input(field, { target: { value: typed } });
-  if (markup === 'markdown') fireEvent.click(screen.getByLabelText('Format it with Markdown'));
+  if (markup === 'markdown') fireEvent.click(screen.getByLabelText('Use Markdown'));
   fireEvent.click(screen.getByRole('button', { name: 'Save' }));
   await waitFor(async () => expect(cardTextOf(await row())).toMatchObject({ answer: typed, markup }));
 });

@@ -41,7 +41,7 @@ test('a report goes to the address of the course, with the id and the revision o
   const { item } = await show(false);
   expect(screen.queryByRole('button', { name: 'Make a card' })).toBeNull();
   await press('Report a mistake');
-  fireEvent.input(await screen.findByLabelText('What is wrong?'), { target: { value: 'Two are right.' } });
+  fireEvent.input(await screen.findByLabelText('What’s wrong?'), { target: { value: 'Two are right.' } });
   await press('Send');
   const address = new URL(String(opened.mock.calls[0]?.[0]));
   expect(address.pathname).toBe('team@example.org');

@@ -44,7 +44,7 @@ test('a grid is a table with headings, and the solution stays hidden until the a
 
 test('the solution is read out with the verdict, and its grid replaces that of the question', () => {
   ask(withGrid, true);
-  expect(document.activeElement?.textContent).toBe('Right. Compare the terms.');
+  expect(document.activeElement?.textContent).toBe('Correct. Compare the terms.');
   expect(screen.getByText('A: 7 marked.')).toBeTruthy();
   expect(screen.queryByText('Their logs')).toBeNull();
 });
@@ -71,7 +71,7 @@ const described = (element: Element | null) =>
     .trim();
 
 test.each([
-  [withGrid, /^A picture follows: Their logs\.$/],
+  [withGrid, /^A diagram follows: Their logs\.$/],
   [samples.predict, /^A diagram follows/],
   [{ ...samples.cloze, prompt: 'It {{first}} and {{second}}.' }, /^It .+ and .+\.$/],
   [samples.multiple, /^Choose 3\.$/],
@@ -90,7 +90,7 @@ test('a question is heard with its position, and a past one with its verdict too
   const response = responseTo(item, false);
   const given = { response, ...mark(item, response), confidence: null };
   render(<AskedItem open={{ ...open, given }} kicker="Question 3 of 10" isPast onChange={() => {}} />);
-  expect(described(document.activeElement)).toMatch(/^Not quite\. The right answer is: .+ Question 3 of 10$/);
+  expect(described(document.activeElement)).toMatch(/^Not quite\. The correct answer is: .+ Question 3 of 10$/);
 });
 
 test.each(Object.values(samples))('the verdict on a wrong answer to a $kind question says the right one', (item) => {
@@ -99,7 +99,7 @@ test.each(Object.values(samples))('the verdict on a wrong answer to a $kind ques
   const open = { item, shown: arrangeParts(item, 1), draft: emptyDraft, given };
   render(<AskedItem open={open} comesBack="tomorrow" onChange={() => {}} />);
   const heard = document.activeElement?.textContent;
-  expect(heard).toMatch(/The right answer is: .+\. It comes back tomorrow\.$/);
+  expect(heard).toMatch(/The correct answer is: .+\. It comes back tomorrow\.$/);
   for (const text of rightTexts(item)) expect(heard).toContain(text);
 });
 
@@ -118,7 +118,7 @@ function missNumbered(sample: Item): string {
 }
 
 test.each(Object.values(samples))('the verdict on a wrong answer to a $kind question gives a reason', (item) => {
-  expect(missNumbered(item)).toMatch(/The right answer is: .+Reason \d+\./);
+  expect(missNumbered(item)).toMatch(/The correct answer is: .+Reason \d+\./);
 });
 
 const twinned: Item = {
@@ -132,7 +132,7 @@ const twinned: Item = {
 
 test('a missed twin is heard with both reasons, and its other answer is folded away with the changed fact', () => {
   expect(missNumbered(twinned).replaceAll(/\s+/g, ' ')).toBe(
-    'Not quite. You gave the answer: A nearby copy. Reason 1. The right answer is: The leader. Reason 2. ',
+    'Not quite. Your answer: A nearby copy. Reason 1. The correct answer is: The leader. Reason 2. ',
   );
   const fold = screen.getByText('With one fact changed').closest('details');
   expect(fold?.open).toBe(false);

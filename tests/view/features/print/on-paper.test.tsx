@@ -28,14 +28,14 @@ test('the content for the printer exists only while the browser prints', async (
   const load =
     async () =>
     ({ words }: { readonly words: string }) => <p>{words}</p>;
-  render(<OnPaper load={load} props={{ words: 'On paper' }} />);
+  render(<OnPaper load={load} props={{ words: 'Print' }} />);
   await settled();
-  expect(screen.queryByText('On paper')).toBeNull();
+  expect(screen.queryByText('Print')).toBeNull();
   await print();
-  expect(screen.getByText('On paper')).toBeTruthy();
+  expect(screen.getByText('Print')).toBeTruthy();
   window.dispatchEvent(new Event('afterprint'));
   await Promise.resolve();
-  expect(screen.queryByText('On paper')).toBeNull();
+  expect(screen.queryByText('Print')).toBeNull();
 });
 
 test('if the code for printing cannot be loaded, the screen itself is printed', async () => {
@@ -52,7 +52,7 @@ test('a printed section has all its screens, the steps of each figure, and its s
   for (const name of ['At the quay', 'On the water', 'From memory', 'Sources'])
     expect(onPaper().getByRole('heading', { level: 2, name })).toBeTruthy();
   expect(onPaper().getByRole('img', { name: /A letter\. .* all 3 steps shown/ })).toBeTruthy();
-  const steps = onPaper().getByRole('list', { name: 'The steps of: A letter' });
+  const steps = onPaper().getByRole('list', { name: 'Steps in: A letter' });
   expect(
     within(steps)
       .getAllByRole('listitem')
@@ -96,6 +96,6 @@ test('printing You gives the course record, with the day, sections, checks and c
   expect(onPaper().getByText('22 November 2026')).toBeTruthy();
   expect(onPaper().getByRole('list', { name: 'Modules' }).textContent).toContain('Crossing 1 of 1');
   expect(onPaper().getByText('9 of 10, passed · 22 November 2026')).toBeTruthy();
-  expect(onPaper().getByRole('list', { name: 'The key concepts' }).textContent).toBe('Crossing 0 of 3 cards');
+  expect(onPaper().getByRole('list', { name: 'Key concepts' }).textContent).toBe('Crossing 0 of 3 cards');
   expect(onPaper().getByText(/^This record is self-assessed/)).toBeTruthy();
 });

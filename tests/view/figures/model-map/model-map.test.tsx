@@ -97,7 +97,7 @@ test('the next history comes from a weaker model, and the chosen model forbids i
   press('Another history');
   expect(document.activeElement?.textContent).toBe('History 2 of 2');
   press('Forbidden');
-  expect(document.activeElement?.textContent).toBe('Right: Linear forbids it.');
+  expect(document.activeElement?.textContent).toBe('Correct: Linear forbids it.');
   expect(screen.getByText(/^Sequential allows it, and next above it Linear forbids it\./).textContent).toContain(
     'Real time is not kept.',
   );
@@ -126,7 +126,7 @@ test('each model keeps the answer that the learner gave', () => {
   fireEvent.click(node('Writes'));
   expect(screen.getByRole('button', { name: 'Allowed' })).toBeTruthy();
   fireEvent.click(node('Reads'));
-  expect(screen.getByText('Right: Reads allows it.')).toBeTruthy();
+  expect(screen.getByText('Correct: Reads allows it.')).toBeTruthy();
 });
 
 test('a history is shown as a picture and as text', () => {
@@ -136,7 +136,7 @@ test('a history is shown as a picture and as text', () => {
     'History 1 of 2. Space-time diagram of A and B, time running down, all 2 steps shown.',
   );
   press('As text');
-  const steps = within(screen.getByRole('list', { name: 'The steps, as text' })).getAllByRole('listitem');
+  const steps = within(screen.getByRole('list', { name: 'Steps as text' })).getAllByRole('listitem');
   expect(steps.map((step) => step.textContent)).toEqual([
     '1A, from 0 to 1: write x = 1.',
     '2B, in T1, from 2 to 3: read x: 0.',

@@ -172,7 +172,7 @@ test('the slider goes to any step, and says which one it is', () => {
 test('a step can be chosen in the text or in the picture, and is then marked as the current one', () => {
   const { container } = show('twice');
   press('As text');
-  const list = screen.getByRole('list', { name: 'The steps, as text' });
+  const list = screen.getByRole('list', { name: 'Steps as text' });
   const current = () =>
     within(list)
       .getAllByRole('listitem')

@@ -42,7 +42,7 @@ test('every spot in the picture is also in the list, with the same number', () =
 
 test('the steps have no numbers that could be mistaken for those of the spots', () => {
   const { container } = show(null, false);
-  fireEvent.click(screen.getByText('The steps, as text'));
+  fireEvent.click(screen.getByText('Steps as text'));
   const steps = [...container.querySelectorAll('details ul > li')].map((step) => step.textContent);
   expect(steps).toEqual(run.events.map(({ text }) => plainText(text)));
 });
@@ -53,7 +53,7 @@ test('a picture that is taller than its frame is shown from its beginning', () =
     vi.spyOn(HTMLElement.prototype, 'scrollHeight', 'get').mockReturnValue(400),
   ];
   show(null, false);
-  expect(screen.getByRole('group', { name: 'The picture' }).scrollTop).toBe(0);
+  expect(screen.getByRole('group', { name: 'Diagram' }).scrollTop).toBe(0);
   for (const height of heights) height.mockRestore();
 });
 

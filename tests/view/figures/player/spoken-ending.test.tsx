@@ -76,7 +76,7 @@ test('the first of two runs ends with the invitation to the second, and the seco
   const end = show(figure({ again }));
   predict();
   await end();
-  expect(heard()).toBe(`${LAST_STEP} Watch the second run, and then we will check your prediction.`);
+  expect(heard()).toBe(`${LAST_STEP} Watch the second run, and then we’ll check your prediction.`);
   press('Play the second run');
   await end();
   expect(heard()).toBe(`${LAST_STEP} You were right. ${OUTCOME}`);

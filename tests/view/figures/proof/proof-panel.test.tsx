@@ -91,8 +91,8 @@ test('if an invariant can break, the answer shows the moves that lead there, and
   const { end } = show();
   await press('Can the customer be charged twice?');
   await end({ ...found, missing: 'A retry carries nothing by which the server could know it.' });
-  expect(panel().getByText('Yes, and the shortest way takes 2 steps.')).toBeTruthy();
-  const steps = within(screen.getByRole('list', { name: 'The shortest way' })).getAllByRole('listitem');
+  expect(panel().getByText('Yes, and the shortest sequence takes 2 steps.')).toBeTruthy();
+  const steps = within(screen.getByRole('list', { name: 'Shortest sequence' })).getAllByRole('listitem');
   expect(steps.map(({ textContent }) => textContent)).toEqual(['1Customer pays 20', '2Customer’s request times out']);
   expect(text()).toContain('One rule is missing: A retry carries nothing by which the server could know it.');
   expect(text()).toContain('This breaks “Charged at most once”: a payment of 20 was charged more than once.');
@@ -106,7 +106,7 @@ test('a stopped search has no result, and the focus returns to the button that s
   await press('Stop');
   await ended();
   expect(search().signal.aborted).toBe(true);
-  expect(panel().getByText('Not settled: you stopped the search.')).toBeTruthy();
+  expect(panel().getByText('Not settled: you stopped the solver.')).toBeTruthy();
   expect(screen.queryByRole('button', { name: 'Stop' })).toBeNull();
   expect(document.activeElement).toBe(button('Can the customer be charged twice?'));
 });
@@ -129,7 +129,7 @@ test.each<[SearchOutcome, string]>([
   [{ kind: 'unknown', states: 50_000, limit: 50_000 }, 'Not settled: there are too many orders to try here.'],
   [{ kind: 'failed', why: 'There is no protocol “x”.' }, 'There is no protocol “x”.'],
   [{ ...found, moves: [] }, 'Yes, right from the start.'],
-  [{ ...found, moves: ['A crashes'] }, 'Yes, and the shortest way takes 1 step.'],
+  [{ ...found, moves: ['A crashes'] }, 'Yes, and the shortest sequence takes 1 step.'],
   [
     { ...holds, hasFewerFaults: true },
     'Not settled: it never happens with fewer faults than in this run, but with all of them there are too many orders to try here.',
@@ -153,7 +153,7 @@ test('if the code of the search cannot be loaded, the panel says so, and the rea
   await press('Can the customer be charged twice?');
   search().breakOff(new Error('no network'));
   await ended();
-  expect(panel().getByText('The search broke off: Error: no network')).toBeTruthy();
+  expect(panel().getByText('The solver failed: Error: no network')).toBeTruthy();
   await press('Can the customer be charged twice?');
   await end(holds);
   expect(text()).toContain('No, not in any');
@@ -170,8 +170,8 @@ test('a stored answer needs no search, and says where its limits were tighter th
     </ServicesContext.Provider>,
   );
   await press('Can a committed entry be lost?');
-  await waitFor(() => expect(text()).toContain('although the search had tighter limits than this run.'));
+  await waitFor(() => expect(text()).toContain('although the solver had tighter limits than this run.'));
   expect(text()).toContain('it does not cover runs that lose many of them');
-  expect(text()).toContain('Timers fire 3 times in the run above, which is more than the search allowed.');
+  expect(text()).toContain('Timers fire 3 times in the run above, which is more than the solver allowed.');
   expect(services.searches.asked).toEqual([]);
 });

@@ -110,7 +110,7 @@ test('a message that cannot arrive says why', () => {
   press(/pays 20/);
   press(/Shop crashes/);
   tap(chip);
-  expect(screen.getByText(`${paid} cannot arrive while Shop is down.`)).toBeTruthy();
+  expect(screen.getByText(`${paid} can’t arrive while Shop is down.`)).toBeTruthy();
   expect(verbs()).not.toContain('Deliver');
   expect(sentences()).toEqual([]);
 });
@@ -149,7 +149,7 @@ test('a plain view is drawn with its zones, its cuts and its lost messages, and 
   const zones = [...document.querySelectorAll('[data-zone]')];
   expect(zones.map((zone) => zone.querySelectorAll('[data-machine]').length)).toEqual([1, 2]);
   expect(document.querySelectorAll('[data-cut]')).toHaveLength(1);
-  expect(screen.getByText(/^B is up\. Lost on the way: A’s order\.$/)).toBeTruthy();
+  expect(screen.getByText(/^B is up\. Dropped: A’s order\.$/)).toBeTruthy();
   expect(document.querySelector('[data-makes]')).toBeNull();
 });
 
@@ -174,7 +174,7 @@ test('every move on the board is also in the list, which is all that the keyboar
   ]);
   expect(screen.getAllByRole('button')).toEqual(moves());
   expect(onBoard().map(({ tabIndex }) => tabIndex)).toEqual(onBoard().map(() => -1));
-  expect(screen.getByText(new RegExp(`On the way to it: ${paid.replaceAll(/[()]/g, '.')}\\.$`))).toBeTruthy();
+  expect(screen.getByText(new RegExp(`In flight: ${paid.replaceAll(/[()]/g, '.')}\\.$`))).toBeTruthy();
 });
 
 test('a tap on the board does not take the focus from where it is', () => {

@@ -56,7 +56,7 @@ const chips = () => texts(document.querySelectorAll('[data-chip] b')).toSorted()
 
 test('servers of one kind share a table with headings, whose cells have names, and have no tags', () => {
   show(sceneryOfGame(game, start));
-  const table = within(screen.getByRole('table', { name: 'What the servers hold' }));
+  const table = within(screen.getByRole('table', { name: 'Server state' }));
   expect(texts(table.getAllByRole('columnheader'))).toEqual(['A', 'B', 'C']);
   expect(table.getByRole('row', { name: 'accepted x at 1 none none' })).toBeTruthy();
   expect(texts(document.querySelectorAll('[data-cell="promised of C"] [data-tag]'))).toEqual(['3 (just changed)']);

@@ -148,7 +148,7 @@ test('a screen reader hears a summary of a long row, the hidden facts, and what 
   const messages = [{ key: 'vote', from: 1, to: 0, brief: 'yes', noun: 'B’s vote' }];
   expect(
     show(full, { hides: ['votes'], messages }).getByText(
-      'A is up and in charge: leader. On disk: voted for A; log: 6 entries, the last is z. In memory only: votes 2 of 3. On the way to it: B’s vote.',
+      'A is up and in charge: leader. On disk: voted for A; log: 6 entries, the last is z. In memory only: votes 2 of 3. In flight: B’s vote.',
     ),
   ).toBeTruthy();
 });

@@ -126,7 +126,7 @@ test('the commands to try are copied as they are, one on each line', async () =>
       .getAllByRole('listitem')
       .map((item) => item.textContent),
   ).toEqual(tryIt);
-  press('Copy the commands');
+  press('Copy commands');
   expect(writeText).toHaveBeenCalledWith('etcd\netcdctl put x 1');
   vi.unstubAllGlobals();
 });

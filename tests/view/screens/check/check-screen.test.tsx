@@ -88,7 +88,7 @@ test('digits choose an option, a letter says how sure the learner is, and Space 
   key('2');
   expect(screen.getAllByRole<HTMLInputElement>('radio').map(({ checked }) => checked)).toEqual([false, true, false]);
   key('T');
-  await waitFor(() => expect(document.activeElement?.textContent).toMatch(/Right|right/));
+  await waitFor(() => expect(document.activeElement?.textContent).toMatch(/Correct|correct/));
   key(' ');
   expect(screen.getByRole('heading', { level: 1 }).textContent).not.toBe(question);
 });
@@ -102,12 +102,12 @@ test('if shortcuts are switched off, the keys do nothing and are not shown', asy
   expect(button('Guess').textContent).toBe('Guess');
 });
 
-test('"Show me where" leads to the paragraph, and going back leads to the answer', async () => {
+test('"See the lesson" leads to the paragraph, and going back leads to the answer', async () => {
   await open();
   await start();
   choose(wrong);
   press(/Think so/);
-  const where = screen.getByRole('link', { name: 'Show me where' });
+  const where = screen.getByRole('link', { name: 'See the lesson' });
   expect(where.getAttribute('href')).toBe('/learn/9.1/two-harbours/#two-are-enough');
   await waitFor(async () => expect(await kinds()).toContain('checkAnswered'));
   await waitFor(() => expect(location.hash).not.toBe(''));
@@ -126,8 +126,8 @@ test('after a wrong answer, the learner can try a similar item, which is not sco
   expect(screen.getByText('Extra question · not scored')).toBeTruthy();
   expect(screen.queryByRole('button', { name: /Sure/ })).toBeNull();
   choose(right);
-  press('Check');
-  expect(screen.getByText('Right.')).toBeTruthy();
+  press('Submit');
+  expect(screen.getByText('Correct.')).toBeTruthy();
   press('Next');
   await screen.findByRole('img', { name: 'Question 2 of 10, 1 answered' });
   expect(await kinds()).toEqual(['checkStarted', 'checkAnswered']);
@@ -196,7 +196,7 @@ test('a lost attempt can be left without a result, and the address of one of its
   const cards = await valueOf(services.progress.rows('card'));
   services.pass({ days: 7 });
   await arriveAt('');
-  await screen.findByText(/It can no longer reach 8 right answers/);
+  await screen.findByText(/You can no longer reach 8 correct answers/);
   press('New attempt');
   await waitFor(async () => expect((await kinds()).slice(4)).toEqual(['checkStarted']));
   expect(await valueOf(services.progress.rows('card'))).toEqual(cards);
@@ -218,7 +218,7 @@ const takeAll = async (missed: number) => {
   for (let index = 0; index < 10; index++) {
     choose(index < missed ? wrong : right);
     press(/Sure/);
-    press(index < 9 ? 'Next' : 'See the result');
+    press(index < 9 ? 'Next' : 'See results');
   }
 };
 
@@ -228,7 +228,7 @@ test('the pass that finishes the course leads to its end once it is saved, and a
       choose(right);
       press(/Sure/);
       await screen.findByRole('img', { name: new RegExp(`, ${index + 1} answered$`) });
-      press(index < 9 ? 'Next' : 'See the result');
+      press(index < 9 ? 'Next' : 'See results');
     }
   };
   await open();
@@ -275,12 +275,12 @@ test('a learner who has not passed can take another check, with new items', asyn
   expect(await screen.findByRole('heading', { name: 'Not yet: 5 of 10' })).toBeTruthy();
   const misses = within(screen.getByRole('list', { name: 'What you missed' })).getAllByRole('link');
   expect(misses.map(({ textContent }) => textContent)).toEqual(
-    Array.from({ length: 5 }, () => expect.stringMatching(/^Crossing · missed while sure\s\S/)),
+    Array.from({ length: 5 }, () => expect.stringMatching(/^Crossing · sure but wrong\s\S/)),
   );
   await screen.findByRole('link', { name: 'Done for today' });
   const foot = [...document.querySelectorAll('[data-foot] :is(a, button, p)')].map(({ textContent }) => textContent);
   expect(foot).toEqual([
-    'Retrying is practice, so your score stays.',
+    'Retrying is practice, so your score won’t change.',
     'New attempt',
     'Retry these 5',
     'Done for today',
@@ -298,21 +298,21 @@ const follow = (name: string | RegExp) => {
 test('a past attempt shows each mistake with both answers, the reasons and the way to its step, also after a reload', async () => {
   await open();
   await takeAll(3);
-  expect(await screen.findAllByRole('link', { name: /missed while sure/ })).toHaveLength(3);
+  expect(await screen.findAllByRole('link', { name: /sure but wrong/ })).toHaveLength(3);
   expect(within(screen.getByRole('list', { name: 'What you got right' })).getAllByRole('link')).toHaveLength(7);
-  follow(/missed while sure/);
+  follow(/sure but wrong/);
   await waitFor(() => expect(location.hash).toMatch(/\/\d+$/));
   cleanup();
   await show();
   expect(await screen.findByText('You chose this.')).toBeTruthy();
   expect(screen.getByText('Right, the quay is free.', shownText)).toBeTruthy();
-  expect(screen.getByRole('link', { name: 'Show me where' }).getAttribute('href')).toMatch(/two-harbours\/#\w/);
+  expect(screen.getByRole('link', { name: 'See the lesson' }).getAttribute('href')).toMatch(/two-harbours\/#\w/);
   expect(document.activeElement).toBe(screen.getByRole('heading', { level: 1 }));
 });
 
 test.each([
   [0, /Captain of/, 'Not quite.', 'right'],
-  [10, /missed while sure/, 'Right.', 'wrong'],
+  [10, /sure but wrong/, 'Correct.', 'wrong'],
 ])(
   'after its key was corrected, a past answer has the verdict that its marks show',
   async (misses, link, verdict, score) => {
@@ -342,7 +342,7 @@ test('missed questions can be retried until they are right, and the score stays 
   await screen.findByRole('heading', { name: 'Passed: 8 of 10' });
   const answer = (option: RegExp) => {
     choose(option);
-    press('Check');
+    press('Submit');
     press('Next');
   };
   await screen.findByRole('link', { name: 'Retry these 2' });
@@ -352,10 +352,10 @@ test('missed questions can be retried until they are right, and the score stays 
   expect(document.activeElement?.textContent).toBe('1 of 2 right this time');
   press('Retry the last one');
   answer(right);
-  expect(screen.getByText('You have corrected every mistake.')).toBeTruthy();
+  expect(screen.getByText('You’ve corrected every mistake.')).toBeTruthy();
   await waitFor(async () => expect((await valueOf(services.progress.rows('day')))[0]?.questions).toBe(3));
   await screen.findByRole('link', { name: 'See where you stand' });
-  follow('Back to the result');
+  follow('Back to results');
   expect(screen.getByRole('heading', { name: 'Passed: 8 of 10' })).toBeTruthy();
 });
 
@@ -376,7 +376,7 @@ test('a reading list outlasts the retry of the misses, but skips nothing once th
   };
   const reading = await showWays(false);
   expect(await showWays(true)).toBe(reading);
-  screen.getByText(/^Reading skips the \d/);
+  screen.getByText(/^The reading list skips the \d/);
   await learner.check('5.1', 9);
   expect(await showWays(false)).toBeUndefined();
 });
@@ -402,7 +402,7 @@ test('if an answer cannot be saved, the screen says so, and the learner can try 
   services.breakStorage({ kind: 'quota' });
   choose(right);
   press(/Sure/);
-  expect(screen.getByText('Right.')).toBeTruthy();
+  expect(screen.getByText('Correct.')).toBeTruthy();
   const retry = await screen.findByRole('button', { name: 'Try again' });
   services.breakStorage(null);
   fireEvent.click(retry);
@@ -420,7 +420,7 @@ test.each<{ kind: Item['kind']; answer: () => void; verdict: RegExp; says: RegEx
       fireEvent.click(screen.getByRole('checkbox', { name: /red/ }));
       fireEvent.click(screen.getByRole('checkbox', { name: /green/ }));
     },
-    verdict: /^Right\./,
+    verdict: /^Correct\./,
     says: /Option mauve/,
   },
   {
@@ -432,7 +432,7 @@ test.each<{ kind: Item['kind']; answer: () => void; verdict: RegExp; says: RegEx
       fireEvent.click(screen.getAllByRole('button', { name: /^Move down/ })[0] as HTMLElement);
       fireEvent.click(screen.getAllByRole('button', { name: /^Move up/ })[1] as HTMLElement);
     },
-    verdict: /right/,
+    verdict: /correct/,
     says: /You put it at/,
   },
   {
@@ -440,7 +440,7 @@ test.each<{ kind: Item['kind']; answer: () => void; verdict: RegExp; says: RegEx
     answer: () => {
       for (const name of ['alfa', 'means alfa', 'bravo', 'means charlie', 'charlie', 'means bravo']) press(name);
     },
-    verdict: /^Partly right, 33%/,
+    verdict: /^Partly correct, 33%/,
     says: /^Wrong: means charlie\u00A0You chose this/,
   },
   {
@@ -453,13 +453,13 @@ test.each<{ kind: Item['kind']; answer: () => void; verdict: RegExp; says: RegEx
   {
     kind: 'hot-spot',
     answer: () => fireEvent.click(screen.getByRole('radio', { name: /Option lost/ })),
-    verdict: /^Right\./,
+    verdict: /^Correct\./,
     says: /Option sent/,
   },
   {
     kind: 'predict',
     answer: () => fireEvent.click(screen.getByRole('radio', { name: /Option reply/ })),
-    verdict: /^Right\./,
+    verdict: /^Correct\./,
     says: /Option silence/,
   },
 ])(

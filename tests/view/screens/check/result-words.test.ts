@@ -7,7 +7,7 @@ const hit = (confidence: Confidence = 'sure') => ({ confidence, isRight: true })
 
 test('a perfect check is praised, whether or not the learner was sure', () => {
   expect(resultWords([hit(), hit()], true)).toMatch(/^Well done! You were sure of every answer/);
-  expect(resultWords([hit(), hit('guess')], true)).toMatch(/^Well done! .* even the one that you were not sure of\.$/);
+  expect(resultWords([hit(), hit('guess')], true)).toMatch(/^Well done! .* even the one you weren’t sure of\.$/);
 });
 
 test('a failed check says how many right answers it lacks', () => {

@@ -58,8 +58,8 @@ test('a card that was never graded is new', () => {
 });
 
 test('a card shows when it returns, and how likely the learner is to recall it now', () => {
-  expect(words({})).toBe('due in 9 days · recall now about 100\u00a0%');
-  expect(words({ lastDay: today - 10 })).toBe('due in 9 days · recall now about 90\u00a0%');
+  expect(words({})).toBe('due in 9 days · estimated recall 100\u00a0%');
+  expect(words({ lastDay: today - 10 })).toBe('due in 9 days · estimated recall 90\u00a0%');
 });
 
 test('with a weekly review, a card is due on the day of that review', () => {
@@ -72,7 +72,7 @@ test('an overdue card is shown as due today', () => {
 });
 
 test('if the clock was set back, recall is still at most 100 %', () => {
-  expect(words({ lastDay: today + 5 })).toContain('about 100\u00a0%');
+  expect(words({ lastDay: today + 5 })).toContain('estimated recall 100\u00a0%');
 });
 
 test('a buried card returns on the day until which it is buried', () => {
@@ -80,7 +80,7 @@ test('a buried card returns on the day until which it is buried', () => {
 });
 
 test('a card that was put away says so', () => {
-  expect(words({ isSuspended: true })).toBe('put away, so not in your reviews');
+  expect(words({ isSuspended: true })).toBe('suspended');
 });
 
 test('a card with a new major revision is new again', () => {
@@ -89,6 +89,6 @@ test('a card with a new major revision is new again', () => {
 
 test('the summary leaves out states that no card has', () => {
   const cards = [undefined, undefined, row, { ...row, isSuspended: true }].map((each) => withStatus(card, each, today));
-  expect(statusCounts(cards)).toBe('2 new, 1 begun, 1 put away');
+  expect(statusCounts(cards)).toBe('2 new, 1 started, 1 suspended');
   expect(statusCounts(cards.slice(0, 2))).toBe('2 new');
 });

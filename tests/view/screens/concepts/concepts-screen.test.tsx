@@ -76,7 +76,7 @@ test('a term says whether it is kept, a key concept says where it stands, and bo
     ],
     services.clock.now(),
   );
-  await waitFor(() => expect(entry('Crossing')?.textContent).toContain('1 of 3 cards begun'));
+  await waitFor(() => expect(entry('Crossing')?.textContent).toContain('1 of 3 cards started'));
 });
 
 test('the concepts are also shown if the log cannot be read', async () => {

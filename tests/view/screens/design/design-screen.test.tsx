@@ -87,7 +87,7 @@ test('the export has each count with its assumption, and the advice without step
 test('a course without advice says so, instead of saying that nothing helps', async () => {
   const designs = pages.designs.map((page) => ({ ...page, advice: undefined }));
   await show('retry', withoutKey, fakeServices({ ...fixtureContent(), designs: async () => ({ ...pages, designs }) }));
-  await screen.findAllByText('This course has no other set-ups to compare for this model.');
+  await screen.findAllByText('This course has no other configurations to compare for this model.');
 });
 
 test('a verdict names the setting that causes it before the risks, and opens to the alternative with its price', async () => {

@@ -66,7 +66,7 @@ const model: DesignModel = {
 test('a good answer names its limit, and never hides what a lost zone can do', () => {
   const withZone = answer(null, found('lostZone', 'crash'));
   expect(countLabel(answer(null))).toBe('None found');
-  expect(causeWords(answer(null))).toBe('The search finds no way with up to three faults.');
+  expect(causeWords(answer(null))).toBe('The solver finds no way with up to three faults.');
   expect(countLabel(answer(found('crash', 'crash', 'crash'), found('lostZone')))).toBe('A lost zone');
   expect(
     causeWords({
@@ -78,7 +78,7 @@ test('a good answer names its limit, and never hides what a lost zone can do', (
     }),
   ).toBe('In the model, it takes two faults, such as a crash and a lost disk, or two lost disks.');
   expect(causeWords(withZone)).toBe(
-    'In the model, a lost zone and one more fault can do it. Without a lost zone, the search finds no way with up to three faults.',
+    'In the model, a lost zone and one more fault can do it. Without a lost zone, the solver finds no way with up to three faults.',
   );
   expect(answerHeadline(withZone)).toBe('A lost zone and one more fault can lose a write.');
   expect(causeWords(answer(found('crash'), found('lostZone'), [found('cut')]))).toBe(

@@ -37,7 +37,7 @@ async function open(link = '', question = whatIf) {
   arriveAt(link);
   const services = fakeServices({ ...fixtureContent(), whatIfs: async () => ({ whatIfs: [question] }) });
   await renderScreen(labScreen, {}, services);
-  await screen.findByRole('button', { name: 'Set-up' });
+  await screen.findByRole('button', { name: 'Configure' });
   return services;
 }
 
@@ -165,7 +165,7 @@ test('a single link can be cut and repaired', async () => {
 
 test('every number of the set-up starts valid, and a loss can be set back to 0', async () => {
   await open();
-  fireEvent.click(button('Set-up'));
+  fireEvent.click(button('Configure'));
   for (const [label, key] of [
     [/^Share that is lost/, 'loss'],
     [/^Share that arrives twice/, 'duplication'],
@@ -252,7 +252,7 @@ test('the replicas of an OR-Set stand side by side with their elements', async (
 
 test('another protocol, another rule or another seed starts a new run, and changes the address', async () => {
   await open();
-  fireEvent.click(button('Set-up'));
+  fireEvent.click(button('Configure'));
   choose('Protocol', 'quorum-register');
   choose('Rules', 'noWriteBack');
   fireEvent.click(button('Another seed'));
@@ -268,7 +268,7 @@ test('another protocol, another rule or another seed starts a new run, and chang
 
 test('whoever takes a rule away is told how that changes the cluster, and keeps the client', async () => {
   await open();
-  fireEvent.click(button('Set-up'));
+  fireEvent.click(button('Configure'));
   expect(nodes()).toHaveLength(6);
   choose('Rules', 'quorumIsHalf');
   expect(screen.getByText(/^The cluster now has Client, A, B, C, D, which is enough/)).toBeTruthy();
@@ -310,17 +310,17 @@ test('a link to a moment between two moves shows the time that its sender saw', 
 
 test('a name that is too long for a set-up stays in its field, which says so', async () => {
   await open('#protocol=paxos&seed=8');
-  fireEvent.click(button('Set-up'));
-  fireEvent.input(screen.getByLabelText('Name of this set-up'), { target: { value: 'a'.repeat(201) } });
+  fireEvent.click(button('Configure'));
+  fireEvent.input(screen.getByLabelText('Configuration name'), { target: { value: 'a'.repeat(201) } });
   fireEvent.click(button('Save'));
-  screen.getAllByText(/it has 201 characters and the field holds 200/);
-  expect(screen.getByLabelText('Name of this set-up')).toHaveProperty('value', 'a'.repeat(201));
+  screen.getAllByText(/it has 201 characters and the limit is 200/);
+  expect(screen.getByLabelText('Configuration name')).toHaveProperty('value', 'a'.repeat(201));
 });
 
 test('a set-up can be saved under a name, opened again and deleted', async () => {
   const services = await open('#protocol=paxos&seed=8');
-  fireEvent.click(button('Set-up'));
-  fireEvent.input(screen.getByLabelText('Name of this set-up'), { target: { value: 'Duel' } });
+  fireEvent.click(button('Configure'));
+  fireEvent.input(screen.getByLabelText('Configuration name'), { target: { value: 'Duel' } });
   fireEvent.click(button('Save'));
   const link = await screen.findByRole('link', { name: 'Duel' });
   expect(await services.progress.row('labSetUp', 'Duel')).toMatchObject({
@@ -338,7 +338,7 @@ test('a planned fault is listed, happens at its time, and can be removed', async
   await open('#protocol=gossip&seed=1&faults=0~crash~0');
   for (let made = 0; made < 3; made++) fireEvent.click(button('Step'));
   expect(node('A').textContent).toBe('A, down');
-  fireEvent.click(button('Set-up'));
+  fireEvent.click(button('Configure'));
   fireEvent.click(button(/^Remove: At 0 ms: A crashes/));
   expect(screen.getByText('No fault is planned.')).toBeTruthy();
   expect(node('A').textContent).not.toContain('down');

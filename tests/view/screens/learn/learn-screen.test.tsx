@@ -16,7 +16,7 @@ test('the page of the track says what it is about, where it leads, and what to r
   await renderScreen(learnScreen, {}, fakeServices());
   expect(screen.getByRole('heading', { level: 1, name: 'Ferries' })).toBeTruthy();
   expect(screen.getByRole('link', { name: '9.1 Crossing' }).getAttribute('href')).toBe('/learn/9.1/');
-  for (const text of ['Books', 'Papers', 'START', 'END', 'Where it leads', 'Ships are safe in harbour.'])
+  for (const text of ['Books', 'Papers', 'START', 'END', 'Next steps', 'Ships are safe in harbour.'])
     expect(screen.getByText(text).closest('details')?.open, text).toBe(false);
 });
 
@@ -28,17 +28,17 @@ test('the state of a module changes from open to begun, read and passed, which e
   expect(await screen.findByText('Next · in progress')).toBeTruthy();
   await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
   expect(await screen.findByText(/done · ready for the check/)).toBeTruthy();
-  expect(screen.getByRole('link', { name: 'The check Next · 10 questions' })).toBeTruthy();
+  expect(screen.getByRole('link', { name: 'Module check Next · 10 questions' })).toBeTruthy();
   await append(services, { kind: 'checkStarted', attempt: 'one', module: '9.1', items: [] });
   await append(services, { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 6, of: 10, passed: false });
   expect(await screen.findByText('best so far, 6 of 10')).toBeTruthy();
   expect(screen.queryByText(/done ·/)).toBeNull();
-  expect(screen.queryByRole('img', { name: 'The emblem of 9.1' })).toBeNull();
+  expect(screen.queryByRole('img', { name: 'Module 9.1 badge' })).toBeNull();
   expect(screen.queryByRole('link', { name: /^END/ })).toBeNull();
   await append(services, { kind: 'checkStarted', attempt: 'two', module: '9.1', items: [] });
   await append(services, { kind: 'checkFinished', attempt: 'two', module: '9.1', right: 9, of: 10, passed: true });
   expect(await screen.findByText(/passed, 9 of 10/)).toBeTruthy();
-  expect(screen.getByRole('img', { name: 'The emblem of 9.1' })).toBeTruthy();
+  expect(screen.getByRole('img', { name: 'Module 9.1 badge' })).toBeTruthy();
   expect(screen.getByRole('link', { name: /^END/ }).getAttribute('href')).toBe('/you/finished/');
 });
 
@@ -50,7 +50,7 @@ test('the sections are those of the module that was read last and is not passed'
     { ...module, id: '9.2', sections: [{ ...module.sections[0]!, id: 'elsewhere' }] },
   ]);
   const services = fakeServices({ ...content, track: async () => ({ ...track, modules }) });
-  const open = () => screen.getByRole('link', { name: /^The section/ }).getAttribute('href');
+  const open = () => screen.getByRole('link', { name: /^1 section/ }).getAttribute('href');
   await renderScreen(learnScreen, {}, services);
   expect(open()).toBe('/learn/9.1/');
   await append(services, { kind: 'sectionReached', section: 'elsewhere', module: '9.2', screen: 1 });
@@ -74,7 +74,7 @@ test('a module is durable if its key concepts are', async () => {
   const services = fakeServices();
   await knownCards(services);
   await renderScreen(learnScreen, {}, services);
-  expect(await screen.findByText(/all key concepts are durable/)).toBeTruthy();
+  expect(await screen.findByText(/all key concepts well remembered/)).toBeTruthy();
 });
 
 test('the progress in reading is also shown if the cards cannot be loaded', async () => {

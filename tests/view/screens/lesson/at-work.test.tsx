@@ -43,14 +43,14 @@ test('a link to a folded block opens the fold, and code says what it was run on'
   await open('#aside');
   await waitFor(() => expect(document.activeElement?.textContent).toBe('Ask the harbour master.'));
   expect(document.activeElement?.closest('details')?.open).toBe(true);
-  expect(screen.getByText('Run as printed on tide 1.0.')).toBeTruthy();
+  expect(screen.getByText('Tested as shown on tide 1.0.')).toBeTruthy();
 });
 
 test('the first section tells the opening case, and a step that refers to it offers it again', async () => {
   await open('#aside');
-  await screen.findByRole('heading', { name: 'The opening case: A ferry in fog' });
+  await screen.findByRole('heading', { name: 'Case study: A ferry in fog' });
   press('Next');
-  expect(screen.getByText('The opening case: A ferry in fog').tagName).toBe('SUMMARY');
+  expect(screen.getByText('Case study: A ferry in fog').tagName).toBe('SUMMARY');
 });
 
 test('a link to a block that has moved to another section of the module follows it', async () => {

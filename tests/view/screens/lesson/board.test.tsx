@@ -40,21 +40,21 @@ const hasFocus = (words: RegExp) => waitFor(() => expect(document.activeElement?
 test('Undo takes a move back without a miss, and a listener hears that', async () => {
   await resumeAt(BOARD);
   await press(/reaches Shop/, 'Undo');
-  await screen.findByText('Your last move is undone. Up to 2 moves.');
+  await screen.findByText('Move undone. Up to 2 moves.');
   await press(/reaches Shop/, /is lost/);
   await expect.poll(() => logOf(services)).toContain(`step:${BOARD} true`);
 });
 
 test('a fault is chosen before its target, and a second tap on it cancels that', async () => {
   await resumeAt(BOARD);
-  fireEvent.click(screen.getByText('Lose a message'));
-  await screen.findByText(/^Which message gets lost/);
-  fireEvent.click(screen.getByText('Lose a message'));
+  fireEvent.click(screen.getByText('Drop a message'));
+  await screen.findByText(/^Drop which message/);
+  fireEvent.click(screen.getByText('Drop a message'));
   fireEvent.click(screen.getByText('from Customer'));
   const receipt = await screen.findByText('from Shop');
-  fireEvent.click(screen.getByText('Lose a message'));
+  fireEvent.click(screen.getByText('Drop a message'));
   fireEvent.click(receipt);
-  await hasFocus(/^Right\./);
+  await hasFocus(/^Correct\./);
 });
 
 test('a losing move gets its own reply, and Undo takes back only that move, also after a reload', async () => {
@@ -65,13 +65,13 @@ test('a losing move gets its own reply, and Undo takes back only that move, also
   await reload(services);
   await screen.findByText(/Now the customer knows/);
   await press('Undo', /is lost/);
-  await hasFocus(/^Right\./);
+  await hasFocus(/^Correct\./);
 });
 
 test('the move that has lost the goal is told on the screen and to a listener', async () => {
   await resumeAt(BOARD);
   await press(/is lost/);
-  await hasFocus(/Your last move has put the goal out of reach/);
+  await hasFocus(/Your last move put the goal out of reach/);
   await waitFor(() => {
     const told = screen.getAllByText(/is lost on its way to the shop\.$/);
     expect(told.some((each) => each.closest('article'))).toBe(true);
@@ -87,5 +87,5 @@ test('whoever stopped at a choice resumes at the board that has replaced it, whi
 
 test('moves that won before a board was rewritten stay right, and the board shows today’s solution', async () => {
   await resumeAt(BOARD, '7 7');
-  expect(screen.getByRole('article').textContent).toMatch(/is lost on its way to the customer\.Right\./);
+  expect(screen.getByRole('article').textContent).toMatch(/is lost on its way to the customer\.Correct\./);
 });

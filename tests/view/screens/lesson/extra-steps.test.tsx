@@ -31,7 +31,7 @@ beforeEach(() => {
   services = fakeServices(content);
 });
 
-const atExtra = (number: number) => screen.findByRole('img', { name: `Deeper step ${number} of 4` });
+const atExtra = (number: number) => screen.findByRole('img', { name: `Optional step ${number} of 4` });
 
 test('the main steps finish the section, whose ending offers the extra steps, which lead back to it', async () => {
   await openAnew(services);
@@ -76,7 +76,7 @@ test('whoever stops among the extra steps comes back there, and can go to the ma
   await press('South', 'Next');
   await openAnew(services);
   await atExtra(2);
-  await press('Go to the main steps');
+  await press('Go to main steps');
   await atStep(1);
 });
 

@@ -59,12 +59,12 @@ test('the focus moves to the first heading of each screen', async () => {
   await show();
   await isFocused(/^How many harbours/);
   passGuess();
-  await isFocused(/^The opening case: A ferry in fog$/);
+  await isFocused(/^Case study: A ferry in fog$/);
   press('Skip');
   press('Next');
   await isFocused(/^On the water$/);
   press('Back');
-  await isFocused(/^The opening case: A ferry in fog$/);
+  await isFocused(/^Case study: A ferry in fog$/);
 });
 
 test('a link to a block opens its screen, and the focus moves to the block', async () => {
@@ -85,7 +85,7 @@ test('a link to a source stays on the same screen, and the next screen begins at
   expect(heading()).toBe('On the water');
   press('Back');
   expect(document.getElementById('source-harbour-1999')).toBeTruthy();
-  await isFocused(/^The opening case: A ferry in fog$/);
+  await isFocused(/^Case study: A ferry in fog$/);
   expect(location.hash).toBe('');
 });
 
@@ -98,7 +98,7 @@ test('the text after a run is hidden until the prediction, and skipping shows ev
   services = fakeServices(withTextAfterRun());
   await show();
   passGuess();
-  await isFocused(/^The opening case: A ferry in fog$/);
+  await isFocused(/^Case study: A ferry in fog$/);
   expect(screen.queryByText('So North waits for ever.')).toBeNull();
   expect(screen.queryByRole('button', { name: 'Next' })).toBeNull();
   key(' ');
@@ -167,7 +167,7 @@ test('Space and the arrow keys turn the pages, unless a button or an option has 
   screen.getByRole('heading', { level: 1 }).focus();
   key(' ');
   expect(heading()).toBe('At the quay');
-  await isFocused(/^The opening case: A ferry in fog$/);
+  await isFocused(/^Case study: A ferry in fog$/);
   screen.getByRole('radio', { name: 'North' }).focus();
   key('ArrowLeft');
   expect(heading()).toBe('At the quay');
@@ -292,7 +292,7 @@ test('updates wait while a recall prompt is open or something is not saved yet',
 
 test('the sections of the module are listed, and the open one is marked', async () => {
   await show();
-  const contents = screen.getByRole('navigation', { name: 'Sections of this module' });
+  const contents = screen.getByRole('navigation', { name: 'Sections in this module' });
   expect(within(contents).getByRole('link', { current: 'page' }).textContent).toBe('Two harbours');
 });
 
@@ -342,9 +342,9 @@ test('a deeper section ends with its own questions, and the card of a missed one
   }
   await screen.findByText('Question 1 of 2 · not scored');
   fireEvent.click(screen.getByRole('radio', { name: /Engines astern now/ }));
-  press('Check');
+  press('Submit');
   // The learner looks the answer up in this very section, and goes back.
-  for (const hash of [screen.getByRole<HTMLAnchorElement>('link', { name: 'Show me where' }).hash, '']) {
+  for (const hash of [screen.getByRole<HTMLAnchorElement>('link', { name: 'See the lesson' }).hash, '']) {
     location.hash = hash;
     fireEvent(window, new Event('hashchange'));
     await waitFor(() => expect(screen.queryAllByText(/not scored/)).toHaveLength(hash ? 0 : 1));
@@ -352,8 +352,8 @@ test('a deeper section ends with its own questions, and the card of a missed one
   expect(await screen.findByText(/It comes back tomorrow/)).toBeTruthy();
   press('Next');
   fireEvent.click(screen.getByRole('radio', { name: /Engines ahead now/ }));
-  press('Check');
-  expect(screen.getByText('Right.')).toBeTruthy();
+  press('Submit');
+  expect(screen.getByText('Correct.')).toBeTruthy();
   press('Next');
   await screen.findByRole('link', { name: 'Next: Two harbours' });
   const grades = async () =>
@@ -382,17 +382,17 @@ test('an answer in the learner’s own words is kept while it is typed, and the 
   await reopen('#why-wait');
   await waitFor(async () => expect((await answer()).value).toBe('Because of the tide.'));
 
-  press('Compare with a good answer');
+  press('Show a model answer');
   expect(screen.getByText('Because of the tide.')).toBeTruthy();
-  await isFocused(/Which of them did yours have/);
+  await isFocused(/Which did you cover/);
   fireEvent.click(screen.getByRole('checkbox', { name: 'Mind the tide' }));
   fireEvent.click(screen.getByRole('checkbox', { name: 'Mind the wind' }));
   press('Done');
-  expect(screen.getByText(/You had 2 of 3 points/)).toBeTruthy();
+  expect(screen.getByText(/You covered 2 of 3 points/)).toBeTruthy();
   await waitFor(async () => expect(await kinds()).toContain('cardGraded'));
   expect(await valueOf(services.progress.row('card', 'reply-is-lost'))).toMatchObject({ reps: 1 });
   await reopen('#why-wait');
-  expect(await screen.findByText(/You had 2 of 3 points/)).toBeTruthy();
+  expect(await screen.findByText(/You covered 2 of 3 points/)).toBeTruthy();
 });
 
 test.each([

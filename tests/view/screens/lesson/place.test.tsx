@@ -26,7 +26,7 @@ const hasLog = (...entries: readonly string[]) => expect.poll(() => logOf(servic
 
 test('opening, the beads and Back save nothing, while an answer, Show answer and Next do', async () => {
   await openAnew(services);
-  await press('Go to the ending', 'Go to step 4', 'Back', 'South');
+  await press('Go to wrap-up', 'Go to step 4', 'Back', 'South');
   await hasLog('step:where-it-lands true', 'at where-it-lands');
   await press('Go to step 5', 'Show answer', 'Next', 'Go to step 8', 'Next');
   await hasLog('step:where-it-lands true', 'at where-it-lands', 'at how-deep', 'at letter-and-reply', 'at 5');

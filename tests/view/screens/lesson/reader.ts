@@ -37,7 +37,7 @@ export async function gradeCards(services: FakeServices, ...grades: readonly str
 }
 
 export async function finish(services: FakeServices): Promise<void> {
-  await press('Go to the ending');
+  await press('Go to wrap-up');
   await gradeCards(services, 'Got it', 'Got it');
   await waitFor(() => expect(screen.getByText(/sections? read$/).getAttribute('aria-hidden')).toBeNull());
 }

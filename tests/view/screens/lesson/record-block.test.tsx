@@ -104,6 +104,6 @@ test('a device that does not have the records yet says so, and the rest of the s
   const services = servicesWith(soundRecord());
   const records = () => Promise.reject(new ContentUnavailable('records'));
   await show({ ...services, content: { ...services.content, records } });
-  expect(await screen.findByText(/not on this device yet/)).toBeTruthy();
+  expect(await screen.findByText(/will appear here once you’re online/)).toBeTruthy();
   expect(screen.getByText('So it waited.')).toBeTruthy();
 });

@@ -47,7 +47,7 @@ test('"Skip section" finishes a section at once, and can be undone', async () =>
   await press('Skip section');
   expect(screen.getByText(/^You marked this section as known/)).toBeTruthy();
   await waitFor(async () => expect(await section()).toMatchObject({ isRead: true, isSkipped: true }));
-  await press('Undo, and read it');
+  await press('Undo and read it');
   expect(screen.getByRole('img', { name: 'Step 1 of 3' })).toBeTruthy();
   await waitFor(async () => expect((await section())?.isRead).toBe(false));
 });
@@ -56,7 +56,7 @@ test('the step bar jumps to any step, but the end is reached only through the re
   await read();
   await press('Go to step 3: On the water');
   expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('On the water');
-  await press('Go to the ending');
+  await press('Go to wrap-up');
   expect(screen.getByText('From memory · 1 of 2')).toBeTruthy();
 });
 

@@ -57,7 +57,7 @@ async function pressAll(...names: readonly (string | RegExp)[]): Promise<void> {
 
 async function dialTo(position: number): Promise<void> {
   fireEvent.click(screen.getAllByRole('radio')[position]!);
-  await press('Check');
+  await press('Submit');
 }
 
 async function makeMoves(...sentences: readonly string[]): Promise<void> {
@@ -95,10 +95,10 @@ const kinds = [
     id: 'who-has-a-quay',
     right: async () => {
       const isMarked = screen.getByRole('button', { name: 'North' }).getAttribute('aria-pressed') === 'true';
-      await pressAll(...(isMarked ? [] : ['North']), 'The buoy', 'South', 'The buoy', 'Check');
+      await pressAll(...(isMarked ? [] : ['North']), 'The buoy', 'South', 'The buoy', 'Submit');
     },
-    wrong: () => pressAll('North', 'Check'),
-    told: /You have found 1 of 2\./,
+    wrong: () => pressAll('North', 'Submit'),
+    told: /You’ve found 1 of 2\./,
   },
   { id: 'how-deep', right: () => dialTo(3), wrong: () => dialTo(1), told: /You chose 3\sm\./ },
   { id: 'letter-and-reply', right: () => press('South'), wrong: () => press('North'), told: /Not quite/, retry: again },
@@ -106,7 +106,7 @@ const kinds = [
     id: 'lose-the-receipt',
     right: () => makeMoves(...solution),
     wrong: loseRequest,
-    told: /Your last move has put the goal out of reach\. The request has to arrive first\./,
+    told: /Your last move put the goal out of reach\. The request has to arrive first\./,
     retry: () => press('Undo'),
   },
 ];
@@ -121,13 +121,13 @@ describe.each(kinds)('in the step $id,', ({ id, right, wrong, told, retry }) => 
     expect(document.body.textContent).not.toContain(why);
     expect(screen.queryByRole('button', { name: 'Next' })).toBeNull();
     await right();
-    await hasVerdict(new RegExp(`^Right\\. ${why}`));
+    await hasVerdict(new RegExp(`^Correct\\. ${why}`));
     await waitFor(() => expect(document.activeElement).toBe(verdict()));
     if (after) await shows(after.meaning);
     await isSaved(true);
     await open();
     await isAt(id);
-    await hasVerdict(/^Right\./);
+    await hasVerdict(/^Correct\./);
     await press('Next');
     await isAt(ids[ids.indexOf(id) + 1]!);
   });
@@ -141,7 +141,7 @@ describe.each(kinds)('in the step $id,', ({ id, right, wrong, told, retry }) => 
     expect(document.body.textContent.includes(why), 'the answer is given away').toBe(retry === again);
     await retry?.();
     await right();
-    await hasVerdict(/^Right\./);
+    await hasVerdict(/^Correct\./);
     await isSaved(false);
   });
 
@@ -161,7 +161,7 @@ test('a digit chooses an option, but only once, and the right and the chosen opt
   const options = within(screen.getByRole('group', { name: 'Your answer' })).getAllByRole('button');
   const wrong = options.findIndex(({ textContent }) => textContent.startsWith('One'));
   for (const index of [wrong, 1 - wrong]) fireEvent.keyDown(document.body, { key: String(index + 1) });
-  expect(options.map(({ textContent }) => textContent).toSorted()).toEqual(['Right: Two', 'Wrong: One']);
+  expect(options.map(({ textContent }) => textContent).toSorted()).toEqual(['Correct: Two', 'Wrong: One']);
   await waitFor(async () => expect(await answers()).toEqual(['two-harbours#step:how-many false']));
 });
 
@@ -171,14 +171,14 @@ test('a dial is a prediction until its first check, and from then on the picture
   fireEvent.click(position);
   await shows('The basin is empty.');
   expect(screen.getByText('below the keel').textContent).toMatch(/^\? /);
-  await press('Check');
+  await press('Submit');
   await hasVerdict(/^Not quite/);
   await shows('The water is 3 m deep.');
   expect(screen.getByRole('radio', { checked: true, name: /^Wrong: ?3\sm ?, 0 m below the keel/ })).toBe(position);
   fireEvent.click(screen.getAllByRole('radio')[0]!);
   await shows('The water is 2 m deep.');
   await press('Show answer');
-  await screen.findByRole('radio', { checked: true, name: /^Right: ?4\sm/ });
+  await screen.findByRole('radio', { checked: true, name: /^Correct: ?4\sm/ });
   await shows('The ferry floats.');
 });
 
@@ -194,7 +194,7 @@ test('once a step is answered, the other options fold into one line that opens t
   expect(options()).toHaveLength(3);
   expect(screen.queryByText(/^Why not/)).toBeNull();
   await press('Two');
-  expect(options().map(({ textContent }) => textContent)).toEqual(['Right: Two']);
+  expect(options().map(({ textContent }) => textContent)).toEqual(['Correct: Two']);
   const fold = screen.getByText('Why not the other two?').closest('details')!;
   expect(fold.open).toBe(false);
   for (const reason of ['It has to land somewhere.', 'It makes no round trip.']) within(fold).getByText(reason);
@@ -209,7 +209,7 @@ test('a mistake plays out in the picture, and marks survive a step back', async 
   await open('', { ...services, content: edited });
   await press('Three');
   await shows('The ferry sails in a circle.');
-  await hasVerdict(/It makes no round trip\. The picture now shows: The ferry sails in a circle\./);
+  await hasVerdict(/It makes no round trip\. The diagram now shows: The ferry sails in a circle\./);
   await press('One');
   await shows('North and South lie on two shores.');
   await press('Two');
@@ -227,12 +227,12 @@ test('several options that are only words are buttons, of which a miss names one
     ask.options.push({ id: 'pair', text: 'A pair', isRight: true, why: 'Two things have another name.' });
   });
   await open('', { ...services, content: edited });
-  await pressAll('One', 'Two', 'Check');
-  await hasVerdict(/You marked “One”\. It has to land somewhere\./);
-  await pressAll(/One$/, 'Check');
-  await hasVerdict(/You have found 1 of 2\. About “A pair”: Two things have another name\./);
-  await pressAll('A pair', 'Check');
-  await hasVerdict(/^Right\./);
+  await pressAll('One', 'Two', 'Submit');
+  await hasVerdict(/You selected “One”\. It has to land somewhere\./);
+  await pressAll(/One$/, 'Submit');
+  await hasVerdict(/You’ve found 1 of 2\. About “A pair”: Two things have another name\./);
+  await pressAll('A pair', 'Submit');
+  await hasVerdict(/^Correct\./);
 });
 
 test('a dial is still shown if an update has renamed the position that was answered', async () => {
@@ -249,7 +249,7 @@ test('a dial is still shown if an update has renamed the position that was answe
 
 test('a run is told up to its question, and to its end after the answer', async () => {
   await openAt('letter-and-reply');
-  const told = () => screen.getByRole('list', { name: 'What has happened' }).textContent;
+  const told = () => screen.getByRole('list', { name: 'What happened' }).textContent;
   expect(told()).toBe('North sends a letter.');
   await press('South');
   await waitFor(() => expect(told()).toMatch(/The reply is lost\.$/));
@@ -263,7 +263,7 @@ test('moves are counted, and whoever has missed the goal can have the solution s
   expect(screen.getByText(/^1 move left\./)).toBeTruthy();
   const list = screen.getByRole('group', { name: 'Possible moves' });
   fireEvent.click(within(list).getByRole('button', { name: (name) => name !== solution[1] }));
-  await hasVerdict(/^Not quite\. Your last move has put the goal out of reach/);
+  await hasVerdict(/^Not quite\. Your last move put the goal out of reach/);
   await press('Show answer');
   await waitFor(() => expect(verdict()?.textContent).toContain(solution.join('. ')));
 });
@@ -273,13 +273,13 @@ test('an answer in one’s own words is kept under the id of its step, and grade
   const field = () => screen.findByRole<HTMLTextAreaElement>('textbox');
   await waitFor(async () => expect((await field()).readOnly).toBe(false));
   fireEvent.input(await field(), { target: { value: 'Because of the tide.' } });
-  await press('Compare with a good answer');
+  await press('Show a model answer');
   fireEvent.click(screen.getByRole('checkbox', { name: 'Mind the tide' }));
   await press('Done');
   await waitFor(async () => expect(await answers()).toEqual(['two-harbours#why-wait false']));
   expect(await valueOf(services.progress.row('card', 'wait-for-the-tide'))).toMatchObject({ reps: 1 });
   await open();
-  expect(await screen.findByText(/You had 1 of 2 points/)).toBeTruthy();
+  expect(await screen.findByText(/You covered 1 of 2 points/)).toBeTruthy();
   expect(await screen.findByText('Because of the tide.')).toBeTruthy();
 });
 
@@ -322,7 +322,7 @@ test('one page tells every step with its answer and its sources, and leads back 
   await isAt('where-it-lands');
   expect(verdict()).toBeNull();
   await open('#one-page');
-  await press('To the cards');
+  await press('Go to flashcards');
   await screen.findByText('From memory · 1 of 2');
   await isPlace({ screen: 5 });
   expect(await answers()).toEqual([]);

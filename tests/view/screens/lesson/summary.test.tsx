@@ -86,7 +86,7 @@ test('the page of a summary is described by the takeaway, stores nothing, and le
 
 test('a missed step has a hollow bead, and is offered until it is right at once', async () => {
   const hollow = () =>
-    within(screen.getByRole('navigation', { name: 'Steps of this section' })).queryAllByRole('button', {
+    within(screen.getByRole('navigation', { name: 'Steps in this section' })).queryAllByRole('button', {
       description: 'Missed on the first try',
     });
   await openAnew(services);
@@ -96,7 +96,7 @@ test('a missed step has a hollow bead, and is offered until it is right at once'
   expect(document.querySelector('[data-missed]')).toBeNull();
   await finish(services);
   await press(/^Try again on your own\s+2 steps$/);
-  await screen.findByText('Once more: 1 of 2', { selector: 'header *' });
+  await screen.findByText('Retry: 1 of 2', { selector: 'header *' });
   await press('One', 'Next');
   await atStep(3);
   await press('South', 'Next');

@@ -76,7 +76,7 @@ test('a later place of another device counts, and its finish drops the visit eve
 
 test('the cards go on where they were left, without Undo, and the ending survives a reload', async () => {
   await openAnew(services);
-  await press('Go to the ending');
+  await press('Go to wrap-up');
   await gradeCards(services, 'Missed it');
   await press('Show answer');
   await openAnew(services);
@@ -96,7 +96,7 @@ test.each([
   ['still open', async () => void fireEvent(document, new Event('visibilitychange'))],
 ])('a card that was turned two weeks ago is asked again in a section that is %s', async (_, comeBack) => {
   await openAnew(services);
-  await press('Go to the ending');
+  await press('Go to wrap-up');
   await gradeCards(services, 'Got it');
   await press('Show answer');
   services.pass({ days: 14 });
@@ -125,7 +125,7 @@ test('the missed steps come back, on the ending and in their round', async () =>
   await reload(services);
   await press(/^Retry what you missed/);
   await openAnew(services);
-  await screen.findByText('Once more: 1 of 1', { selector: 'header *' });
+  await screen.findByText('Retry: 1 of 1', { selector: 'header *' });
   await press('Two', 'Next');
   await screen.findByText('1 of 1 section read');
 });
@@ -158,7 +158,7 @@ test('looking up a step neither moves the visit nor answers the step', async () 
 
 test('the points that were ticked in one’s own words come back', async () => {
   await openAnew(services);
-  await press('Go to step 7', 'Show answer', 'Next', 'Compare with a good answer');
+  await press('Go to step 7', 'Show answer', 'Next', 'Show a model answer');
   fireEvent.click(await screen.findByRole('checkbox', { name: 'Mind the tide' }));
   await openAnew(services);
   await screen.findByRole('checkbox', { name: 'Mind the tide', checked: true });
@@ -176,14 +176,14 @@ test('a prediction that was picked but not run comes back', async () => {
 test('the questions of a deeper section come back with their answer, although the section is read by then', async () => {
   services = fakeServices(fixtureContent(deepen));
   await openAnew(services, '', 'in-the-fog');
-  await press('Go to the ending');
+  await press('Go to wrap-up');
   await gradeCards(services, 'Got it', 'Got it');
   fireEvent.click((await screen.findAllByRole('radio'))[0]!);
   const question = screen.getByRole('article').textContent;
   await openAnew(services, '', 'in-the-fog');
   await screen.findByRole('radio', { checked: true });
   expect(screen.getByRole('article').textContent).toBe(question);
-  await press('Check');
+  await press('Submit');
   await reload(services, 'in-the-fog');
   await press('Next');
   await openAnew(services, '', 'in-the-fog');

@@ -23,10 +23,10 @@ test('the page says what the learner can do afterwards, and has everything besid
   expect(screen.getByRole('heading', { level: 1, name: '9.1 Crossing' })).toBeTruthy();
   const headingsIn = (fold: Element) => [...fold.querySelectorAll('h2, h3')].map(({ textContent }) => textContent);
   expect([...document.querySelectorAll('details')].map(headingsIn)).toEqual([
-    ['What it is about', 'What you will be able to do', 'The opening case: A ferry in fog'],
+    ['Overview', 'What you’ll learn', 'Case study: A ferry in fog'],
     ['What to remember', 'Key takeaways', 'Common misconceptions', 'Did you know?'],
     ['Further reading and sources', 'Sources'],
-    ['Cards and printout'],
+    ['Cards and printing'],
   ]);
   expect(document.body.textContent).not.toMatch(/to read|with the exercises/);
   expect(screen.getByRole('link', { name: 'Crossing' }).getAttribute('href')).toBe('/concepts/crossing/');
@@ -69,6 +69,6 @@ test('each section shows whether it is open or read, and the check comes after t
 test('an outline says that its sections are not written yet, and offers none', async () => {
   const content = fixtureContent((fixture) => void (fixture.module.status = 'outline'));
   await show(fakeServices(content));
-  expect(screen.getByText(/not written yet/)).toBeTruthy();
+  expect(screen.getByText(/haven’t been written yet/)).toBeTruthy();
   expect(screen.queryByRole('link', { name: /Start:|Take the check/ })).toBeNull();
 });

@@ -19,7 +19,7 @@ const press = (name: string) => fireEvent.click(screen.getByRole('button', { nam
 const question = () => screen.getByRole('heading', { level: 1 }).textContent;
 function answerRightly() {
   fireEvent.click(screen.getByRole('radio', { name: /Engines ahead now/ }));
-  press('Check');
+  press('Submit');
   press('Next');
 }
 
@@ -35,7 +35,7 @@ test('the questions of a deeper section are asked if it was read, and a missed o
   await screen.findByText(/^Question 1 of 2 · not scored$/);
   expect(['Who can hear a horn?', 'What appears on radar?']).toContain(question());
   fireEvent.click(screen.getByRole('radio', { name: /Engines astern now/ }));
-  press('Check');
+  press('Submit');
   expect(await screen.findByText(/It comes back tomorrow/)).toBeTruthy();
   press('Next');
   answerRightly();
@@ -88,7 +88,7 @@ test('a reload keeps the question, its answer and the result', async () => {
   fireEvent.click(screen.getByRole('radio', { name: /Engines astern now/ }));
   await reload();
   await screen.findByRole('radio', { name: /Engines astern now/, checked: true });
-  press('Check');
+  press('Submit');
   await reload();
   await screen.findByRole('button', { name: 'Next' });
   expect(question()).toBe(first);
@@ -102,14 +102,14 @@ test('a round starts anew if an update has changed one of its questions', async 
   const services = await whoHasRead('in-the-fog');
   await renderScreen(mixedScreen, {}, services);
   fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));
-  press('Check');
+  press('Submit');
   cleanup();
   const content = fixtureContent((fixture) => {
     deepen(fixture);
     for (const item of fixture.items) item.prompt += ' Why?';
   });
   await renderScreen(mixedScreen, {}, { ...services, content });
-  expect(await screen.findByRole('button', { name: 'Check' })).toBeTruthy();
+  expect(await screen.findByRole('button', { name: 'Submit' })).toBeTruthy();
 });
 
 test.each([1, 2, 3, 4])('a missed question is asked itself, and not its twin (seed %i)', async (seed) => {

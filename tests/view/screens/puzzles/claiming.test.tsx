@@ -47,7 +47,7 @@ test('a claim looks the same in a possible round, also after the player has back
   for (const round of [withKey, { ...withKey, claim: twice.claim, truth: twice.truth }]) {
     await play(round);
     await press('Impossible');
-    await screen.findByText('A good try ends here.');
+    await screen.findByText('This attempt gets stuck here.');
     const asked = shown();
     await press('Keep trying');
     await waitFor(() => expect(focused()).toBe('Impossible'));
@@ -64,13 +64,13 @@ test('after a wrong tap, no other target answers until the player has been back 
   await press('Impossible');
   await waitFor(() => expect(focused()).toMatch(/^The customer has heard back.* Tap the fact or the rule/));
   await press('No message can be lost');
-  await waitFor(() => expect(focused()).toBe('That is not the obstacle. A late message does the same.'));
+  await waitFor(() => expect(focused()).toBe('That’s not the obstacle. A late message does the same.'));
   await press(/^Shop: saved keys/);
   await press('Back to the board');
   await screen.findByText('1 move');
   await press('Impossible');
   await press(/^Shop: saved keys/);
-  await screen.findByRole('heading', { name: 'Right, with help: it cannot be done' });
+  await screen.findByRole('heading', { name: 'Correct (with help): it’s impossible' });
 });
 
 test('in a possible round, a claim gives no move away, and the round ends with the player’s own board', async () => {
@@ -90,10 +90,10 @@ test('a claim without facts shows the timeline of its try, and offers only its t
   const { caption, rules } = withKey.claim!;
   await play({ ...withKey, claim: { caption, rules: [...rules.slice(1), { text: 'The shop knows the key' }] } });
   await press('Impossible');
-  await screen.findByRole('group', { name: 'The good try' });
+  await screen.findByRole('group', { name: 'Example attempt' });
   expect(document.querySelectorAll('[data-target]')).toHaveLength(3);
   await press('The shop knows the key');
-  await screen.findByRole('heading', { name: 'Right: it cannot be done' });
+  await screen.findByRole('heading', { name: 'Correct: it’s impossible' });
 });
 
 test('only the opening tells what has changed, also if moves are made for the player', async () => {

@@ -38,7 +38,7 @@ const moves = () => within(screen.getByRole('group', { name: 'Possible moves' })
 const key = (name: string, target: Element | null = document.body) =>
   fireEvent.keyDown(target ?? document.body, { key: name });
 const spoken = () => screen.getByRole('status').textContent;
-const goal = () => screen.getByRole('region', { name: 'The goal' }).textContent;
+const goal = () => screen.getByRole('region', { name: 'Goal' }).textContent;
 const dialog = (name: string) => screen.findByRole('dialog', { name });
 
 const pay = 'Customer pays 20';
@@ -49,7 +49,7 @@ async function play(option = 'It can') {
   await show();
   await press(/^Guess first/);
   await choose(option);
-  await press('Keep my guess');
+  await press('Lock in my guess');
   await screen.findByRole('button', { name: /^Customer pays 20/ });
 }
 /** Plays the shortest solution of the first round. */
@@ -82,11 +82,11 @@ async function tryHard() {
 async function claim(reason: string) {
   await press('Impossible');
   await choose(reason);
-  await press('It is impossible');
+  await press('It’s impossible');
 }
 /** Opens what is folded below the lesson. */
 async function unfold() {
-  const fold = (await screen.findByText('How it went, and the proof')).closest('details')!;
+  const fold = (await screen.findByText('Replay and proof')).closest('details')!;
   fold.open = true;
   fireEvent(fold, new Event('toggle'));
 }
@@ -134,10 +134,10 @@ describe('before the first move', () => {
     await show();
     await press(/^Guess first/);
     await choose('It can');
-    button('Keep my guess').focus();
-    await press('Keep my guess');
+    button('Lock in my guess').focus();
+    await press('Lock in my guess');
     await waitFor(() =>
-      expect(document.activeElement).toBe(screen.getByRole('region', { name: 'The goal' }).querySelector('p')),
+      expect(document.activeElement).toBe(screen.getByRole('region', { name: 'Goal' }).querySelector('p')),
     );
   });
 });
@@ -189,9 +189,9 @@ describe('while playing', () => {
     await press('Undo');
     await press(/^Customer’s request times out/);
     await press(/2 moves$/);
-    const happened = within(await dialog('What has happened'));
-    expect(happened.getByText('Other ways you tried (1)')).toBeTruthy();
-    await press('Parts after move 1: 2 moves');
+    const happened = within(await dialog('What happened'));
+    expect(happened.getByText('Other attempts (1)')).toBeTruthy();
+    await press('Branches after move 1: 2 moves');
     await waitFor(() => expect(goal()).toContain('✓ charged 1 time'));
     await press(/2 moves$/);
     await press('Start again');
@@ -237,11 +237,11 @@ describe('while playing', () => {
     await play();
     await press(/^Customer pays 20/);
     expect(
-      await screen.findByText(/^The customer pays 20\. No move is left\. You can undo one/, {
+      await screen.findByText(/^The customer pays 20\. No moves left\. Undo, get a hint/, {
         ignore: '[role=status]',
       }),
     ).toBeTruthy();
-    await waitFor(() => expect(spoken()).toMatch(/^The customer pays 20\. No move is left\. You can undo one/));
+    await waitFor(() => expect(spoken()).toMatch(/^The customer pays 20\. No moves left\. Undo, get a hint/));
     expect(button('Impossible')).toBeTruthy();
   });
 
@@ -263,7 +263,7 @@ describe('on the timeline', () => {
     const system = { ...silence.system, budget: { drops: 1 }, moves: ['request', 'deliver', 'drop'] };
     openWith({ ...fixturePuzzle, rounds: [{ ...silence, system }] });
     await show();
-    await tap('Lose a message');
+    await tap('Drop a message');
     await screen.findByText(/because nothing is on its way/);
     for (const words of ['Pays 20', '1 left', 'from Customer', 'none left']) await tap(words);
     expect(await screen.findByText(/because this round allows no more/)).toBeTruthy();
@@ -301,9 +301,9 @@ describe('under Hint', () => {
     expect(await says('The question must arrive.')).toBeTruthy();
     expect(spoken()).toBe('The question must arrive.');
     expect(screen.queryByText('The customer does not wait for ever.')).toBeNull();
-    await press('Tell me the idea');
+    await press('Explain the approach');
     expect(await says('The customer does not wait for ever.')).toBeTruthy();
-    expect(button('You have read both hints').getAttribute('aria-disabled')).toBe('true');
+    expect(button('You’ve read both hints').getAttribute('aria-disabled')).toBe('true');
     expect(screen.getByText('0 moves')).toBeTruthy();
   });
 
@@ -314,7 +314,7 @@ describe('under Hint', () => {
     await press('Can I still get there?');
     expect(path()?.question).toMatchObject({ made: [0, 1], goal: fixturePuzzle.rounds[0]?.goal });
     path()?.end({ kind: 'open', next: 0, left: 1 });
-    expect(await says('Yes. The shortest way from here takes 1 more move.')).toBeTruthy();
+    expect(await says('Yes. The shortest solution from here takes 1 more move.')).toBeTruthy();
   });
 
   test('a round that the first move has spoiled is not called impossible', async () => {
@@ -323,7 +323,7 @@ describe('under Hint', () => {
     await press('Hint');
     await press('Can I still get there?');
     path()?.end({ kind: 'lost', openUntil: 0 });
-    expect(await says('Not from here. The goal went out of reach with move 1: Customer pays 20.')).toBeTruthy();
+    expect(await says('Not from here. The goal became unreachable at move 1: Customer pays 20.')).toBeTruthy();
     await press('Go back to before move 1');
     expect(await screen.findByText('0 moves')).toBeTruthy();
   });
@@ -359,7 +359,7 @@ describe('under Hint', () => {
     await press(name);
     if (answer) {
       path()?.end(answer);
-      await says(/^(Yes|No|There are too many ways)/);
+      await says(/^(Yes|No|The solver couldn’t check)/);
     }
     await press('Close');
     await press('Undo');
@@ -375,12 +375,12 @@ describe('under Hint', () => {
     await press('Hint');
     expect(button('Give me a nudge')).toBeTruthy();
     await press('Show me one move');
-    expect(await says(/^There is no move to show, because none leads to the goal/)).toBeTruthy();
+    expect(await says(/^No move leads to the goal/)).toBeTruthy();
     expect(services.searches.paths).toEqual([]);
     await press('Close');
     await tryHard();
     await claim('The shop knows the key again.');
-    expect(await screen.findByRole('heading', { name: 'Right, with help: it cannot be done' })).toBeTruthy();
+    expect(await screen.findByRole('heading', { name: 'Correct (with help): it’s impossible' })).toBeTruthy();
     await waitFor(async () =>
       expect(await lastEvent()).toMatchObject({ kind: 'puzzleSolved', hints: 1, isClean: false }),
     );
@@ -391,7 +391,7 @@ describe('under Hint', () => {
     await press(/^Customer pays 20/);
     await press('Hint');
     await press('Can I still get there?');
-    expect(await says('Yes. The shortest way from here takes 2 more moves.')).toBeTruthy();
+    expect(await says('Yes. The shortest solution from here takes 2 more moves.')).toBeTruthy();
     await press('Show me one move');
     expect(await screen.findByText(/^A good next move: /, { ignore: '[role=status]' })).toBeTruthy();
     await press(arrive);
@@ -406,7 +406,7 @@ describe('under Hint', () => {
     await press('Hint');
     await press('Can I still get there?');
     path()?.breakOff(new Error('offline'));
-    expect(await says(/^The search broke off/)).toBeTruthy();
+    expect(await says(/^The solver failed/)).toBeTruthy();
     expect(button('Can I still get there?').getAttribute('aria-disabled')).toBeNull();
   });
 });
@@ -419,13 +419,13 @@ describe('a round of the first release, which has no reasons', () => {
   async function claimWithoutReason() {
     await press('Impossible');
     await dialog('Is it impossible?');
-    await press('It is impossible');
+    await press('It’s impossible');
   }
 
   test('is solved by the claim alone if it is impossible', async () => {
     await playRound(3);
     await claimWithoutReason();
-    expect(await screen.findByRole('heading', { name: 'Right: it cannot be done' })).toBeTruthy();
+    expect(await screen.findByRole('heading', { name: 'Correct: it’s impossible' })).toBeTruthy();
     await waitFor(async () => expect(await lastEvent()).toMatchObject({ kind: 'puzzleSolved', by: 'claim' }));
   });
 
@@ -439,13 +439,13 @@ describe('a round of the first release, which has no reasons', () => {
 
   test('gives all its hints', async () => {
     await play();
-    for (const name of ['Hint', 'Give me a nudge', 'Tell me the idea', 'Give me another hint']) await press(name);
+    for (const name of ['Hint', 'Give me a nudge', 'Explain the approach', 'Give me another hint']) await press(name);
     expect(
       within(await dialog('Hints'))
         .getAllByRole('listitem')
         .map((hint) => hint.textContent),
     ).toEqual(hints);
-    expect(button('You have read every hint').getAttribute('aria-disabled')).toBe('true');
+    expect(button('You’ve read every hint').getAttribute('aria-disabled')).toBe('true');
   });
 });
 
@@ -459,7 +459,7 @@ describe('whoever says that a round is impossible', () => {
     await playRound(2);
     await press('Impossible');
     expect(offered()).toEqual(textsOf(twice));
-    expect(button('It is impossible').getAttribute('aria-disabled')).toBe('true');
+    expect(button('It’s impossible').getAttribute('aria-disabled')).toBe('true');
     await press('Close');
     await openRound(3);
     await tryHard();
@@ -472,12 +472,12 @@ describe('whoever says that a round is impossible', () => {
     await claim('The shop remembers the key.');
     expect(await refutation('That reason is wrong.')).toBe('That reason is wrong. The shop has forgotten the key.');
     for (const reason of textsOf(twice).slice(1)) await claim(reason);
-    expect(await refutation('No reason holds, so it can be done.')).toContain('Both are equally fast.');
+    expect(await refutation('None of these reasons applies: it can be done.')).toContain('Both are equally fast.');
     await screen.findByText('3 moves');
     await waitFor(async () => expect(await lastEvent()).toMatchObject({ kind: 'puzzleAttempted', wrongClaims: 4 }));
     await press(/\(try 2\) reaches Shop/);
     expect(
-      await screen.findByText(/^You took 4 moves, and no way is shorter. It counts as solved with help/),
+      await screen.findByText(/^You took 4 moves, the fewest possible. It counts as solved with help/),
     ).toBeTruthy();
     await waitFor(async () => expect(await lastEvent()).toMatchObject({ kind: 'puzzleSolved', isClean: false }));
   });
@@ -486,27 +486,27 @@ describe('whoever says that a round is impossible', () => {
     await play();
     await openRound(3);
     await claim('The shop knows the key again.');
-    const heading = await screen.findByRole('heading', { name: 'Right: it cannot be done' });
+    const heading = await screen.findByRole('heading', { name: 'Correct: it’s impossible' });
     expect(heading.parentElement?.dataset['plain']).toBe('false');
   });
 
   test('and is right watches how this device repeats the proof', async () => {
     await playRound(3);
     await claim('The shop knows the key again.');
-    expect(await screen.findByRole('heading', { name: 'Right: it cannot be done' })).toBeTruthy();
+    expect(await screen.findByRole('heading', { name: 'Correct: it’s impossible' })).toBeTruthy();
     expect(services.searches.proofs).toEqual([]);
     await unfold();
-    expect(screen.getByText(/^A search tried every move.*21 positions, up to 7 moves from the start/)).toBeTruthy();
-    expect(screen.getByText('The limits of the search: 2 nodes, 1 request.')).toBeTruthy();
+    expect(screen.getByText(/^The solver tried every move.*21 positions, up to 7 moves from the start/)).toBeTruthy();
+    expect(screen.getByText('Search limits: 2 nodes, 1 request.')).toBeTruthy();
     expect(screen.getByText(/never corrupts a message/)).toBeTruthy();
     await screen.findByRole('button', { name: 'Stop' });
     const [proof] = services.searches.proofs;
     proof?.progress({ states: 12, edges: 9, depth: 3 });
     expect(await screen.findByText(/12 positions so far, up to 3 moves from the start/)).toBeTruthy();
     proof?.end({ kind: 'impossible', states: 21, depth: 7, digest: '2c77b311f5792bcb', bounds: ['2 nodes'] });
-    const shown = within(screen.getByRole('region', { name: 'The proof' }));
-    const verdict = await shown.findByText(/^Your device has tried all 21 positions/);
-    expect(verdict.textContent).not.toContain('other positions');
+    const shown = within(screen.getByRole('region', { name: 'Proof' }));
+    const verdict = await shown.findByText(/^Your device checked all 21 positions/);
+    expect(verdict.textContent).not.toContain('don’t match');
     await waitFor(async () =>
       expect(await lastEvent()).toMatchObject({ kind: 'puzzleSolved', by: 'claim', moves: 0, isClean: true }),
     );
@@ -533,7 +533,7 @@ describe('whoever says that a round is impossible', () => {
     await unfold();
     await screen.findByRole('button', { name: 'Stop' });
     services.searches.proofs[0]?.end({ kind: 'impossible', states: 21, depth: 7, digest: '0', bounds: [] });
-    expect(await screen.findByText(/But these are other positions than those of the proof above/)).toBeTruthy();
+    expect(await screen.findByText(/But these positions don’t match the proof above/)).toBeTruthy();
   });
 
   test('can stop the proof, which then has no result', async () => {
@@ -541,8 +541,8 @@ describe('whoever says that a round is impossible', () => {
     await claim('The shop knows the key again.');
     await unfold();
     await press('Stop');
-    await waitFor(() => expect(spoken()).toMatch(/^You stopped the search after/));
-    expect(screen.queryByText(/^Your device has tried all/)).toBeNull();
+    await waitFor(() => expect(spoken()).toMatch(/^You stopped the solver after/));
+    expect(screen.queryByText(/^Your device checked all/)).toBeNull();
   });
 });
 
@@ -557,21 +557,23 @@ describe('at the end', () => {
     await waitFor(() => expect(document.activeElement).toBe(heading));
     expect(screen.getByText(/this is what went wrong/).textContent).toMatch(/Customer: .*cannot know \(this/);
     expect(screen.getByText('Silence proves nothing.').closest('details')).toBeNull();
-    expect(screen.getByText('The proof').closest('details')?.open).toBe(false);
+    expect(screen.getByText('Proof').closest('details')?.open).toBe(false);
     expect(screen.getByText('It stops listening.')).toBeTruthy();
     expect(screen.getByText('Whoever delivers in time tells all.')).toBeTruthy();
     expect(screen.getByText('Your guess was wrong:').closest('details')).toBeNull();
-    expect(screen.getByText(/After 6 positions it reached the goal in 3 moves, so no way is shorter/)).toBeTruthy();
+    expect(
+      screen.getByText(/After 6 positions it reached the goal in 3 moves, so there’s no shorter solution/),
+    ).toBeTruthy();
     expect(screen.getByText('Silence has three meanings.')).toBeTruthy();
-    expect(await screen.findByText('A card joins your reviews')).toBeTruthy();
+    expect(await screen.findByText('1 card added to your reviews')).toBeTruthy();
     await press(/^Next round/);
     expect(await screen.findByText('Now no try carries a key.')).toBeTruthy();
     expect(goal()).toContain('Charge the customer twice.');
   });
 
   test.each([
-    [false, '1 move', 'You took 3 moves, and the shortest way takes 2.'],
-    [true, '2 moves', 'You took 4 moves, and the shortest way takes 3.'],
+    [false, '1 move', 'You took 3 moves; the minimum is 2.'],
+    [true, '2 moves', 'You took 4 moves; the minimum is 3.'],
   ])('only the player’s own moves are counted, with the opening changed: %s', async (isChanged, count, words) => {
     const twice = fixturePuzzle.rounds[1] as ProvenRound;
     const start = [pay, 'Customer’s request to pay 20 (try 1) reaches Shop'];
@@ -596,11 +598,11 @@ describe('at the end', () => {
     await press(/^Customer’s request times out/);
     await press(/^Shop’s answer .* reaches Customer/);
     await press(/\(try 2\) reaches Shop/);
-    expect(await screen.findByText('You took 5 moves, and the shortest way takes 4.')).toBeTruthy();
+    expect(await screen.findByText('You took 5 moves; the minimum is 4.')).toBeTruthy();
     await unfold();
-    expect((await screen.findByRole('button', { name: 'Your way' })).getAttribute('aria-pressed')).toBe('true');
-    await press('A shortest way');
-    await waitFor(() => expect(button('A shortest way').getAttribute('aria-pressed')).toBe('true'));
+    expect((await screen.findByRole('button', { name: 'Your solution' })).getAttribute('aria-pressed')).toBe('true');
+    await press('Shortest solution');
+    await waitFor(() => expect(button('Shortest solution').getAttribute('aria-pressed')).toBe('true'));
   });
 
   test('the log contains the prediction, the attempt and the solution, with the help that the player used', async () => {
@@ -671,8 +673,8 @@ describe('a link to a position', () => {
   test.each([
     ['silent-shop.silence.0-0.00000000', /^This puzzle has changed since the link was made/],
     ['silent-shop.silence.0-9.12345678', /^This puzzle has changed since the link was made/],
-    ['silent-shop.nowhere.0.12345678', /^This link does not lead to a position/],
-    ['gibberish', /^This link does not lead to a position/],
+    ['silent-shop.nowhere.0.12345678', /^This link is invalid or incomplete/],
+    ['gibberish', /^This link is invalid or incomplete/],
   ])('says what is wrong with it, and the puzzle starts from the beginning: %s', async (hash, words) => {
     history.replaceState(null, '', `/puzzles/silent-shop/#${hash}`);
     await show();
@@ -720,7 +722,7 @@ test('an impossible round ends on its near miss, with what stops it marked', asy
   openWith({ ...fixturePuzzle, rounds: [{ ...withKey, nearMiss, marks: ['saved keys'], evidence: ['pay 20'] }] });
   await show();
   await claim(withKey.reasons!.find(({ why }) => why === undefined)!.text);
-  expect(await screen.findByText(/Here is how a good try ends\.$/)).toBeTruthy();
+  expect(await screen.findByText(/Here’s where a good attempt gets stuck\.$/)).toBeTruthy();
   expect(screen.getByText(/reaches Shop;.*saved keys k1 \(this decides the outcome\)/)).toBeTruthy();
 });
 
@@ -754,7 +756,7 @@ describe('the repair round', () => {
   };
   const attack = async (choice: string) => {
     await choose(choice);
-    await press('Let the search attack it');
+    await press('Test my fix');
   };
   const hasFocus = (name: string) =>
     waitFor(() => expect(document.activeElement).toBe(screen.getByRole('heading', { name })));
@@ -768,24 +770,24 @@ describe('the repair round', () => {
     );
     await show();
     await attack('Hope.');
-    await hasFocus('The search breaks it in 4 moves');
+    await hasFocus('The solver breaks it in 4 moves');
     for (let made = 0; made < 4; made++) await press('Next step');
     expect(screen.getByText('Move 4 of 4:').parentElement?.textContent).toMatch(
       /The shop charges 20 again for try 2, because/,
     );
-    expect(screen.getByText(/^It can still happen/).textContent).toBe(
-      'It can still happen that the shop charges twice.',
+    expect(screen.getByText(/^This can still happen/).textContent).toBe(
+      'This can still happen: the shop charges twice.',
     );
-    await press('Try another repair');
+    await press('Try another fix');
     expect(await screen.findByText('It broke.')).toBeTruthy();
     await attack('Close the shop.');
-    await hasFocus('Safe, but it prevents too much');
+    await hasFocus('Safe, but too restrictive');
     expect(await events()).toHaveLength(3);
-    await press('Try another repair');
+    await press('Try another fix');
     await attack('Use a key.');
-    await hasFocus('This repair holds');
+    await hasFocus('This fix works');
     expect(screen.getByText('Keys take room.')).toBeTruthy();
-    expect(screen.getByText('The limits of the search: 2 nodes, 1 request.')).toBeTruthy();
+    expect(screen.getByText('Search limits: 2 nodes, 1 request.')).toBeTruthy();
     await waitFor(async () =>
       expect(await lastEvent()).toMatchObject({ round: 'repair', wrongClaims: 2, isClean: false }),
     );
@@ -804,20 +806,20 @@ describe('the repair round', () => {
     openWith({ ...fixturePuzzle, repair: { ...repair, choices: undefined, kit } });
     await play();
     await press('Story');
-    await press('Repair');
+    await press('Fix');
     const flip = async (name: RegExp) => fireEvent.click(await screen.findByRole('switch', { name }));
     for (const name of [/keys/, /luck/, /magic/]) await flip(name);
     await waitFor(() => expect(spoken()).toBe('3 over your budget of 3.'));
-    expect(button('Let the search attack it').getAttribute('aria-disabled')).toBe('true');
+    expect(button('Test my fix').getAttribute('aria-disabled')).toBe('true');
     await flip(/magic/);
-    await press('Let the search attack it');
-    expect(await screen.findByText(/^It costs 3, but a cheaper one holds too/)).toBeTruthy();
+    await press('Test my fix');
+    expect(await screen.findByText(/^It costs 3, but a cheaper fix also works/)).toBeTruthy();
     expect(screen.getByText('luck is dear.')).toBeTruthy();
-    await press('Find a cheaper one');
+    await press('Find a cheaper fix');
     await flip(/luck/);
-    await press('Let the search attack it');
-    expect(await screen.findByText(/^It costs 2, and no cheaper one holds/)).toBeTruthy();
-    expect(button('Change the repair')).toBeTruthy();
+    await press('Test my fix');
+    expect(await screen.findByText(/^It costs 2, and nothing cheaper works/)).toBeTruthy();
+    expect(button('Change your fix')).toBeTruthy();
     await waitFor(async () => expect(await lastEvent()).toMatchObject({ kind: 'puzzleSolved', round: 'repair' }));
   });
 });
@@ -834,8 +836,8 @@ describe('whoever has read the puzzle’s section', () => {
     history.replaceState(null, '', '?from=lesson');
     await play();
     await solve();
-    expect(await pathOf(/^Go on with the course/)).toBe(`/check/${module}/`);
-    expect(await pathOf(/The section/)).toBe(`/learn/${module}/${section}/#summary`);
+    expect(await pathOf(/^Continue the course/)).toBe(`/check/${module}/`);
+    expect(await pathOf(/Lesson/)).toBe(`/learn/${module}/${section}/#summary`);
     expect(button('Next round')).toBeTruthy();
   });
 
@@ -850,7 +852,7 @@ describe('whoever has read the puzzle’s section', () => {
     history.replaceState(null, '', '?from=lesson');
     await play();
     await solve();
-    expect(await pathOf(/^Go on with the course/)).toBe('/learn/9.2/later/');
+    expect(await pathOf(/^Continue the course/)).toBe('/learn/9.2/later/');
   });
 
   test('is told by a quiet button after the last round that the day is done', async () => {

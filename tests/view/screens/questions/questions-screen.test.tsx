@@ -78,7 +78,7 @@ test('a tile leads to the reviews of the learner’s own systems, and says how f
 
 test('a course without design models does not offer any', async () => {
   await show();
-  expect(screen.queryByRole('link', { name: 'Try your design' })).toBeNull();
+  expect(screen.queryByRole('link', { name: 'Test your design' })).toBeNull();
 });
 
 test('a table alone brings no invitation to a review, but a stored review can still be reached', async () => {

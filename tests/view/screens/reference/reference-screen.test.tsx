@@ -73,7 +73,7 @@ test('the link of a rule opens the lab without that rule, and the lab links back
   cleanup();
   arriveAt(link);
   await renderScreen(labScreen, {}, fakeServices(content));
-  fireEvent.click(await screen.findByRole('button', { name: 'Set-up' }));
+  fireEvent.click(await screen.findByRole('button', { name: 'Configure' }));
   expect(screen.getByLabelText<HTMLSelectElement>('Rules').value).toBe('participantAbortsAlone');
   expect(await screen.findByRole('link', { name: toThePage })).toBeTruthy();
 });

@@ -73,7 +73,7 @@ test('the answer is hidden until the learner asks for it, and then each grade bu
   expect(screen.getByRole('button', { name: /^Again soon/ })).toBeTruthy();
   for (const word of ['Hard', 'Good', 'Easy'])
     expect(screen.getByRole('button', { name: new RegExp(`^${word} (tomorrow|in \\d+ (days|weeks))`) })).toBeTruthy();
-  expect((await screen.findByRole('link', { name: 'Show me where' })).getAttribute('href')).toBe(
+  expect((await screen.findByRole('link', { name: 'See the lesson' })).getAttribute('href')).toBe(
     '/learn/9.1/two-harbours/#two-are-enough',
   );
 });
@@ -172,7 +172,7 @@ test('the end of the review gets the focus, and says how many cards were known a
   const end = await screen.findByRole('heading', { name: 'You knew it' });
   const row = await valueOf(services.progress.row('card', 'watch-1'));
   expect(row?.dueDay).toBeTruthy();
-  expect(screen.getByText(/^(Tomorrow brings 1 card|Your next review is in \d+ days)\.$/)).toBeTruthy();
+  expect(screen.getByText(/^(Tomorrow: 1 card|Your next review is in \d+ days)\.$/)).toBeTruthy();
   await waitFor(() => expect(document.activeElement).not.toBe(document.body));
   expect(document.activeElement?.contains(end)).toBe(true);
 });
@@ -181,7 +181,7 @@ test('the end of the review also gets the focus if the learner has put away the 
   await begin(withManyCards(1));
   await show();
   await card();
-  await option('Put away');
+  await option('Suspend');
   const end = await screen.findByRole('heading', { name: 'Nothing is due' });
   await waitFor(() => expect(document.activeElement).not.toBe(document.body));
   expect(document.activeElement?.contains(end)).toBe(true);
@@ -205,7 +205,7 @@ test('a learner who comes back after today’s review gets the card that they mi
   cleanup();
   await show();
   expect(await screen.findByRole('heading', { name: 'Today’s cards are done' })).toBeTruthy();
-  expect(screen.getByText('Tomorrow brings 1 card.')).toBeTruthy();
+  expect(screen.getByText('Tomorrow: 1 card.')).toBeTruthy();
 });
 
 test('after the review, the learner can cram the cards that are not due yet', async () => {
@@ -241,15 +241,15 @@ test('a notice says that a card was put off or put away, and its Undo button bri
   expect(screen.getByRole('status').textContent).toBe('Postponed. It comes back tomorrow.');
   const second = await question();
   expect(second).not.toBe(first);
-  await option('Put away');
-  const notice = (await said('Put away. You can bring it back from Flashcards.')).parentElement;
+  await option('Suspend');
+  const notice = (await said('Suspended. You can unsuspend it in Flashcards.')).parentElement;
   expect(await kinds()).toEqual(['sectionRead', 'cardBuried', 'cardSuspended']);
   fireEvent.click(within(notice ?? document.body).getByRole('button', { name: 'Undo' }));
   await waitFor(async () => expect(await kinds()).toContain('cardResumed'));
   expect(await question()).toBe(second);
   expect(screen.queryByText(/^Put .*\./, { selector: 'main *' })).toBeNull();
-  await option('Put away');
-  await said('Put away. You can bring it back from Flashcards.');
+  await option('Suspend');
+  await said('Suspended. You can unsuspend it in Flashcards.');
   await answer(/^Good/);
   await screen.findByText('2 of 3');
   expect(screen.queryByText(/^Put .*\./, { selector: 'main *' })).toBeNull();
@@ -281,10 +281,10 @@ test('a reworded card shows the learner’s own words until they restore those o
   expect(await screen.findByText('Who waits?')).toBeTruthy();
   press('Show answer');
   expect(screen.getByText('I do.')).toBeTruthy();
-  await screen.findByText(/You have edited this card/);
+  await screen.findByText(/You’ve edited this card/);
   await option('Edit');
   await screen.findByRole('textbox', { name: 'Question' });
-  press('Restore the original');
+  press('Restore original');
   expect(await screen.findByText('Question of watch-1?')).toBeTruthy();
 });
 
@@ -343,7 +343,7 @@ test('own words that were not saved yet are still there after a reload, unless t
   press('Save');
   await waitFor(async () => expect(await kinds()).toContain('textsWritten'));
   fireEvent.input(await reopen(), { target: { value: 'Something else' } });
-  fireEvent.click(await screen.findByRole('button', { name: 'Restore the original' }));
+  fireEvent.click(await screen.findByRole('button', { name: 'Restore original' }));
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
   expect((await reopen()).value).toBe('Question of watch-1?');
 });
@@ -429,7 +429,7 @@ test('new cards that take the place of those put away are offered before the car
   await append(services, { kind: 'settingChanged', name: 'newCardsPerDay', value: 1 });
   await show();
   await card();
-  await option('Put away');
+  await option('Suspend');
   await screen.findByRole('heading', { name: 'Done for now' });
   press(/^Review 1 card/);
   expect(await question()).toBe('watch-2');

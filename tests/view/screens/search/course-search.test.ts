@@ -52,8 +52,18 @@ test.each([
   ['drills', '/practise/questions/'],
   ['Cram core', '/cards/'],
   ['extra steps', '/learn/'],
+  ['put away', '/cards/'],
+  ['Try your design', '/design/'],
 ])('the former name “%s” finds %s first', (query, path) =>
   expect(searchCourse(index, query).found[0]?.path).toBe(path),
+);
+
+test.each([
+  ['bring back', '/cards/'],
+  ['You', '/you/'],
+  ['Seen on real servers', '/learn/records/'],
+])('the former name “%s”, whose words are common in the course, finds %s among others', (query, path) =>
+  expect(searchCourse(index, query).found.map((each) => each.path)).toContain(path),
 );
 
 function previewsFor(query: string) {

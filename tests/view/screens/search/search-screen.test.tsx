@@ -106,10 +106,10 @@ test('if the search index is not on the device, the page says so, and the learne
   const content = fixtureContent();
   const search = () => (isHere ? content.search() : Promise.reject(new ContentUnavailable('search')));
   await show({ ...content, search });
-  expect(await screen.findByText(/not on this device yet/)).toBeTruthy();
+  expect(await screen.findByText(/isn’t on this device yet/)).toBeTruthy();
   isHere = true;
   fireEvent.click(screen.getByRole('button', { name: 'Try again' }));
-  await waitFor(() => expect(screen.queryByText(/not on this device yet/)).toBeNull());
+  await waitFor(() => expect(screen.queryByText(/isn’t on this device yet/)).toBeNull());
   find('bridge');
   expect(await screen.findByRole('link', { name: 'Bridge' })).toBeTruthy();
 });

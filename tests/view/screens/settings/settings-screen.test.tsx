@@ -151,11 +151,11 @@ test('cards, grades and design reviews can be exported for other programs', asyn
   await open({ content: { ...services.content, questions } });
   press('Cards for Anki');
   const dialog = await screen.findByRole('dialog', { name: 'Export for Anki' });
-  expect(dialog.textContent).toMatch(/Schedules stay behind.*will arrive there a second time/);
+  expect(dialog.textContent).toMatch(/Schedules aren’t exported.*will be duplicated there/);
   expect(
     within(dialog).getByRole('button', { name: 'You have no cards of your own' }).getAttribute('aria-disabled'),
   ).toBe('true');
-  fireEvent.click(screen.getByLabelText('Include 3 cards of the course'));
+  fireEvent.click(screen.getByLabelText('Include 3 course cards'));
   press('Export 3 cards');
   await waitFor(() => expect(services.savedFiles[0]?.text).toMatch(/\tQuorum\t/));
   await part('Backup').findByText(/Saved 3 cards/);
@@ -273,8 +273,8 @@ test('a reminder is a calendar file, which is created on request', async () => {
 
 test('the report of a mistake is saved as a file that the learner can send', async () => {
   await open();
-  fireEvent.input(screen.getByLabelText('What is wrong?'), { target: { value: 'A word is missing.' } });
-  const report = screen.getByLabelText('What is wrong?').closest('details') as HTMLElement;
+  fireEvent.input(screen.getByLabelText('What’s wrong?'), { target: { value: 'A word is missing.' } });
+  const report = screen.getByLabelText('What’s wrong?').closest('details') as HTMLElement;
   fireEvent.click(within(report).getByRole('button', { name: 'Save as a file' }));
   expect(services.savedFiles[0]?.text).toMatch(/A word is missing\./);
 });

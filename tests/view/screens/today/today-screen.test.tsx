@@ -49,7 +49,7 @@ test('a new learner misses the first question, tries again, sees what happened, 
   tap('Wrong: No');
   expect(focused()).toContain('You did not see that either.');
   tap('Nobody knows');
-  expect(focused()).toBe('Right. There was fog.');
+  expect(focused()).toBe('Correct. There was fog.');
   expect(await screen.findByRole('figure', { name: 'What happened' })).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Start the first lesson' })).toBeTruthy();
   for (let step = 0; step < 3; step++) fireEvent.click(screen.getByRole('button', { name: 'Next step' }));
@@ -91,7 +91,7 @@ test('until the learner begins the course, Today shows the first question with i
   expect(screen.getByText('There was fog.', { selector: 'p' })).toBeTruthy();
   expect(screen.queryByRole('group', { name: 'Your answer' })).toBeNull();
   expect(screen.getByText('Your first answer: No')).toBeTruthy();
-  fireEvent.click(screen.getByRole('button', { name: 'See it again' }));
+  fireEvent.click(screen.getByRole('button', { name: 'Replay' }));
   expect(await screen.findByRole('figure', { name: 'What happened' })).toBeTruthy();
   await append(reached);
   await waitFor(() => expect(question()).toBeNull());
@@ -119,7 +119,7 @@ test('a learner who comes back sees the section that they left, and not the firs
 test.each([
   [{ screen: 3, stepIndex: 1 }, 'Step 2 of 8'],
   [{ screen: 1, stepIndex: 5 }, 'Step 6 of 8'],
-  [{ screen: 3, stepIndex: 11 }, 'The ending'],
+  [{ screen: 3, stepIndex: 11 }, 'Wrap-up'],
 ])('the task counts the steps, whatever numbers their screens have: %o', async (saved, place) => {
   services = fakeServices(fixtureContent(inSteps));
   await append({ ...reached, ...saved });
@@ -140,10 +140,10 @@ test('Today lists the day with its minutes, the button takes the first open task
     await grade(services, id, id === 'ferry-needs-two' ? 'again' : 'good');
   await screen.findByRole('link', { name: 'Today’s review 3 cards · 1 card to retry (done)' });
   screen.getByRole('heading', { name: '5 minutes left' });
-  expect(await pathOf('Start the check')).toBe('/check/9.1/');
+  expect(await pathOf('Start check')).toBe('/check/9.1/');
   await append(...finished(true));
   await screen.findByRole('heading', { name: 'Done for today' });
-  screen.getByText('Tomorrow brings 1 card.');
+  screen.getByText('Tomorrow: 1 card.');
   expect(await pathOf('See where you stand')).toBe('/you/finished/');
 });
 
@@ -255,7 +255,7 @@ test('a day is never called done or empty while the cards cannot be loaded', asy
     ...services,
     content: { ...services.content, deck: () => Promise.reject(new ContentUnavailable('cards.json')) },
   });
-  await screen.findByRole('heading', { name: 'The cards are not on this device yet' });
+  await screen.findByRole('heading', { name: 'Cards not downloaded yet' });
 });
 
 test('a check that is still to be passed shows its last score', async () => {
@@ -305,17 +305,17 @@ test('with a deadline, Today names the date, says whether the learner is on cour
   await show();
   const line = await screen.findByRole('link', { name: /^Module 9.1 by Thursday 26 November/ });
   expect(line.getAttribute('href')).toBe('/you/settings/#deadline');
-  await within(line).findByText('You are not on course yet, with 1 section and 1 check to do in 5 days.');
-  expect(screen.getByRole('link', { name: 'Start the section' }).getAttribute('href')).toBe('/learn/9.1/two-harbours/');
+  await within(line).findByText('You’re not on track yet, with 1 section and 1 check to do in 5 days.');
+  expect(screen.getByRole('link', { name: 'Start section' }).getAttribute('href')).toBe('/learn/9.1/two-harbours/');
   await append(read, ...finished(true));
-  await within(line).findByText('You are on course, with 3 cards to start in 5 days.');
+  await within(line).findByText('You’re on track, with 3 cards to start in 5 days.');
 });
 
 test('Today says when the cards of a deadline do not fit into the daily limit', async () => {
   services = fakeServices(fixtureContent(withManyCards(200)));
   await append(read, ...readyIn(1));
   await show();
-  await screen.findByText(/^You are not on course, because about \d+ cards will not fit/);
+  await screen.findByText(/^You’re behind: about \d+ cards won’t fit/);
 });
 
 test('after the course, a day without cards asks for nothing, and only offers the outage of the week', async () => {

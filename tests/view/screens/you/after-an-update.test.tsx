@@ -29,7 +29,7 @@ test('a retired card is named to a learner who has studied it, with the reason a
   await renderScreen(youScreen, {}, services);
   const list = (await screen.findByText('An update has removed 2 cards from your reviews')).closest('details');
   expect(list?.textContent).toMatch(
-    /Was it graded\?Too graded\.Was it edited\?Too edited\.Your words were: My question\? Mine\.$/,
+    /Was it graded\?Too graded\.Was it edited\?Too edited\.Your version: My question\? Mine\.$/,
   );
 });
 
@@ -69,6 +69,6 @@ test.each([
   const versions = await screen.findByRole('group', { name: 'Versions of The text' });
   expect(versions.textContent).toMatch(/From the laptop.*From the phone/);
   fireEvent.click(screen.getByRole('button', { name: button }));
-  await waitFor(() => expect(screen.queryByText(/versions to choose from/)).toBeNull());
+  await waitFor(() => expect(screen.queryByText(/conflicting edits/)).toBeNull());
   expect((await valueOf(services.progress.row('answer', 'here')))?.versions).toMatchObject([{ text }]);
 });

@@ -89,7 +89,7 @@ test('You, Today and Learn agree on what is done, what remains and what comes ne
   const done = `2 of ${second!.sections.length}`;
 
   await renderScreen(youScreen, {}, services);
-  await screen.findByText(`You have done ${first!.sections.length + 2} of ${places.length} sections.`);
+  await screen.findByText(`You’ve completed ${first!.sections.length + 2} of ${places.length} sections.`);
   screen.getByText(`About ${left + third!.minutes} minutes and 2 checks remain.`);
   const [passed, begun] = within(screen.getByRole('list', { name: 'Modules' })).getAllByRole('link');
   expect(passed?.textContent).toContain(`${first!.sections.length - 1} covered by the check Check: passed, 9 of 10`);

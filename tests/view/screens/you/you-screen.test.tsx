@@ -45,8 +45,8 @@ test('a new learner sees the whole course ahead and the empty map, and no empty 
   await open();
   expect(lead()).toMatch(/^The course has 1 section\.About \d+ minutes? and 1 check remain\.$/);
   expect(linkIn('Modules').getAttribute('href')).toBe('/learn/9.1/two-harbours/');
-  expect(linkIn('The key concepts').textContent).toBe('Crossing ');
-  expect(linkIn('The key concepts').getAttribute('href')).toBe('/concepts/crossing/');
+  expect(linkIn('Key concepts').textContent).toBe('Crossing ');
+  expect(linkIn('Key concepts').getAttribute('href')).toBe('/concepts/crossing/');
   expect(screen.queryByText(/^(Worth another look|Your reviews)$/)).toBeNull();
 });
 
@@ -57,14 +57,14 @@ test.each([
 ])('a section that was %s counts, colours its concept and leads on to the check', async (_how, events, note) => {
   await append(services, ...events);
   await open();
-  expect(lead()).toBe('You have done 1 of 1 section.1 check remains.');
+  expect(lead()).toBe('You’ve completed 1 of 1 section.1 check remains.');
   expect(
     linkIn('Modules')
       .textContent.replace(/^.*?(?=Next|Check:)/, '')
       .trim(),
   ).toBe(note);
   expect(linkIn('Modules').getAttribute('href')).toBe('/check/9.1/');
-  expect(linkIn('The key concepts').textContent).toBe('Crossing 0 of 3 cards');
+  expect(linkIn('Key concepts').textContent).toBe('Crossing 0 of 3 cards');
 });
 
 test('once the course is passed, it folds into one row, and the memory leads', async () => {
@@ -72,13 +72,13 @@ test('once the course is passed, it folds into one row, and the memory leads', a
   await open();
   expect(screen.queryByRole('list', { name: 'Modules' })).toBeNull();
   expect(screen.getByRole('link', { name: /^Course record\sfinished$/ }).getAttribute('href')).toBe('/you/record/');
-  expect(lead()).toMatch(/^You have passed every check\./);
+  expect(lead()).toMatch(/^You’ve passed every check\./);
   for (const days of [0, 10]) {
     services.pass({ days });
     for (const { id } of (await services.content.deck()).cards) await grade(services, id, 'easy');
   }
-  await waitFor(() => expect(lead()).toMatch(/^You would remember every key concept for months\./));
-  expect(linkIn('The key concepts').textContent).toMatch(/^Crossing \d months$/);
+  await waitFor(() => expect(lead()).toMatch(/^You should remember every key concept for months\./));
+  expect(linkIn('Key concepts').textContent).toMatch(/^Crossing \d months$/);
 });
 
 test('after a long break, the headline agrees with the map', async () => {
@@ -86,8 +86,8 @@ test('after a long break, the headline agrees with the map', async () => {
   await grade(services, 'ferry-needs-two', 'easy');
   services.pass({ days: 60 });
   await open();
-  expect(lead()).toMatch(/^Much of what you have learned is fading/);
-  expect(linkIn('The key concepts').textContent).toBe('Crossing fading');
+  expect(lead()).toMatch(/^Much of what you’ve learned is fading/);
+  expect(linkIn('Key concepts').textContent).toBe('Crossing fading');
 });
 
 test('a card that is missed on a second day is worth another look, until it is no longer weak', async () => {
@@ -112,7 +112,7 @@ test('an answer that was wrong while sure is named at once, stays after another 
   await answerWrongly('reply-is-lost', 'think');
   await open();
   expect(part('Worth another look').getByRole('link').textContent).toMatch(
-    /You missed a related question, although you were sure\.$/,
+    /You missed a related question, even though you were sure\.$/,
   );
   services.pass({ days: 1 });
   await grade(services, 'ferry-needs-two', 'again');
@@ -128,7 +128,7 @@ test('a miss in a check is named after the question that was asked, and leads to
   await answerWrongly('ferry-needs-two', 'think');
   await open();
   const look = part('Worth another look').getByRole('link');
-  expect(look.textContent).toBe('Fog slows a ferry. You missed a question on this, although you were sure.');
+  expect(look.textContent).toBe('Fog slows a ferry. You missed a question on this, even though you were sure.');
   expect(look.getAttribute('href')).toBe('/learn/9.1/two-harbours/#letter-and-reply');
 });
 
@@ -150,7 +150,7 @@ test('at most three ideas are named, each step once, the sure ones first, and a 
       .getAllByRole('link')
       .map(({ textContent }) => textContent),
   ).toEqual([
-    'd1 is […]. You missed a related question, although you were sure.',
+    'd1 is […]. You missed a related question, even though you were sure.',
     'a1 is […]. You missed it on 2 days.',
     'b1 is […]. You missed it on 2 days.',
   ]);
@@ -163,8 +163,8 @@ test('a learner with only their own cards sees how many are begun and remembered
   services.pass({ days: 3 });
   await grade(services, card);
   await open();
-  expect(lead()).toMatch(/^You have begun 1 of your 4 cards\.Each review/);
-  expect(screen.queryByRole('list', { name: /^(Modules|The key concepts)$/ })).toBeNull();
+  expect(lead()).toMatch(/^You’ve started 1 of your 4 cards\.Each review/);
+  expect(screen.queryByRole('list', { name: /^(Modules|Key concepts)$/ })).toBeNull();
 });
 
 test('the reviews say when a card returns, unless it was put away', async () => {
@@ -188,7 +188,7 @@ test('from the second day on, the learner sees how much longer cards are remembe
   await grade(services, 'ferry-needs-two');
   await open();
   expect(screen.queryByText(/You (now )?remember/)).toBeNull();
-  expect(linkIn('The key concepts').textContent).toBe('Crossing 2 days');
+  expect(linkIn('Key concepts').textContent).toBe('Crossing 2 days');
 });
 
 test('after some weeks, a line shows how the remembered cards have grown', async () => {

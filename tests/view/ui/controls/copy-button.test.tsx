@@ -11,8 +11,12 @@ afterEach(() => {
 
 test.each([
   ['Copied', 'Copied.', { writeText: () => Promise.resolve() }],
-  ['Could not copy', 'This browser does not copy. Save it.', { writeText: () => Promise.reject(new Error('denied')) }],
-  ['Could not copy', 'This browser does not copy. Save it.', undefined],
+  [
+    'Couldn’t copy',
+    'This browser doesn’t allow copying. Save it.',
+    { writeText: () => Promise.reject(new Error('denied')) },
+  ],
+  ['Couldn’t copy', 'This browser doesn’t allow copying. Save it.', undefined],
 ])('the button shows "%s" and says "%s"', async (shown, said, clipboard) => {
   vi.stubGlobal('navigator', { clipboard });
   render(

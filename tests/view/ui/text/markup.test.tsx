@@ -47,7 +47,7 @@ test('a key term shows its meaning in place, with a link to more', () => {
   expect(screen.queryByRole('note')).toBeNull();
   fireEvent.click(term);
   expect(term.getAttribute('aria-expanded')).toBe('true');
-  expect(screen.getByRole('note').textContent).toBe('A lock that runs out. More about it');
+  expect(screen.getByRole('note').textContent).toBe('A lock that runs out. Learn more');
   expect(document.activeElement).not.toBe(screen.getByRole('link'));
 });
 
@@ -55,7 +55,7 @@ test('Escape closes the meaning, and the focus returns to the term', () => {
   show({ kind: 'concept', concept: 'lease', children: words('lease') });
   const term = screen.getByRole('button', { name: 'lease' });
   fireEvent.click(term);
-  const more = screen.getByRole('link', { name: 'More about it' });
+  const more = screen.getByRole('link', { name: 'Learn more' });
   more.focus();
   fireEvent.keyDown(more, { key: 'Enter' });
   expect(screen.getByRole('note')).toBeTruthy();

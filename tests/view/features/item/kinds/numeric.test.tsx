@@ -34,7 +34,7 @@ function answered(typed: string, unit = item.unit): readonly string[] {
 
 test('a wrong number that is no known mistake gets a line of its own, and mistakes that were not made are left out', () => {
   expect(answered('1')).toEqual([
-    'Right: 30 million calls, give or take 1\u00A0Add them.',
+    'Correct: 30 million calls, give or take 1\u00A0Add them.',
     'Wrong: 1 million calls\u00A0You answered 1 and were sure. ',
   ]);
 });
