@@ -16,7 +16,7 @@ test.each([
   ['saved-without-a-reply', 'silence, whether or not, saved', 'this database, flushes, durable'],
   ['make-the-error-harmless', 'logical operation, same ID, whoever'],
   ['stored-by-a-majority', 'own copy, replica, majority'],
-  ['worth-its-price', 'always, coordinate'],
+  ['worth-its-price', 'always, coordinate', 'coordinate, wait for each other', 'consensus, one way'],
   ['a-cause-outside-the-store', 'every later read, finished'],
   ['two-attempts-at-once', 'unique constraint'],
   ['key-names-the-purchase', 'shop, key, retry'],
@@ -25,6 +25,7 @@ test.each([
   ['retries-multiply', 'layer, retry, attempts', 'backoff, random'],
   ['monotonic-for-durations', 'monotonic clock'],
   ['lamport-rule', 'count, restart'],
+  ['only-one-direction', 'happened before, received, at least 8'],
   ['what-counts-as-available', 'error, request', 'node, down'],
   ['not-pick-two', 'CP, AP'],
   ['choose-for-each-read', 'CP, etcd, reads'],
@@ -54,13 +55,14 @@ test.each([
   ['old-leader-returns', 'leader, failover, fencing', 'followers, failover'],
   ['nothing-is-broken', 'leader, failover'],
   ['why-they-meet', 'R + W > N, N replicas, write, finished before, at least one replica', 'timestamp, clock'],
-  ['scanner-is-writing', 'linearizable', 'R + W > N', 'write back'],
+  ['scanner-is-writing', 'linearizable', 'R + W > N', 'wait for all, write back'],
   ['price-of-linearizable', 'region, causal consistency', 'writes, data'],
   ['compare-the-version', 'UPDATE, edit', 'timeout, your own, key'],
   ['four-features', 'key, retry'],
   ['blue-loses-to-red', 'clocks, conflict'],
   ['question-for-a-crdt', 'merge, invariant', 'withdrawals, account'],
   ['a-number-each', 'entry, restart'],
+  ['tags-for-additions', 'marks, tags, seen, removed'],
   ['keep-siblings', 'save, Ben’s read, reject, again'],
 ])('the main step %s tells its conditions to a reader who answers rightly', (id, ...caveats) => {
   const steps = course.modules.flatMap(({ sections }) => sections).flatMap(({ value }) => mainStepsOf(value));
@@ -143,6 +145,7 @@ test.each([
 test.each([
   ['no-clock-to-agree-on', 'wall-clock, effect, cause'],
   ['when-the-network-splits', 'cut off, reject, stale'],
+  ['paxos-in-two-phases', 'majority, any of them, highest ballot'],
   ['quorums-that-overlap', 'same N, shares a replica, finished'],
 ])('the takeaway of %s keeps its condition', (id, condition) => {
   expectCaveats(allSections(course).find(({ value }) => value.id === id)?.value.takeaway ?? '', [condition]);
@@ -175,6 +178,9 @@ test.each([
   ['row-lock-replaces-the-service', 'FOR UPDATE'],
   ['row-lock-replaces-the-service', 'lock, before, read'],
   ['key-done-after-the-answer', 'key, remember'],
+  ['key-same-transaction', 'transaction, call, service, own database'],
+  ['ask-if-consensus-is-needed', 'only, coordination, merge, rule'],
+  ['ask-if-consensus-is-needed', 'one database, unique constraint'],
   ['two-attempts-find-no-key', 'stored key'],
   ['vector-of-the-settling-write', 'other save'],
 ])('the back of the card %s keeps the condition of its recipe', (id, condition) => {
