@@ -30,7 +30,7 @@ const pages: readonly SearchEntry[] = [
     '/cards/',
     'Flashcards',
     'Browse, add, edit and cram cards.',
-    'cards own new cram core practise browse deck tags suspend unsuspend put away bring back image picture blank gap',
+    'cards own new cram core practise browse deck tags suspend unsuspend put away bring back image picture blank gap import bring your decks',
   ),
   page('/practise/questions/', 'Quiz and checks', 'Questions on what you’ve read.', 'mixed five drill topic one rule'),
   page('/concepts/', 'Concepts', 'The key concepts and the glossary.', 'glossary terms words definitions'),
@@ -53,7 +53,7 @@ const pages: readonly SearchEntry[] = [
     '/you/settings/',
     'Settings',
     'Your pace, reading and backup.',
-    'backup restore export delete retention deadline ready date theme dark light mode text size licence sources',
+    'backup restore export delete retention deadline ready date theme dark light mode text size licence sources calendar file unused images pictures',
   ),
 ];
 

@@ -81,7 +81,10 @@ const incident: Incident = {
 };
 
 test.each<[Partial<Incident>, string]>([
-  [{ reported: { retries: '9' } }, 'id: the model refuses this: “9” is not on offer for “Retries” in this set-up.'],
+  [
+    { reported: { retries: '9' } },
+    'id: the model refuses this: “9” isn’t available for “Retries” in this configuration.',
+  ],
   [{ faults: ['lostDisk'] }, 'id: the model refuses this: This model has no fault “lostDisk”.'],
   [{ question: 'sinks' }, 'id: the model refuses this: This set-up has no question “sinks”.'],
   [

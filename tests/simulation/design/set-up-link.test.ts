@@ -23,7 +23,7 @@ test('a link that is cut short anywhere is refused', () => {
 
 test.each([
   ['v=2', /newer version/],
-  ['service=consul&v=1', /“consul” is not on offer/],
+  ['service=consul&v=1', /“consul” isn’t available/],
   ['colour=red&v=1', /no setting “colour”/],
   ['__proto__=1&v=1', /no setting “__proto__”/],
   ['lease=%E0&v=1', /damaged/],

@@ -56,7 +56,7 @@ export function designReviewMarkdown(review: WritingRow, questions: readonly Ask
       findings.filter(({ isAccepted }) => isAccepted),
     ),
     ...itemsUnder(
-      '## Not found by the search, within these limits',
+      '## Not found by the solver, within these limits',
       findings.filter(({ path }) => path === ''),
     ),
     ...summary.questions.flatMap((part) => questionPart(part, versionsOf(part.question.id))),
@@ -77,7 +77,7 @@ function tableOfRisks(risks: readonly RankedRisk[]): readonly string[] {
   );
   return [
     [
-      tableRow(['Set-up', 'Risk', 'Faults in the model', 'What the count leaves out']),
+      tableRow(['Configuration', 'Risk', 'Faults in the model', 'What the count leaves out']),
       '| --- | --- | --- | --- |',
       ...rows,
     ].join('\n'),
@@ -116,8 +116,8 @@ function findingItem({ system, headline, details, path, isOutOfDate }: ReviewFin
 }
 
 const setUpPart = (setUp: HeldSetUp, name: string, urlOf: UrlOf): readonly string[] => [
-  `## Set-up: ${line(name)}`,
-  `A small model of it was searched on ${localDate(setUp.at)}. [Open the set-up](<${urlOf(setUp.path)}>)`,
+  `## Configuration: ${line(name)}`,
+  `A small model of it was searched on ${localDate(setUp.at)}. [Open the configuration](<${urlOf(setUp.path)}>)`,
   ...(setUp.isOutOfDate ? [`**${OUT_OF_DATE}**`] : []),
   bullets(setUp.settings),
   ...listUnder('The limits of these answers:', setUp.limits),

@@ -57,7 +57,7 @@ const groups = new Map([
 ]);
 
 export const OUT_OF_DATE =
-  'These findings are out of date, because the model has been corrected since. They may count too many faults, so open the set-up and add it to the review again.';
+  'These findings are out of date, because the model has been corrected since. They may count too many faults, so open the configuration and add it to the review again.';
 
 /** `text` reads a field, so that a form can pass what is being typed. */
 export function summaryOfReview(
@@ -147,5 +147,5 @@ export function noRisksWords({ setUps, gaps }: ReviewSummary): string {
     return 'The losses that the model does not see are still open, although no other risk is.';
   return gaps.length > 0 || setUps.length === 0
     ? 'No risk is recorded so far, which only means that nobody has found one.'
-    : 'No risk is open. That covers these traps, and the set-ups within the limits of their models.';
+    : 'No open risks. That covers these traps, and the configurations within the limits of their models.';
 }

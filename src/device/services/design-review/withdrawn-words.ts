@@ -4,7 +4,7 @@
  */
 
 export const WITHDRAWN_ADVICE =
-  'Advice that was saved with this set-up is no longer shown, because following it could lose data.';
+  'Advice that was saved with this configuration is no longer shown, because following it could lose data.';
 
 /** The texts of a filed set-up that can hold such words. */
 interface FiledWords<Finding, Advice> {

@@ -122,14 +122,14 @@ test('an answer settles nothing: findings stay open until they are accepted, and
   expect(text).toContain(
     [
       '## Open risks',
-      '| Set-up | Risk | Faults in the model | What the count leaves out |\n| --- | --- | --- | --- |\n| A retried call | It is done twice | 1 |  |',
+      '| Configuration | Risk | Faults in the model | What the count leaves out |\n| --- | --- | --- | --- |\n| A retried call | It is done twice | 1 |  |',
       '### Permanent loss or damage',
       '- A retried call: One fault can do it twice. [Watch it](<https://quorum.example/design/retry/run/?question=a>)\n  - Use a key.',
       '### Traps that apply',
       '- “We retry.” Twice.',
       '## Accepted risks',
       '- A retried call: Two faults can stop it. [Watch it](<https://quorum.example/design/retry/run/?question=b>)',
-      '## Not found by the search, within these limits',
+      '## Not found by the solver, within these limits',
       '- A retried call: Up to three faults cannot lose it.',
       '## Fails?',
     ].join('\n\n'),
