@@ -74,7 +74,7 @@ test.each([
   ['wikimedia-2016', /start empty, so logins fail until a full repair/],
   ['github-2018', /every commit hangs while the link between the regions is down/],
   ['twilio-2013', /already discarded its own/],
-  ['honeycomb-2025', /several hours, all of Honeycomb’s endpoints/],
+  ['honeycomb-2025', /several hours, all of Honeycomb’s event endpoints/],
 ])('the outage %s keeps its warning', (wanted, warning) => {
   expect(JSON.stringify(filesIn<Outage>('outages').find(({ id }) => id === wanted))).toMatch(warning);
 });

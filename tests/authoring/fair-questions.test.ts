@@ -9,12 +9,12 @@ const main = (await content.deck()).cards.filter(({ isDeeper }) => !isDeeper);
 
 test.each([
   ['merge-by-the-average', /Idempotent: x merged with x/],
-  ['takeover-with-random-ids', /Each server[^."]*UUID[^."]*first try/],
+  ['takeover-with-random-ids', /Each server[^."]*UUID[^."]*first attempt/],
   ['where-ballot-one-is-lost', /proposer[^."]*own ballot/],
   ['where-ballot-one-is-lost', /first step/],
   ['traffic-after-two-zones-fall-silent', /Kubernetes Service/],
-  ['three-votes-against-two', /on a new primary/],
-  ['three-sales-plain-writes', /All reads come before the first write/],
+  ['three-votes-against-two', /for a new primary/],
+  ['three-sales-plain-writes', /All the reads happen before the first write/],
 ])('%s states what its key depends on: %s', (id, terms) => {
   expect(JSON.stringify(items.get(id))).toMatch(terms);
 });

@@ -17,8 +17,8 @@ function rightOption(id: string) {
 }
 
 test.each([
-  ['traffic-after-two-zones-fall-silent', 'Six run, and two get traffic'],
-  ['traffic-after-etcd-crashes', 'Six run, and six get traffic'],
+  ['traffic-after-two-zones-fall-silent', 'Six running, two get traffic'],
+  ['traffic-after-etcd-crashes', 'Six running, six get traffic'],
 ])('the answer to %s is “%s”', (id, answer) => {
   expect(rightOption(id)?.text).toBe(answer);
 });

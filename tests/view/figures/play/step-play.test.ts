@@ -15,8 +15,8 @@ import { slotted, trayButtons } from '#figures/timeline/tray-buttons.ts';
 
 const boards = compiledContent(join(import.meta.dirname, '../../../..'))
   .files.flatMap(({ name, json }) => (name.startsWith('module-') ? (JSON.parse(json) as ModuleContent).sections : []))
-  .flatMap(({ steps, mainSteps }) => steps.slice(0, mainSteps))
-  .flatMap(({ id, ask }) => (ask?.kind === 'move' ? { id, ask } : []));
+  .flatMap(({ module, steps, mainSteps }) => steps.slice(0, mainSteps).map(({ id, ask }) => ({ module, id, ask })))
+  .flatMap(({ module, id, ask }) => (ask?.kind === 'move' ? { module, id, ask } : []));
 
 function playOf(ask: AskOf<'move'>): StepPlay {
   const game = gameFor(ask.system);
@@ -41,7 +41,7 @@ function allWordsOf(play: StepPlay): string {
     .join('\n');
 }
 
-describe.each(boards)('the board of $id', ({ ask }) => {
+describe.each(boards)('the board of $id', ({ module, ask }) => {
   const play = playOf(ask);
   const { faults } = settingOfStep(play);
 
@@ -72,7 +72,9 @@ describe.each(boards)('the board of $id', ({ ask }) => {
   });
 
   test('uses none of the simulator’s words that the lessons do not explain', () => {
-    expect(allWordsOf(play)).not.toMatch(/acknowledg|primary|backup|epoch|\bkeys?\b|version|elements|tick|→|·|\d\+\d/);
+    expect(allWordsOf(play)).not.toMatch(/primary|backup|epoch|\bkeys?\b|version|elements|tick|→|·|\d\+\d/);
+    // Module 5.1 only explains this term after its last board.
+    if (module === '5.1') expect(allWordsOf(play)).not.toMatch(/acknowledg/);
   });
 });
 
@@ -92,11 +94,11 @@ test('the failover is told without terms, because its board shows none', () => {
 test('the cart’s question asks for both moves, and its only miss is answered before anything is removed', () => {
   const play = playOf(boards.find(({ id }) => id === 'tags-for-additions')!.ask);
   const misses = everyPosition(play).filter((made) => standingAfter(play, made) === 'lost');
-  expect(JSON.stringify(play.ask.prompt)).toMatch(/remove the tea.*cart has arrived/);
+  expect(JSON.stringify(play.ask.prompt)).toMatch(/remove the tea.*cart arrives/);
   expect(misses.map((made) => lastMoveWords(play.game, replayOf(play, made)))).toEqual([
     'A now has both tags, A1 and B1',
   ]);
-  expect(JSON.stringify(play.ask.missed)).toContain('a removal would strike out both');
+  expect(JSON.stringify(play.ask.missed)).toContain('has now seen both tags');
 });
 test('the shown answer lets B accept db3, as the steps after it assume', () => {
   const { solution } = boards.find(({ id }) => id === 'overtake-the-first-proposer')!.ask;
