@@ -35,7 +35,7 @@ test('a review holds a set-up, files its finding, asks about traps, and exports 
   await expect(risks).toContainText('A retried call: One fault can get the work done twice.');
   await page.getByText('Traps: 3 to check').first().tap();
   await page
-    .getByRole('group', { name: /We retry, so it is safe/ })
+    .getByRole('group', { name: /We retry, so it’s safe/ })
     .getByLabel('It applies to us')
     .tap();
   await expect(page.getByText('3 open risks, 6 questions to finish · saved on this device')).toBeVisible();
@@ -51,7 +51,7 @@ test('a review holds a set-up, files its finding, asks about traps, and exports 
   ]);
   const text = await readFile(await download.path(), 'utf8');
   expect(text).toMatch(
-    /## Open risks\n\n.*(\n+\|.*)+\n\n### Permanent loss or damage\n\n- A retried call: One fault can get.*(\n {2}- .*)+\n\n### Traps that apply\n\n- “We retry, so it is safe/,
+    /## Open risks\n\n.*(\n+\|.*)+\n\n### Permanent loss or damage\n\n- A retried call: One fault can get.*(\n {2}- .*)+\n\n### Traps that apply\n\n- “We retry, so it’s safe/,
   );
   expect(text).toMatch(/### Compared with: .*key[^]*What gets worse:/);
   expect(text.split('One fault can get the work done twice.')).toHaveLength(2);
