@@ -74,7 +74,7 @@ test('Update asks again about another deck with the same questions, which then g
   await page.getByRole('link', { name: 'Update french.csv' }).tap();
   await page.getByText('Choose the newer version').waitFor();
   await choose(page, 'german.csv', 'Question,Answer\ndog,der Hund\ncat,die Katze');
-  await expect(page.getByRole('group', { name: /No matching cards.*“french.csv”/ })).toBeVisible();
+  await expect(page.getByRole('group', { name: /No card matches.*“french.csv”/ })).toBeVisible();
   await expect(button(page, 'Import 2 cards')).toBeDisabled();
   await page.getByRole('radio', { name: 'No, it’s a different deck' }).check();
   await apply(page);

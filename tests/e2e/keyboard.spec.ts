@@ -139,7 +139,7 @@ test('Space operates the control that has the focus, and the focus returns to it
   await tabTo(page, more);
   await page.keyboard.press('Space');
   await expect(button(page, 'Edit')).toBeVisible();
-  await expect(page.getByText('Show answer')).toBeVisible();
+  await expect(button(page, 'Show answer')).toBeVisible();
   await press(page, button(page, 'Edit'));
   const dialog = page.getByRole('dialog', { name: 'In your words' });
   await expect(dialog).toBeVisible();
@@ -287,7 +287,7 @@ test('single-key shortcuts can be switched off', async ({ page, site }) => {
 
 test('the meaning of a term opens below its line, so the full stop stays next to the term', async ({ page }) => {
   const lastTerm = /\[([\w ]+)\]\(concept:[\w-]+\)\./;
-  const { path, step } = findStep(({ why = '' }) => lastTerm.test(why));
+  const { path, step } = findStep(({ why = '', ask }) => ask?.kind !== 'move' && lastTerm.test(why));
   await open(page, `${path}#${step.id}`);
   const term = page.locator('[data-verdict]').getByRole('button', { name: lastTerm.exec(step.why!)![1]!, exact: true });
   await term.press('Enter');

@@ -82,7 +82,7 @@ test('an outage is heard step by step, and its card returns in the next review',
   await page.getByRole('button', { name: /more memory/ }).click();
   await expectFocusOn(page, 'You were right.');
   await expect(page.getByRole('img', { name: /CoreDNS: answers/ })).toBeVisible();
-  for (const words of ['with a 404', 'ran out of memory', '2,000', 'Retries multiply', 'none of your alerts']) {
+  for (const words of ['with a 404', 'ran out of memory', '2,000', 'Retries multiply', 'no alerts fire']) {
     await press(page, 'Next');
     await expectFocusOn(page, words);
   }
@@ -105,7 +105,7 @@ test('an outage is heard step by step, and its card returns in the next review',
 
   await page.context().clock.setFixedTime(now.at + 2 * DAY_MS);
   await open(page, 'review/');
-  await expect(openCard(page)).toContainText('none of your alerts fires');
+  await expect(openCard(page)).toContainText('no alerts fire');
   await press(page, 'Show answer');
   await page.getByRole('link', { name: 'See the lesson' }).click();
   await expect(page.getByText(/^Retries multiply the load/)).toBeInViewport();
@@ -141,6 +141,10 @@ test('the search and a printout have the evidence and the answers', async ({ pag
   await expect(page.getByText('You are on call')).toBeVisible();
   await page.emulateMedia({ media: 'print' });
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
-  for (const words of [/the log began to fail/, /would stop at the first missing file/, /^A backup has two figures/])
+  for (const words of [
+    /the log began to fail/,
+    /would stop at the first missing file/,
+    /^Two numbers matter for a backup/,
+  ])
     await expect(page.getByText(words)).toBeVisible();
 });

@@ -145,7 +145,7 @@ export const readingScenes: readonly Scene[] = [
     shows: /^Why not the other/,
   },
   { name: 'reader-frames', path: 'learn/5.3/splitting-the-data/#range-or-hash', shows: 'hash' },
-  { name: 'reader-screen', path: `${text}#same-id-again`, shows: 'Keep the unknown on record' },
+  { name: 'reader-screen', path: `${text}#same-id-again`, shows: 'Record unknown outcomes' },
   { name: 'reader-figure', path: figure, shows: 'your prediction' },
   { name: 'reader-figure-played', path: figure, act: predict, shows: /^(You were right|Not quite)/ },
   {

@@ -63,7 +63,7 @@ async function reachCard(page: Page): Promise<void> {
 }
 
 export const tabScenes: readonly Scene[] = [
-  { name: 'learn-first-visit', path: 'learn/', shows: 'The numbers begin at 5.1' },
+  { name: 'learn-first-visit', path: 'learn/', shows: 'The numbering starts at 5.1' },
   { name: 'learn', path: 'learn/', study: halfWay, shows: 'min left' },
   { name: 'learn-complete', path: 'learn/', study: passedAll, shows: 'You’ve passed every check' },
   { name: 'learn-unfolded', path: 'learn/', act: unfold, shows: 'START HERE' },

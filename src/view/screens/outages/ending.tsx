@@ -38,7 +38,7 @@ export function Ending({ model: { outage, focusKey }, sources }: EndingProps) {
         isOpen={isSharing}
         onClose={() => setSharing(false)}
       >
-        The link opens at the first alert and holds none of your answers. It needs no account.
+        The link opens at the first alert. Your answers aren’t included, and no account is needed.
       </ShareDialog>
       <Button href={href(outage.section.path)}>Read why: {outage.section.title}</Button>
       <Sheet tone="list">

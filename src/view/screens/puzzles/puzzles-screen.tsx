@@ -94,7 +94,7 @@ function PuzzlesView({ data: { puzzles, modules, names, drawings } }: { readonly
 }
 
 function Rounds({ puzzle, rounds, isTried, isSolved }: PuzzleProgress & { readonly puzzle: PuzzleSummary }) {
-  const untried = `${counted(puzzle.rounds.length, 'round')}${puzzle.hasRepair ? ', a repair' : ''}`;
+  const untried = `${counted(puzzle.rounds.length, 'round')}${puzzle.hasRepair ? ', a fix' : ''}`;
   const solved = rounds.filter(Boolean).length;
   const begun = solved === 0 ? 'tried' : `${solved} of ${rounds.length} solved`;
   const unsolved = isTried ? begun : untried;
