@@ -23,8 +23,10 @@ test('Quorum does not affect other projects on the same host, and two deployment
 
     await open(page, `${host.url}quorum/you/settings/`);
     await expect(page.getByText('Saved answers and changes')).toBeAttached();
-    const names = await page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name));
-    expect(new Set(names)).toEqual(new Set(['quorum', 'quorum/quorum/', 'quorum-images/quorum/']));
+    const names = () => page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name));
+    await expect
+      .poll(async () => new Set(await names()))
+      .toEqual(new Set(['quorum', 'quorum/quorum/', 'quorum-images/quorum/']));
 
     await page.context().setOffline(true);
     await open(page, `${host.url}learn/no-such-module/`);

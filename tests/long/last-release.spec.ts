@@ -59,7 +59,9 @@ async function updateAndGoOn(page: Page): Promise<void> {
     await turnPage(page);
   }
   await open(page, '');
-  await expect(page.getByRole('img', { name: /^Step 3 of/ })).toBeVisible();
+  // Up to ca97bc10, Today draws the place instead of naming it.
+  const place = page.getByRole('img', { name: /^Step 3 of/ }).or(page.getByText(/Step 3 of/));
+  await expect(place.first()).toBeVisible();
   const { events } = await stored(page);
 
   await site.replace(thisVersion);

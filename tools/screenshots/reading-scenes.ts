@@ -192,7 +192,12 @@ export const readingScenes: readonly Scene[] = [
   { name: 'reader-recall', path, study: at(5), shows: 'From memory' },
   { name: 'reader-recall-shown', path, study: at(5), act: (page) => press(page, 'Show answer'), shows: 'Got it' },
   { name: 'reader-end', path, study: at(5), act: recallAll, shows: /sections (read|done)$/ },
-  { name: 'ending-with-card', path: slowOrDead, act: (page) => press(page, 'Skip section'), shows: 'The catch' },
+  {
+    name: 'ending-with-card',
+    path: 'learn/5.1/doing-it-twice-safely/',
+    act: (page) => press(page, 'Skip section'),
+    shows: 'The catch',
+  },
   {
     name: 'reader-end-of-module',
     path,
