@@ -34,12 +34,12 @@ test('when cramming, the buttons cover no part of a figure, and its question sta
   expect(clipped).toEqual([]);
 });
 
-test('a cross marks a fault, so a write that arrives and is refused has none', async ({ page }) => {
+test('a cross marks a fault, so a write that arrives and is dropped has none', async ({ page }) => {
   const crosses = 'path[d="M-5-5L5 5M5-5L-5 5"]';
   const crash = await showFigure(page, 'second-vote-may-overturn');
   await expect(crash.locator(crosses)).toHaveCount(1);
   await expect(crash.getByText('crash', { exact: true })).toBeVisible();
-  const refusal = await showFigure(page, 'skewed-stamp-beats-later-write');
-  await expect(refusal.locator(crosses)).toHaveCount(0);
-  await expect(refusal.getByText(/\(refused\)$/)).toBeVisible();
+  const dropped = await showFigure(page, 'skewed-stamp-beats-later-write');
+  await expect(dropped.locator(crosses)).toHaveCount(0);
+  await expect(dropped.getByText(/\(dropped\)$/)).toBeVisible();
 });
