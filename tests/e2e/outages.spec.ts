@@ -82,7 +82,7 @@ test('an outage is heard step by step, and its card returns in the next review',
   await page.getByRole('button', { name: /more memory/ }).click();
   await expectFocusOn(page, 'You were right.');
   await expect(page.getByRole('img', { name: /CoreDNS: responds/ })).toBeVisible();
-  for (const words of ['with a 404', 'ran out of memory', '2,000', 'Retries multiply', 'no alerts fire']) {
+  for (const words of ['returned a 404', 'ran out of memory', '2,000', 'Retries multiply', 'no alerts fire']) {
     await press(page, 'Next');
     await expectFocusOn(page, words);
   }

@@ -33,9 +33,7 @@ export function causeOf({ faults }: Finding): string {
 
 /** "one fault can lose a confirmed write" */
 export const findingClause = ({ effect }: DesignQuestion, finding: Finding): string =>
-  finding.faults.length === 0
-    ? `this configuration can ${effect} without any fault`
-    : `${causeOf(finding)} can ${effect}`;
+  finding.faults.length === 0 ? `this design can ${effect} without any fault` : `${causeOf(finding)} can ${effect}`;
 
 /** "One fault can lose a confirmed write." */
 export const findingHeadline = (question: DesignQuestion, finding: Finding): string =>
@@ -48,7 +46,7 @@ export function outsideWords(risk: OutsideRisk | null, named: DesignQuestion | u
   if (risk === null) return '';
   const { id, effect } = risk.answer.question;
   if (id === named?.id) return `Outside the model, ${risk.faults === 0 ? 'it needs no fault' : 'one fault is enough'}.`;
-  return `Outside the model, ${risk.faults === 0 ? `this configuration can ${effect} without any fault` : `one fault can ${effect}`}.`;
+  return `Outside the model, ${risk.faults === 0 ? `this design can ${effect} without any fault` : `one fault can ${effect}`}.`;
 }
 
 /** The worst risk that the search has found, and a second sentence if the small print names a worse one. */
