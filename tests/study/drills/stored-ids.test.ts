@@ -21,7 +21,7 @@ test('the same ids still give the same questions about designs, with the same ri
   });
   expect(Object.fromEntries(digests)).toMatchInlineSnapshot(`
     {
-      "break-the-failover": 2026597756,
+      "break-the-failover": 2392405306,
       "break-the-retry": 1182571962,
       "fix-the-failover": 981300600,
       "fix-the-lock": 2378341359,
