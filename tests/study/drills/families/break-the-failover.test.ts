@@ -5,7 +5,7 @@ import { testFamily } from '../family-laws.ts';
 testFamily(
   breakTheFailover,
   faultSolver(postgresHarms, {
-    'crash-loses': /after A crashes/,
+    'crash-loses': /crash on A/,
     'disks-lose': /disks/,
     'stale-read': /read/,
     'crash-stops': /stops/,
