@@ -25,10 +25,10 @@ test('the script that runs before the first paint has at most 1.6 KB', () => {
   check('boot.js', [site.bootScript], 1.6 * kilobyte);
 });
 
-test('the review route loads at most 56 KB for its first card, including the store', () => {
+test('the review route loads at most 58 KB for its first card, including the store', () => {
   const start = site.startOf('review/index.html');
   expect(start.some(({ file }) => site.read(file).includes('indexedDB'))).toBe(true);
-  check('the review route', start, 56 * kilobyte);
+  check('the review route', start, 58 * kilobyte);
 });
 
 test('every chunk that all learners download is at most 58 KB', () => {

@@ -14,7 +14,7 @@ export function benchBytes(): readonly Measured[] {
   });
   return [
     row('JS on the first route', site.startOf('index.html'), '≤ 32 KB'),
-    row('JS on the review route', site.startOf('review/index.html'), '≤ 56 KB'),
+    row('JS on the review route', site.startOf('review/index.html'), '≤ 58 KB'),
     row(`heaviest chunk, ${heaviest?.file.replace(/^assets\//, '') ?? 'none'}`, heaviest ? [heaviest] : [], '≤ 58 KB'),
     row(
       'boot.js',

@@ -17,6 +17,8 @@ export interface Import {
   readonly keys: ReadonlySet<string>;
   /** Whether it is made of several unrecorded imports, which only have the name of their file in common. */
   readonly isJoined: boolean;
+  /** Lower for an import that was first made earlier. An update doesn't change it. */
+  readonly order: number;
 }
 
 export const noImports: ImportsRow = { changes: [], pairings: [] };
@@ -33,7 +35,7 @@ export const importLabel = (name: string, { at, offset }: Instant): string =>
 
 const TIME_IN_LABEL = /, (\d{4}-\d\d-\d\d \d\d:\d\d)$/;
 export const nameInLabel = (label: string): string => label.replace(TIME_IN_LABEL, '');
-const timeInLabel = (label: string): string => TIME_IN_LABEL.exec(label)?.[1] ?? '';
+export const timeInLabel = (label: string): string => TIME_IN_LABEL.exec(label)?.[1] ?? '';
 
 /** The label that a text got from the import that added it. A text that was written by hand has none. */
 export const labelOn = ({ versions }: WritingRow): TextVersion | undefined =>
@@ -68,11 +70,12 @@ export function importsOf(writings: readonly WritingRow[], { changes }: ImportsR
     for (const key of change.holds) keys.add(key);
     for (const key of change.releases) keys.delete(key);
   }
-  return Array.from(found, ([id, { label, keys, unrecordedVersions }]) => ({
+  return Array.from(found, ([id, { label, keys, unrecordedVersions }], order) => ({
     id,
     label,
     keys,
     isJoined: unrecordedVersions.size > 1,
+    order,
   }))
     .filter(({ keys }) => keys.size > 0)
     .reverse()

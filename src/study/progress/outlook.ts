@@ -75,7 +75,7 @@ export function outlook(memory: Memory, plan: StudyPlan, days = OUTLOOK_DAYS): O
     const fresh = newOn(day, unseen, plan);
     let leftMs = day === plan.today ? plan.leftMs : reviewMinutesOn(plan, day) * 60_000;
     let asked = 0;
-    for (const next of inTurn(due, fresh, leftMs)) {
+    for (const next of inTurn(due, fresh, leftMs, day === plan.readyBy)) {
       if (!hasTimeForCard(leftMs)) break;
       const card = typeof next === 'string' ? newCard(next, day, cards.length) : next;
       if (typeof next === 'string') {
@@ -123,13 +123,19 @@ function newOn(day: StudyDay, unseen: Unseen, plan: StudyPlan): readonly Source[
   return newCardsToday({ ...sources, own }, plan.newCardsPerDay);
 }
 
-/** The cards of a day, with a new one given as its source. The course keeps its half however many own cards wait. */
+/**
+ * The cards of a day, with a new one given as its source. The course keeps its half however many own cards wait, and on
+ * the last day of a deadline its new cards come first.
+ */
 function inTurn(
   due: readonly PlayedCard[],
   fresh: readonly Source[],
   leftMs: number,
+  isLastDay: boolean,
 ): readonly (PlayedCard | Source)[] {
-  const ofCourse = [...due.filter(({ isOwn }) => !isOwn), ...fresh.filter((source) => source !== 'own')];
+  const isFirst = (source: Source): boolean => isLastDay && source === 'planned';
+  const later = fresh.filter((source) => source !== 'own' && !isFirst(source));
+  const ofCourse = [...fresh.filter(isFirst), ...due.filter(({ isOwn }) => !isOwn), ...later];
   const own = [...due.filter(({ isOwn }) => isOwn), ...fresh.filter((source) => source === 'own')];
   const settings = { newCardsPerDay: 0, reviewMinutesPerDay: leftMs / 60_000 };
   const left = slotsOf({ settings, spentMsToday: 0, secondsPerCard: SECONDS_PER_CARD });

@@ -9,6 +9,8 @@ import { withSecondHalves } from './split-sections.ts';
 type WithTurn<Row> = Row & { readonly turn: number };
 
 export interface Standing {
+  /** The course that this is a standing in. */
+  readonly modules: readonly ModuleSummary[];
   /** The one that was worked on last comes last. */
   readonly sections: readonly WithTurn<SectionRow>[];
   /** Every attempt, in the order in which they were started. */
@@ -54,6 +56,7 @@ export function standingOf(modules: readonly ModuleSummary[], rows: StandingRows
   const reading = { sections, begun: new Set(begun) };
   return {
     ...reading,
+    modules,
     checks,
     prompts,
     played,

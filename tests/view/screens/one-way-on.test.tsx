@@ -224,14 +224,23 @@ test('after the course, a module can be read again in order', async () => {
   expect(mainPath()).toBe(`/learn/5.1/${places[3]!.section}/`);
 });
 
-test('the ending of a review and Today both offer the new cards that are left', async () => {
+test('the ending of a review and Today both ask for the cards that are left of yesterday’s pass', async () => {
   services = fakeServices(content);
   await takeCheck('5.1', 9);
   services.pass({ days: 1 });
   await expectReviewToAgree(await review([], 4));
+  expect(text()).toContain('Today’s review has 6 cards left.');
+  await show(todayScreen);
+  await screen.findByRole('link', { name: 'Review 6 cards' });
+});
+
+test('the ending of a review and Today both only offer the new cards of today’s pass', async () => {
+  services = fakeServices(content);
+  await takeCheck('5.1', 10);
+  await expectReviewToAgree(await review([], 4));
   expect(text()).toContain('6 new cards are ready');
   await show(todayScreen);
-  await screen.findByRole('link', { name: /6 new cards/ });
+  await screen.findByRole('link', { name: /^Study more.*6 new cards/ });
 });
 
 test('a review that runs out of time says that a missed card is left, and can go on with it', async () => {

@@ -35,7 +35,7 @@ export async function readFirstCards(
     Promise.all(Array.from(new Set(ids.map(keyOfOwnCard)), (key) => progress.row('ownCard', key))),
     Promise.all(ids.map((id) => progress.row('card', id))),
   ]);
-  const none = { ...noStanding, concepts: [], puzzles: [], days: [], practice: undefined };
+  const none = { ...noStanding, concepts: [], puzzles: [], days: [], practice: undefined, offset: 0 };
   const queue = queueOfDay(
     deck,
     {

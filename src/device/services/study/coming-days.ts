@@ -10,6 +10,7 @@ import { fsrs } from '#scheduling/fsrs.ts';
 import { correctedRetention } from '#scheduling/own-forgetting.ts';
 import { dayStartMs, type StudyDay } from '#scheduling/study-day.ts';
 import { BALANCED_DAYS, cardGraded, withDueDays } from './grading.ts';
+import { askedCards } from './planned-day.ts';
 import type { ProgressStore } from './progress-service.ts';
 import type { StudyRows } from './study-rows.ts';
 import { queueOfDay, type TodaysQueue } from './todays-queue.ts';
@@ -29,8 +30,9 @@ export async function comingDays(
   let { studyRows } = first;
   for (let day = first.today; day < first.today + length; day++) {
     const queue = queueOfDay(first.deck, studyRows, day);
-    days.push({ day, cards: queue.entries.length });
-    if (queue.entries.length > 0) studyRows = afterReview(queue, await readImportedRows(progress, queue));
+    const review = { ...queue, entries: askedCards(queue) };
+    days.push({ day, cards: review.entries.length });
+    if (review.entries.length > 0) studyRows = afterReview(review, await readImportedRows(progress, review));
   }
   return days;
 }

@@ -42,7 +42,8 @@ export function* importedDueDays({
 
 /**
  * The next own cards to introduce, with one of each text that is not busy. Those that were written by hand come first.
- * The imports then take turns, and each day another one begins, so that none waits until a larger one is learned.
+ * The imports then take turns, and each day another one begins, so that none waits until a larger one is learned. The
+ * cards in `introduced` have had their turn today, so reviewing one import's share doesn't hand it part of another's.
  */
 export function newOwnCards(
   deck: OwnDeckRow | undefined,
@@ -50,9 +51,10 @@ export function newOwnCards(
   count: number,
   isNew: (card: string) => boolean,
   busyTexts: ReadonlySet<string>,
+  introduced: ReadonlySet<string> = new Set(),
 ): readonly string[] {
   const taken = new Set([...busyTexts, ...(deck?.deleted ?? [])]);
-  const [written = [], ...imports] = (deck?.groups ?? []).map(({ cards }) => {
+  const [written, ...imports] = (deck?.groups ?? []).map(({ cards }) => {
     const found: string[] = [];
     for (const card of cards) {
       if (found.length >= count) break;
@@ -60,13 +62,16 @@ export function newOwnCards(
       taken.add(keyOfOwnCard(card));
       found.push(card);
     }
-    return found;
+    return { found, turnsTaken: introduced.size > 0 ? cards.filter((card) => introduced.has(card)).length : 0 };
   });
-  const waiting = imports.filter(({ length }) => length > 0);
-  const inTurns = waiting
-    .flatMap((cards, at) =>
-      cards.map((card, turn) => ({ card, place: turn * waiting.length + ((at + today) % waiting.length) })),
+  const active = imports.filter(({ found, turnsTaken }) => found.length + turnsTaken > 0);
+  const inTurns = active
+    .flatMap(({ found, turnsTaken }, at) =>
+      found.map((card, turn) => ({
+        card,
+        place: (turnsTaken + turn) * active.length + ((at + today) % active.length),
+      })),
     )
     .sort((one, other) => one.place - other.place);
-  return [...written, ...inTurns.map(({ card }) => card)].slice(0, Math.max(0, count));
+  return [...(written?.found ?? []), ...inTurns.map(({ card }) => card)].slice(0, Math.max(0, count));
 }

@@ -10,6 +10,7 @@ import { askedOn, dueOn } from '#scheduling/next-day.ts';
 import { describeDue, type StudyDay } from '#scheduling/study-day.ts';
 import { returningQuestions } from './missed-questions.ts';
 import { importedDueDays } from './own-deck.ts';
+import { isAsked, openReview } from './planned-day.ts';
 import { queueOfDay, type TodaysQueue } from './todays-queue.ts';
 
 /** The whole queue of today or of a later day, whichever part of the cards `queue` has. */
@@ -22,7 +23,7 @@ export function nextReview(queue: TodaysQueue): TodaysQueue | undefined {
   const days = new Set([nextReviewDay(queue.settings, queue.today + 1), nextDueDay(queue)]);
   for (const day of [...days].filter(Number.isFinite).sort((one, other) => one - other)) {
     const review = queueOn(queue, day);
-    if (review.entries.length > 0) return review;
+    if (openReview(review)) return review;
   }
   return undefined;
 }
@@ -56,7 +57,9 @@ export function returnDay(queue: TodaysQueue, row: CardRow, from: StudyDay = que
 /** Where a started card stands, in a list: "due in 9 days". Only a card of today's review is due today. */
 export function dueWords(queue: TodaysQueue, row: CardRow): string {
   const day = returnDay(queue, row) ?? queue.today;
-  return day > queue.today || asks(queue, row.card) ? `due ${describeDue(day, queue.today)}` : 'waiting for its turn';
+  return day > queue.today || isAsked(queue, row.card)
+    ? `due ${describeDue(day, queue.today)}`
+    : 'waiting for its turn';
 }
 
 /** When a card that was missed or postponed is asked again: "tomorrow". `null` if no review will ask it. */
@@ -65,7 +68,7 @@ export function whenAskedAgain(queue: TodaysQueue, card: string): string | null 
   const row = rows.get(card);
   if (!row || row.isSuspended) return null;
   const day = returnDay(queue, row, today + 1) ?? nextReviewDay(settings, today + 1);
-  return asks(queueOn(queue, day), card) ? describeDue(day, today) : LATER;
+  return isAsked(queueOn(queue, day), card) ? describeDue(day, today) : LATER;
 }
 
 /** The same for several cards. They get a day only if they all come on it. */
@@ -84,5 +87,3 @@ export function whenMissReturns(queue: TodaysQueue, card: string): string | null
 
 /** For a card that has to wait until there is room for it. */
 const LATER = 'in a later review';
-
-const asks = ({ entries }: TodaysQueue, card: string): boolean => entries.some((entry) => entry.card === card);

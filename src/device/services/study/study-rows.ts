@@ -9,6 +9,8 @@ import { readSettings } from './settings.ts';
 
 /** Everything that decides what a learner studies today. */
 export interface StudyRows extends Standing {
+  /** The offset of the learner's time zone, which says on which study day a timestamp in these rows falls. */
+  readonly offset: number;
   readonly settings: Settings;
   readonly ownDeck: Rows['ownDeck'] | undefined;
   readonly cardRows: readonly Rows['card'][];
@@ -22,7 +24,7 @@ export interface StudyRows extends Standing {
 export type CardsRead = 'touched' | 'all';
 
 export async function readStudyRows(
-  services: Pick<Services, 'progress' | 'content'>,
+  services: Pick<Services, 'progress' | 'content' | 'clock'>,
   cards: CardsRead = 'touched',
 ): Promise<Result<StudyRows, StorageError>> {
   const { progress } = services;
@@ -45,6 +47,7 @@ export async function readStudyRows(
   if (!practice.ok) return practice;
   return ok({
     ...standing.value,
+    offset: services.clock.now().offset,
     settings,
     ownDeck: ownDeck.value,
     cardRows: cardRows.value,

@@ -1,21 +1,33 @@
 /** What Today and the ending of a review say about the cards that no task asks for. */
 import { counted } from '#base/counted.ts';
+import { listed } from '#base/listed.ts';
 import { isWeekly } from '#progress/weekly-review.ts';
 import { describeDue } from '#scheduling/study-day.ts';
-import { nextReview } from '#services/study/returns.ts';
+import { askedCards, planOfQueue } from '#services/study/planned-day.ts';
+import { nextReview, queueOn } from '#services/study/returns.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import { dayWords } from '#features/words/date-words.ts';
-import type { CourseStep } from '#progress/next-step.ts';
+import { stepCounts } from './step-words.ts';
 
 export const moreDueWords = (count: number): string =>
   `${counted(count, 'more card is', 'more cards are')} due, but can wait for another day.`;
 
-/** What tomorrow brings, with this step of the course, and when the next review is. Empty if nothing will come. */
-export function comingWords(queue: TodaysQueue, step: CourseStep | null = null): string {
+/**
+ * What tomorrow's plan asks for, and when the next review is. While today's step is still open, tomorrow's step isn't
+ * known, and it may get more cards. Empty if nothing is coming.
+ */
+export function comingWords(queue: TodaysQueue): string {
+  const isSettled = planOfQueue(queue).open.every(({ kind }) => kind !== 'course');
   const next = nextReview(queue);
-  if (next?.today === queue.today + 1)
-    return `Tomorrow: ${counted(next.entries.length, 'card')}${step ? ` and a ${step.kind}` : ''}.`;
-  const course = step ? `Tomorrow: a ${step.kind}.` : '';
+  const tomorrow = next?.today === queue.today + 1 ? next : queueOn(queue, queue.today + 1);
+  const steps = planOfQueue(tomorrow).open.flatMap((task) =>
+    task.kind === 'course' && isSettled ? [task.step, ...task.moreSteps] : [],
+  );
+  if (next === tomorrow) {
+    const parts = [counted(askedCards(next).length, 'card'), ...stepCounts(steps)];
+    return `Tomorrow: ${listed(parts)}${isSettled ? '' : ' so far'}.`;
+  }
+  const course = steps.length > 0 ? `Tomorrow: ${listed(stepCounts(steps))}.` : '';
   if (!next) return course;
   const when = isWeekly(queue.settings, next.today)
     ? `on ${dayWords(next.today)}`

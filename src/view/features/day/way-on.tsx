@@ -6,7 +6,6 @@ import { href } from '#services/device/navigation-service.ts';
 import type { Day } from '#services/study/read-day.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
-import { Icon } from '#ui/styles/icon.tsx';
 import { stepWords, taskWords, type Way } from './step-words.ts';
 import css from './way-on.module.css';
 
@@ -44,7 +43,7 @@ function wayTo(step: CourseStep, { rows }: Day): WayOn {
   return { label: title, path, step, minutes: minutesForStep(step) };
 }
 
-/** The quiet way back to Today, unless the main button leads there already. */
+/** The way back to Today, unless the main button leads there already. It's quiet until the day is done. */
 export function StopButton({
   day,
   way,
@@ -54,8 +53,7 @@ export function StopButton({
 }): VNode | null {
   if (way === DONE) return null;
   return (
-    <Button variant="quiet" href={href('/')}>
-      {day?.isDone && <Icon name="check" />}
+    <Button variant={day?.isDone ? 'plain' : 'quiet'} href={href('/')}>
       {day?.isDone ? 'Done for today' : 'Stop here'}
     </Button>
   );

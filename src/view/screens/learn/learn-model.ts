@@ -36,7 +36,7 @@ export function createLearnModel({ progress, content, clock }: Services, { modul
   let durable: ReadonlySet<string> = new Set();
 
   const load = latestLoad(async (isLatest) => {
-    const rows = await readStudyRows({ progress, content });
+    const rows = await readStudyRows({ progress, content, clock });
     if (!isLatest()) return;
     if (!rows.ok) {
       state.value = { ...state.value, isLoaded: true };

@@ -11,7 +11,7 @@ import { previewGrades } from '#services/study/grading.ts';
 import { rowsByCard } from '#services/study/own-deck.ts';
 import { readStudyRows } from '#services/study/study-rows.ts';
 import type { Services } from '#services/services.ts';
-import { queueForGoingOn, todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
+import { queueForMore, todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
 import { prepareCards } from '#features/cards/prepare-cards.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { stateOf } from '#features/page/screen-model.ts';
@@ -122,6 +122,11 @@ export function createReviewModel(services: Services) {
     return counted ? ok(counted) : todaysQueue(services);
   };
 
+  const readMore = async () => {
+    const read = await todaysQueue(services);
+    return read.ok ? ok(queueForMore(read.value)) : read;
+  };
+
   /** With `mostCards`, the review ends after the first cards of the day's queue. */
   const load = (mostCards?: number, readCards = readQueue) =>
     writeQueue.add(async () => {
@@ -152,7 +157,7 @@ export function createReviewModel(services: Services) {
       return load();
     },
     /** Asks more of the due cards, even if the day's minutes are used up. */
-    goOn: () => (state.value.queue?.filter ? load() : load(undefined, () => queueForGoingOn(services))),
+    goOn: () => (state.value.queue?.filter ? load() : load(undefined, readMore)),
     refresh,
     /**
      * Catches up when the learner returns. Cards that were graded elsewhere leave the review. On a new study day, an open

@@ -12,7 +12,8 @@ import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { countDueCards } from '#services/study/due-count.ts';
 import { narrowedQueue } from '#services/study/narrowed-queue.ts';
-import { nextDueDay, queueOn } from '#services/study/returns.ts';
+import { askedCards } from '#services/study/planned-day.ts';
+import { nextDueDay } from '#services/study/returns.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
@@ -53,11 +54,11 @@ export function ReviewOver({ model, modules, queue }: ReviewOverProps) {
   const doneEarlier = scheduled.filter(({ lastDay }) => lastDay === today).map(({ card }) => card);
   const task = filter ? undefined : day.plan.open.find((each) => each.kind === 'review');
   const left = filter ? { due: countDueCards(reviewed), fresh: 0, toRetry: cardsToRetry(queue).length } : day.left;
-  const waiting = waitingWords(left, task?.cards ?? 0);
+  const waiting = waitingWords(task ? { ...left, toRetry: 0 } : left, task ? task.cards + task.retries : 0);
   const canGoOn = waiting !== '';
   const state = stateWords(day, canGoOn, graded.size + doneEarlier.length > 0, filter !== undefined);
-  const ahead = (): string => (filter ? nextOfFilterWords(reviewed) : nextReviewWords(queue));
-  const others = filter ? otherDueWords(queueOn(queue, today), filter.ids) : '';
+  const ahead = (): string => (filter ? nextOfFilterWords(reviewed) : nextReviewWords(day.queue ?? queue));
+  const others = filter ? restOfTodayWords(day) : '';
   const outlook = (waiting || ahead()) + others;
   const asked = graded.size > 0 ? entries.map(({ card }) => card).filter((card) => graded.has(card)) : doneEarlier;
   const nodes = reviewBeads(asked, (card) => graded.get(card) !== 'again', model.moduleOf, modules);
@@ -72,7 +73,7 @@ export function ReviewOver({ model, modules, queue }: ReviewOverProps) {
         >
           {outlook}
         </Milestone>
-        {canGoOn && !task && <Button onClick={() => void model.goOn()}>Keep reviewing</Button>}
+        {canGoOn && !task && <Button onClick={() => void model.goOn()}>Study more</Button>}
         {graded.size > 0 && isReminderOffered && <ReminderOffer settings={settings} />}
         {graded.size === 0 && !canGoOn && scheduled.length > 0 && (
           <Button variant="quiet" href={href(`/cards/cram/${filter?.query ?? '?show=started'}`)}>
@@ -108,9 +109,9 @@ function ReviewFoot({
   return <WayOnFoot day={day} way={wayThroughDay(day)} onClick={reviewOn} />;
 }
 
-function stateWords({ isDone }: Day, canGoOn: boolean, hasReviewed: boolean, isFiltered: boolean): string {
+function stateWords({ isDone, plan }: Day, canGoOn: boolean, hasReviewed: boolean, isFiltered: boolean): string {
   if (isDone && !isFiltered) return 'Done for today';
-  if (canGoOn) return 'Done for now';
+  if (canGoOn || (!isFiltered && plan.tasks.some(({ kind }) => kind === 'reviewLater'))) return 'Done for now';
   if (isFiltered) return hasReviewed ? 'Done with these cards' : 'None of these cards is due';
   return hasReviewed ? 'Today’s cards are done' : 'Nothing is due';
 }
@@ -139,9 +140,9 @@ function nextOfFilterWords(reviewed: TodaysQueue): string {
   return `${due} New cards are on hold because your limit is ${counted(settings.newCardsPerDay, 'new card')} a day.`.trim();
 }
 
-function otherDueWords(whole: TodaysQueue, ids: ReadonlySet<string>): string {
-  const count = countDueCards(whole) - countDueCards(narrowedQueue(whole, ids));
-  return count > 0 ? ` Apart from these, ${counted(count, 'card is', 'cards are')} due today.` : '';
+function restOfTodayWords({ queue }: Day): string {
+  const count = queue ? askedCards(queue).length : 0;
+  return count > 0 ? ` Today’s review has ${counted(count, 'card')} left.` : '';
 }
 
 /** Offers a reminder at the hour of this review. The offer is made once, even if it is ignored. */

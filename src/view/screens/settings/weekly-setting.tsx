@@ -4,6 +4,7 @@ import { counted } from '#base/counted.ts';
 import { weekdays, type Settings } from '#progress/settings.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { rhythmOutlook, type StudyPlan } from '#progress/outlook.ts';
+import { openReview } from '#services/study/planned-day.ts';
 import { nextReview } from '#services/study/returns.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import { useQueue } from '#features/memory/use-queue.ts';
@@ -46,10 +47,12 @@ export function WeeklySetting({ plan, value, onChange }: WeeklySettingProps) {
 
 /** An average says little about the first weekly review, which can be several times as long. */
 function nextWords(queue: TodaysQueue): string {
-  const next = queue.entries.length > 0 ? queue : nextReview(queue);
-  if (!next) return '';
+  const next = openReview(queue) ? queue : nextReview(queue);
+  const review = next && openReview(next);
+  if (!next || !review) return '';
   const day = next === queue ? 'today' : `on ${dayWords(next.today)}`;
-  return `Your next review is ${day}, with ${counted(next.entries.length, 'card')} in about ${counted(next.minutes, 'minute')}.`;
+  const cards = counted(review.cards + review.retries, 'card');
+  return `Your next review is ${day}, with ${cards} in about ${counted(review.minutes, 'minute')}.`;
 }
 
 function costWords(plan: StudyPlan): string {

@@ -1,27 +1,26 @@
 /** What Today says around its list. */
 import { counted } from '#base/counted.ts';
-import type { OpenTask, Task } from '#progress/day-plan.ts';
 import { finishingPass, isListed } from '#progress/standing.ts';
 import { isWeekly } from '#progress/weekly-review.ts';
-import { hasTimeForCard } from '#scheduling/review-time.ts';
 import type { Day } from '#services/study/read-day.ts';
 import { queueOfDay } from '#services/study/todays-queue.ts';
 import { comingWords, moreDueWords } from '#features/day/left-words.ts';
-import { FIVE_CARDS, type Way } from '#features/day/step-words.ts';
+import { FIVE_CARDS, STUDY_MORE, type Way } from '#features/day/step-words.ts';
 
-const PAST_THE_LIMIT = '/review/#more';
 const LONG_REVIEW_MINUTES = 10;
 
-export function headline({ plan: { tasks, open }, queue, isDone }: Day): string {
+export function headline({ plan: { tasks, open, laterMinutes }, queue, isDone }: Day): string {
   const [first] = open;
   if (isDone) return 'Done for today';
   if (!first) return queue ? 'Nothing is due' : 'Cards not downloaded yet';
   if (first.kind === 'review' && first.isWelcome) return 'Welcome back';
   const minutes = counted(
-    open.reduce((sum, task) => sum + task.minutes, 0),
+    open.reduce((sum, task) => sum + task.minutes, laterMinutes),
     'minute',
   );
-  return open.length < tasks.length ? `${minutes} left` : `About ${minutes}`;
+  return tasks.some(({ kind }) => kind === 'reviewDone' || kind === 'courseDone')
+    ? `${minutes} left`
+    : `About ${minutes}`;
 }
 
 /** Says what still waits once the review is over, and what comes next once the day is. */
@@ -30,31 +29,11 @@ export function outlookWords({ plan, queue, left, rows, today }: Day): string {
   if (!queue) return first ? '' : 'Go online to download them.';
   if (first?.kind === 'review')
     return first.isWelcome ? 'It will come back to you quickly, so a few cards are enough for today’s review.' : '';
-  const step = !first && plan.isCourseAsked ? plan.step : null;
   const sentences = [
     left.due > 0 && moreDueWords(left.due),
-    (!first || isWeekly(rows.settings, today)) && comingWords(queue, step),
+    (!first || isWeekly(rows.settings, today)) && comingWords(queue),
   ];
   return sentences.filter(Boolean).join(' ');
-}
-
-export function doneWords(
-  task: Exclude<Task, OpenTask>,
-  { queue, left }: Day,
-): Record<'title' | 'note' | 'path', string> {
-  if (task.kind === 'reviewDone') {
-    const isOutOfTime = left.toRetry > 0 && !hasTimeForCard(queue?.leftMs ?? 0);
-    return {
-      title: 'Today’s review',
-      note: counted(task.cards, 'card'),
-      path: isOutOfTime ? PAST_THE_LIMIT : '/review/',
-    };
-  }
-  const parts = [
-    task.sections > 0 && counted(task.sections, 'section'),
-    task.checks > 0 && counted(task.checks, 'check'),
-  ];
-  return { title: 'The course', note: parts.filter(Boolean).join(', '), path: '/learn/' };
 }
 
 /** The quiet buttons below the main one. */
@@ -67,10 +46,10 @@ function otherReview({ plan, queue, left, rows, today }: Day): Way | null {
     if (first.isPart) return { label: `Full review · ${queue.minutes} min`, path: '/review/' };
     return first.minutes > LONG_REVIEW_MINUTES ? FIVE_CARDS : null;
   }
-  if (left.due > 0) return { label: 'Keep reviewing', path: PAST_THE_LIMIT };
+  if (left.due > 0) return STUDY_MORE;
   if (queue.dueBy === today) return null;
   const early = queueOfDay(queue.deck, rows, today, { isExtra: true }).entries.length;
-  return early > 0 ? { label: `Review ${counted(early, 'card')} now`, path: PAST_THE_LIMIT } : null;
+  return early > 0 ? { label: `Review ${counted(early, 'card')} now`, path: STUDY_MORE.path } : null;
 }
 
 function otherStep({ plan: { tasks, open }, rows }: Day): Way | null {

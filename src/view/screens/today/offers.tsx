@@ -5,6 +5,7 @@ import { minutesForStep } from '#progress/day-plan.ts';
 import { minutesForCards } from '#scheduling/review-time.ts';
 import { href } from '#services/device/navigation-service.ts';
 import type { Day } from '#services/study/read-day.ts';
+import { withRetries } from '#services/study/retries.ts';
 import { Tile } from '#ui/drawing/tile.tsx';
 import { stepWords } from '#features/day/step-words.ts';
 import type { DayProps } from './day-list.tsx';
@@ -50,8 +51,12 @@ function offerWords(offer: Offer, day: Day): OfferWords {
       return { module: step.module.id, sight: stepSight(step), kicker, title, path };
     }
     case 'newCards': {
-      const kicker = `First review · ${minutesForCards(offer.cards)} min`;
-      return { sight: cardsRing(day, offer.cards), kicker, title: counted(offer.cards, 'new card'), path: '/review/' };
+      const cards = day.queue ? withRetries(day.queue).entries : [];
+      const retries = cards.length - offer.cards;
+      const title =
+        counted(offer.cards, 'new card') + (retries > 0 ? ` and ${counted(retries, 'retry', 'retries')}` : '');
+      const kicker = `Study more · ${minutesForCards(cards.length)} min`;
+      return { sight: cardsRing(day, cards), kicker, title, path: '/review/' };
     }
     case 'puzzle': {
       const { id, module, title } = offer.puzzle;

@@ -41,7 +41,7 @@ export function createYouModel({ progress, content, clock }: Services, forecastD
   const load = latestLoad(async (isLatest) => {
     const [deck, rows, answers] = await Promise.all([
       content.deck().catch(nullIfUnavailable),
-      readStudyRows({ progress, content }),
+      readStudyRows({ progress, content, clock }),
       progress.row('calibration', 'all'),
     ]);
     const today = studyDayOf(clock.now());

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { countDueCards } from '#services/study/due-count.ts';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
-import { queueForGoingOn, todaysQueue } from '#services/study/todays-queue.ts';
+import { queueForMore, todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
@@ -19,8 +19,8 @@ test('of 100 due cards the day takes 45, and going on asks exactly the 55 that w
       ),
     );
   };
-  const review = async (read: typeof queueForGoingOn) => {
-    const { entries } = await valueOf(read(services));
+  const review = async (choose = (queue: TodaysQueue) => queue) => {
+    const { entries } = choose(await valueOf(todaysQueue(services)));
     await grade(entries.map(({ card }) => card));
     return { asked: entries.length, due: countDueCards(await valueOf(todaysQueue(services))) };
   };
@@ -28,8 +28,8 @@ test('of 100 due cards the day takes 45, and going on asks exactly the 55 that w
   await grade((await services.content.deck()).cards.slice(0, 100).map(({ id }) => id));
   services.pass({ days: 60 });
 
-  expect(await review(todaysQueue)).toEqual({ asked: 45, due: 55 });
-  expect(await review(todaysQueue)).toEqual({ asked: 0, due: 55 });
-  expect(await review(queueForGoingOn)).toEqual({ asked: 45, due: 10 });
-  expect(await review(queueForGoingOn)).toEqual({ asked: 10, due: 0 });
+  expect(await review()).toEqual({ asked: 45, due: 55 });
+  expect(await review()).toEqual({ asked: 0, due: 55 });
+  expect(await review(queueForMore)).toEqual({ asked: 45, due: 10 });
+  expect(await review(queueForMore)).toEqual({ asked: 10, due: 0 });
 });

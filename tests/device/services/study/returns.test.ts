@@ -1,4 +1,4 @@
-/** What the screens announce for a day is what the queue of that day asks. */
+/** What the screens announce for a day is what the plan of that day asks for. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assert } from '#base/assert.ts';
@@ -12,6 +12,7 @@ import { describeDue, studyDayOf } from '#scheduling/study-day.ts';
 import { readFilteredQueue } from '#services/cards/filtered-queue.ts';
 import { comingDays } from '#services/study/coming-days.ts';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
+import { askedCards } from '#services/study/planned-day.ts';
 import { nextReview, returnDay, whenAskedAgain, whenMissReturns } from '#services/study/returns.ts';
 import { planOf } from '#services/study/study-plan.ts';
 import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
@@ -22,7 +23,8 @@ import { importCards, incoming } from '#tests/support/own-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
 
 const content = fixtureContent(withManyCards(20));
-const cardsIn = ({ entries }: TodaysQueue): string[] => entries.map(({ card }) => card);
+const cardsIn = (queue: TodaysQueue): string[] =>
+  (queue.filter ? queue.entries : askedCards(queue)).map(({ card }) => card);
 
 function createStudy() {
   const services = fakeServices(content);
@@ -135,7 +137,7 @@ test('each of the coming days brings as many cards as announced, if the learner 
     const { services, queue, review } = await studyAfter(history);
     for (const announced of await comingDays(services.progress, await queue(), 14)) {
       const asked = await queue();
-      expect({ day: asked.today, cards: asked.entries.length }).toEqual(announced);
+      expect({ day: asked.today, cards: askedCards(asked).length }).toEqual(announced);
       await review(asked);
       services.pass({ days: 1 });
     }

@@ -8,7 +8,7 @@ import { studyDayOf } from '#scheduling/study-day.ts';
 import { countDueCards } from '#services/study/due-count.ts';
 import { cardGraded, previewGrades, returnWords } from '#services/study/grading.ts';
 import { planOf } from '#services/study/study-plan.ts';
-import { queueForGoingOn, todaysQueue } from '#services/study/todays-queue.ts';
+import { queueForMore, todaysQueue } from '#services/study/todays-queue.ts';
 import { weekdayName } from '#features/words/date-words.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
@@ -69,7 +69,7 @@ test('a weekly review has the minutes of the whole week', async () => {
 test('the waiting cards can be asked early, and a deadline or another choice brings back daily reviews', async () => {
   const { services, append, count } = await weeklyLearner();
   services.pass({ days: 4 });
-  expect((await valueOf(queueForGoingOn(services))).entries).toHaveLength(10);
+  expect(queueForMore(await valueOf(todaysQueue(services))).entries).toHaveLength(10);
   await append({ kind: 'settingChanged', name: 'readyBy', value: studyDayOf(services.clock.now()) + 9 });
   expect(await count()).toBe(12);
   await append(

@@ -48,7 +48,11 @@ const none = { sections: [], concepts: [], puzzles: [], days: [], checks: [], pr
 
 function words(change: Partial<CardRow> | null, of = card, settings = defaultSettings): string {
   const changed = change ? { ...row, ...change } : undefined;
-  const queue = queueOfDay(deck, { ...none, ...noStanding, settings, cardRows: changed ? [changed] : [] }, today);
+  const queue = queueOfDay(
+    deck,
+    { ...none, ...noStanding, offset: 0, settings, cardRows: changed ? [changed] : [] },
+    today,
+  );
   return statusWords(withStatus(of, changed, today), queue);
 }
 

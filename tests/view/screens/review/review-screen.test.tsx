@@ -172,7 +172,7 @@ test('the end of the review gets the focus, and says how many cards were known a
   const end = await screen.findByRole('heading', { name: 'You knew it' });
   const row = await valueOf(services.progress.row('card', 'watch-1'));
   expect(row?.dueDay).toBeTruthy();
-  expect(screen.getByText(/^(Tomorrow: 1 card|Your next review is in \d+ days)\.$/)).toBeTruthy();
+  expect(screen.getByText(/^(Tomorrow: 1 card so far|Your next review is in \d+ days)\.$/)).toBeTruthy();
   await waitFor(() => expect(document.activeElement).not.toBe(document.body));
   expect(document.activeElement?.contains(end)).toBe(true);
 });
@@ -205,7 +205,7 @@ test('a learner who comes back after today’s review gets the card that they mi
   cleanup();
   await show();
   expect(await screen.findByRole('heading', { name: 'Today’s cards are done' })).toBeTruthy();
-  expect(screen.getByText('Tomorrow: 1 card.')).toBeTruthy();
+  expect(screen.getByText('Tomorrow: 1 card so far.')).toBeTruthy();
 });
 
 test('after the review, the learner can cram the cards that are not due yet', async () => {

@@ -265,6 +265,17 @@ test('a check that is still to be passed shows its last score', async () => {
   await screen.findByRole('link', { name: /^Try check 9.1 again Last time 3 of 10/ });
 });
 
+test.each([
+  ['a section', [read], /^Two harbours\sFinished\s\(done\)/, 'true'],
+  ['a passed check', finished(true), /^Check 9.1\sPassed · 9 of 10\s\(done\)/, 'true'],
+  ['a failed check', finished(false), /^Check 9.1\sNot passed · 3 of 10\s\(done\)/, 'false'],
+])('the finished task keeps the name of %s, and only a success is ticked', async (_what, events, name, isTicked) => {
+  await append(...events);
+  await show();
+  const row = (await screen.findByRole('link', { name })).closest('li');
+  expect([row?.dataset['done'], String(row?.querySelector('svg') !== null)]).toEqual([isTicked, isTicked]);
+});
+
 test('after a long pause, Today welcomes the learner and offers five cards, without counting the others', async () => {
   services = fakeServices(fixtureContent(withManyCards(40)));
   await append(read);

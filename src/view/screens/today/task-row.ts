@@ -1,0 +1,67 @@
+/** What a row of Today's list says. */
+import { counted } from '#base/counted.ts';
+import type { Task } from '#progress/day-plan.ts';
+import { stepsFinishedOn, type FinishedStep } from '#progress/finished-steps.ts';
+import { hasTimeForCard } from '#scheduling/review-time.ts';
+import { dayStartMs } from '#scheduling/study-day.ts';
+import type { Day } from '#services/study/read-day.ts';
+import { STUDY_MORE, taskWords } from '#features/day/step-words.ts';
+
+interface TaskRow extends Readonly<Record<'title' | 'note' | 'path', string>> {
+  readonly minutes: number;
+  readonly isDone: boolean;
+  /** Set for a check that was finished but not passed. */
+  readonly failedScore?: number;
+}
+
+const REVIEW = { title: 'Today’s review', path: '/review/' };
+
+export function taskRow(task: Task, day: Day): TaskRow {
+  const { laterMinutes } = day.plan;
+  switch (task.kind) {
+    case 'course':
+      return { ...taskWords(task, day.rows), minutes: task.minutes, isDone: false };
+    case 'review': {
+      const words = taskWords(task, day.rows);
+      const note = laterMinutes > 0 ? `${words.note}, and more as you read` : words.note;
+      return { ...words, note, minutes: task.minutes + laterMinutes, isDone: false };
+    }
+    case 'reviewLater':
+      return { ...REVIEW, note: 'New cards join as you read', minutes: laterMinutes, isDone: false };
+    case 'reviewDone': {
+      const { toRetry } = day.left;
+      const note = counted(task.cards, 'card') + (toRetry > 0 ? ` · ${counted(toRetry, 'card')} to retry` : '');
+      const isOutOfTime = toRetry > 0 && !hasTimeForCard(day.queue?.leftMs ?? 0);
+      return { ...REVIEW, note, ...(isOutOfTime && { path: STUDY_MORE.path }), minutes: 0, isDone: true };
+    }
+    case 'courseDone':
+      return { ...finishedWords(task, day), minutes: 0, isDone: true };
+  }
+}
+
+/** The task keeps the name of the day's first step. A deadline asks for several, and then a failed check must not hide among them. */
+function finishedWords(
+  { sections, checks }: Extract<Task, { kind: 'courseDone' }>,
+  { rows, today, plan, queue }: Day,
+): Omit<TaskRow, 'minutes' | 'isDone'> {
+  const steps = stepsFinishedOn({ at: dayStartMs(today, rows.offset), offset: rows.offset }, rows).filter(
+    ({ kind }) => kind === 'check' || sections > 0,
+  );
+  // A section whose cards were started before today was probably only reopened to look something up.
+  const isNew = (step: FinishedStep): boolean =>
+    step.kind === 'check' ||
+    !queue?.deck.cards.some(
+      ({ id, section }) => section === step.section.id && (queue.rows.get(id)?.introducedDay ?? today) < today,
+    );
+  const failed = steps.find((step) => plan.deadline && step.kind === 'check' && !step.result.passed);
+  const step = failed ?? steps.find(isNew) ?? steps[0];
+  if (!step) return { title: 'The course', note: 'Finished for today', path: '/learn/' };
+  const others = Math.min(sections + checks, steps.length) - 1;
+  const more = others > 0 ? `, plus ${others} more` : '';
+  const { id } = step.module;
+  if (step.kind === 'section')
+    return { title: step.section.title, note: `Finished${more}`, path: `/learn/${id}/${step.section.id}/` };
+  const { passed, right, of } = step.result;
+  const note = `${passed ? 'Passed' : 'Not passed'} · ${right} of ${of}${more}`;
+  return { title: `Check ${id}`, note, path: `/check/${id}/`, ...(!passed && { failedScore: right }) };
+}
