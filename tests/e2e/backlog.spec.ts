@@ -41,11 +41,11 @@ test('the review and Today say how many more cards are due, and the learner can 
   await expect(page.getByText('2 more cards are due,')).toBeVisible();
   await page.getByRole('link', { name: 'Done', exact: true }).click();
   await expect(page.getByText('2 more cards are due,')).toBeVisible();
-  await page.getByRole('link', { name: 'Keep reviewing' }).click();
+  await page.getByRole('link', { name: 'Study more' }).click();
   await expect(counter(page)).toHaveText('1 of 2');
   await open(page, 'review/');
-  await button(page, 'Keep reviewing').click();
+  await button(page, 'Study more').click();
   await gradeAll(2);
   await expect(page.getByText('Done for today')).toBeVisible();
-  await expect(button(page, 'Keep reviewing')).toBeHidden();
+  await expect(button(page, 'Study more')).toBeHidden();
 });

@@ -77,7 +77,7 @@ test('a large sheet that is dropped on a full device changes nothing, and comes 
   await devtools.send('Storage.overrideQuotaForOrigin', { origin });
   await button(page, 'Import 2500 cards').tap();
   await page.getByRole('link', { name: 'See your cards' }).tap();
-  await expect(page.getByRole('heading', { name: '2500 cards' })).toBeVisible();
+  await expect(page.getByRole('list', { name: 'Counts' })).toContainText('2500 cards');
 });
 
 test('several Markdown files come with their picture, and a single line of prose is refused', async ({ page }) => {

@@ -1,4 +1,4 @@
-/** An import is a row in Cards, from which it is reviewed, updated and removed. */
+/** An import is a deck, from whose page it is reviewed, updated and removed. */
 import type { Page } from '@playwright/test';
 import { STEPS_RELEASE } from '#tests/support/other-commits.ts';
 import { expect, firstMorning, open } from './support/app-test.ts';
@@ -12,7 +12,7 @@ import { olderReleases } from './support/release-tags.ts';
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
 const headline = (page: Page) => page.locator('main').getByText(/^Found/);
-const rows = (page: Page) => page.getByRole('list', { name: 'Imports' }).getByRole('listitem');
+const decks = (page: Page) => page.getByRole('group', { name: 'Decks' }).getByRole('link', { name: /Imported/ });
 const cards = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
 
 const locks = (lock: string) =>
@@ -35,16 +35,23 @@ async function importFile(page: Page, name: string, text: string): Promise<void>
   await apply(page);
 }
 
-test('a row is reviewed, updated with a reworded card that keeps its schedule, and removed', async ({ page }) => {
+test('a deck is reviewed, updated with a reworded card that keeps its schedule, and removed', async ({ page }) => {
   await importFile(page, 'locks.md', locks('lok'));
   await page.getByRole('link', { name: 'See your cards' }).tap();
-  await expect(rows(page)).toContainText(['locks.md 2 cards · none due · 2 new today']);
-  await page.getByRole('link', { name: 'Review locks.md' }).tap();
+  await expect(page.getByRole('list', { name: 'Counts' }).getByRole('listitem')).toHaveText([
+    '2 today',
+    '0 started',
+    '2 cards',
+  ]);
+  await expect(page).toHaveTitle('Locks · Quorum');
+  await page.getByRole('link', { name: 'Review 2 cards' }).tap();
   await expect(page.locator('main')).toContainText('Why does a lok');
   await gradeCard(page, 'Good');
 
-  await open(page, 'cards/?all');
-  await page.getByRole('link', { name: 'Update locks.md' }).tap();
+  await open(page, 'cards/');
+  await decks(page).tap();
+  await expect(page.getByRole('heading', { level: 1, name: 'Locks' })).toBeFocused();
+  await page.getByRole('link', { name: /^Update from a file locks.md/ }).tap();
   await choose(page, 'locks-2.md', locks('lock'));
   await expect(headline(page)).toHaveText('Found 2 cards: 1 changed and 1 unchanged.');
   await expect(page.getByText('This updates your import “locks.md”.')).toBeVisible();
@@ -58,20 +65,22 @@ test('a row is reviewed, updated with a reworded card that keeps its schedule, a
   await page.getByRole('link', { name: 'See your cards' }).tap();
   await expect(cards(page)).toHaveCount(2);
   await expect(cards(page).filter({ hasText: 'Why does a lock' })).toContainText(/tomorrow|in \d/i);
-  await button(page, 'Remove locks-2.md').tap();
+  await button(page, 'Deck options').tap();
+  await button(page, 'Remove deck').tap();
   await expect(page.getByRole('dialog')).toContainText('deletes 2 cards, of which you’ve reviewed 1 and edited none');
   await page.getByRole('dialog').getByRole('button', { name: 'Remove', exact: true }).tap();
-  await expect(cards(page)).toHaveCount(0);
+  await expect(page.getByText('Removed “Locks 2” and 2 cards.')).toBeFocused();
+  await expect(decks(page)).toHaveCount(0);
   await button(page, 'Undo').tap();
-  await expect(rows(page)).toContainText(['locks-2.md 2 cards']);
+  await expect(decks(page)).toContainText(['Locks 2 Imported · 2 cards']);
 });
 
-test('Update asks again about another deck with the same questions, which then gets a row of its own', async ({
+test('Update asks again about another deck with the same questions, which then gets a deck of its own', async ({
   page,
 }) => {
   await importFile(page, 'french.csv', 'Question,Answer\ndog,le chien\ncat,le chat');
   await page.getByRole('link', { name: 'See your cards' }).tap();
-  await page.getByRole('link', { name: 'Update french.csv' }).tap();
+  await page.getByRole('link', { name: 'Update from a file' }).tap();
   await page.getByText('Choose the newer version').waitFor();
   await choose(page, 'german.csv', 'Question,Answer\ndog,der Hund\ncat,die Katze');
   await expect(page.getByRole('group', { name: /No card matches.*“french.csv”/ })).toBeVisible();
@@ -79,8 +88,9 @@ test('Update asks again about another deck with the same questions, which then g
   await page.getByRole('radio', { name: 'No, it’s a different deck' }).check();
   await apply(page);
   await page.getByRole('link', { name: 'See your cards' }).tap();
-  await expect(rows(page)).toContainText(['german.csv 2 cards', 'french.csv 2 cards']);
-  await expect(cards(page)).toHaveCount(4);
+  await expect(cards(page)).toHaveCount(2);
+  await page.getByRole('link', { name: 'Flashcards' }).tap();
+  await expect(decks(page)).toContainText(['German Imported · 2 cards', 'French Imported · 2 cards']);
 });
 
 test('the preview says that pictures on a website are only linked to', async ({ page }) => {
@@ -122,6 +132,7 @@ test(
       await expect(cards(device)).toHaveCount(4);
       await expect(cards(device).filter({ hasText: 'Why does a lock' })).toHaveCount(1);
     }
-    await expect(rows(page)).toHaveCount(2);
+    await open(page, 'cards/');
+    await expect(decks(page)).toHaveCount(2);
   },
 );

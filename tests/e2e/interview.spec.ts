@@ -41,15 +41,15 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
     await page.getByLabel('Question', { exact: true }).fill('Why did <our> checkout go down?');
     await page.getByLabel('Answer', { exact: true }).fill('Retries without `backoff`.');
     await button(page, 'Save').tap();
-    await expect(page.getByText('Added 1 card to your reviews.')).toBeFocused();
-    await page.getByLabel('Search all cards').fill('our checkout backoff');
+    await expect(page.getByText('Added 1 card to the deck “Cards you wrote”.')).toBeFocused();
+    await page.getByLabel('Search cards').fill('our checkout backoff');
     await expect(rows(page)).toHaveText(['Why did <our> checkout go down? Mine · new']);
     expect(await overflow(page)).toEqual([]);
     await page.getByRole('link', { name: 'Cram 1 card' }).tap();
     for (const answer of ['Missed it', 'Got it', 'Got it']) await cram(page, answer);
     await expect(page.locator(':focus')).toHaveAccessibleDescription(/^You knew 0 of 1 card on the first try/);
     await page.goBack();
-    await expect(page.getByLabel('Search all cards')).toHaveValue('our checkout backoff');
+    await expect(page.getByLabel('Search cards')).toHaveValue('our checkout backoff');
   });
 
   await test.step('they make a card from words in a lesson', async () => {
@@ -60,7 +60,7 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
     await button(page, 'Make a card').tap();
     await expect(page.getByLabel('Question', { exact: true })).toHaveValue(new RegExp(`\\{\\{c1::${word}\\}\\}`));
     await button(page, 'Save').tap();
-    await expect(page.getByRole('main').getByText('Added 1 card to your reviews.')).toBeVisible();
+    await expect(page.getByRole('main').getByText('Added 1 card to the deck “Cards you wrote”.')).toBeVisible();
   });
 
   await test.step('"Ready by" plans for that module alone, and agrees with the list', async () => {

@@ -71,7 +71,7 @@ test('a search in Flashcards is in the address before the next frame, so that go
   await open(page, 'cards/?all');
   await expect(page.getByRole('list', { name: 'Cards' })).toBeVisible();
   await stopFrames(page);
-  await page.getByLabel('Search all cards').fill('quorum');
+  await page.getByLabel('Search cards').fill('quorum');
   await expect(page).toHaveURL(/\/cards\/\?q=quorum$/);
 });
 

@@ -25,7 +25,7 @@ function watchControls(): void {
 test('no control of Settings moves while the page loads', async ({ page, site }) => {
   await storeStudiedWeeks(page, site.url);
   await open(page, 'you/');
-  const link = page.getByRole('navigation', { name: 'Progress and settings' }).getByRole('link', { name: 'Settings' });
+  const link = page.getByRole('main').getByRole('link', { name: 'Settings' });
   await page.evaluate(watchControls);
   await link.tap();
   await expect(page.getByLabel('New cards per day')).toBeVisible();

@@ -125,20 +125,32 @@ export const cardScenes: readonly Scene[] = [
     },
     shows: 'Keep mine',
   },
-  { name: 'cards-import-row', path: 'cards/import/', study: asUsual, act: importLocks, shows: 'none due' },
+  { name: 'cards-imported-deck', path: 'cards/import/', study: asUsual, act: importLocks, shows: 'Update from a file' },
   {
     name: 'cards-import-pairs',
     path: 'cards/import/',
     study: asUsual,
     act: async (page) => {
       await importLocks(page);
-      await page.getByRole('link', { name: 'Update locks.md' }).click();
+      await page.getByRole('link', { name: 'Update from a file' }).click();
       await page.getByText('Choose the newer version').waitFor();
       await chooseLocks(page, 'lock');
     },
     shows: 'This is the same card',
   },
-  { name: 'cards-decks', path: 'cards/', study: wroteCards, shows: 'Your own cards' },
+  { name: 'cards-decks', path: 'cards/', study: wroteCards, shows: 'Cards you wrote' },
+  { name: 'cards-deck', path: 'cards/?deck=concept:partial-failure', study: asUsual, shows: 'See the concept card' },
+  {
+    name: 'cards-deck-options',
+    path: 'cards/import/',
+    study: asUsual,
+    act: async (page) => {
+      await importLocks(page);
+      await page.getByText('Update from a file').waitFor();
+      await press(page, 'Deck options');
+    },
+    shows: 'Remove deck',
+  },
   { name: 'cards', path: 'cards/?all', study: wroteCards, shows: 'Show 100 more' },
   {
     name: 'cards-filters',

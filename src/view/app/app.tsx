@@ -1,4 +1,5 @@
 import { useEffect, useErrorBoundary, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { documentTitle } from '#features/page/screen.ts';
 import { CAME_FROM } from '#services/device/navigation-service.ts';
 import { ServicesContext, type Services } from '#services/services.ts';
 import { Deferred } from '#ui/layout/deferred.tsx';
@@ -57,10 +58,12 @@ function Pages({ services, navigation, first }: AppProps) {
     };
   }, [path]);
 
+  // This runs before a screen's own effects, so one with several views can be more specific.
+  useLayoutEffect(() => void (document.title = documentTitle(page.title)), [page]);
+
   useEffect(() => {
     // The new page is not ready yet, so the old one is still shown.
     if (page.path !== path) return;
-    document.title = `${page.title} · Quorum`;
     const { fragment } = navigation.address();
     const isNewScreen = path !== shownPath.current;
     if (isNewScreen) {

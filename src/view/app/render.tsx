@@ -1,4 +1,5 @@
 /** Gives the build the path of every page, and each page as HTML without anything personal. */
+import { documentTitle } from '#features/page/screen.ts';
 import './styles.ts';
 import { renderToStringAsync } from 'preact-render-to-string';
 import { outagePath } from '#progress/outages.ts';
@@ -71,7 +72,7 @@ export async function render(path: string, content: ContentService): Promise<Ren
   const html = await renderToStringAsync(<App services={services} navigation={navigation} first={first} />);
   return {
     html,
-    title: path === '/' ? `Quorum: ${(await content.track()).subject}, offline` : `${first.title} · Quorum`,
+    title: path === '/' ? `Quorum: ${(await content.track()).subject}, offline` : documentTitle(first.title),
     description: first.description,
     // A review can show nothing before it has its cards, so load the code of the store together with the page.
     chunks: path === '/review/' ? [source, store] : [source],

@@ -34,7 +34,7 @@ export async function choosePicture(
 export async function saveCard(page: Page): Promise<void> {
   await page.getByRole('button', { name: /^Save( \d+ cards)?$/ }).tap();
   await page
-    .getByText(/to your reviews\.|Changes saved\.|Your changes are saved\./)
+    .getByText(/to your reviews\.|to the deck “|Changes saved\.|Your changes are saved\./)
     .first()
     .waitFor();
 }

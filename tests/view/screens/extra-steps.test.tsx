@@ -83,7 +83,7 @@ test('the list of cards calls the card of an extra step optional', async () => {
 });
 
 test('the page of a key concept offers only the main cards that it lists, and counts only the questions of the check', async () => {
-  const model = createConceptModel(services, soundFixture().concepts[0]!, []);
+  const model = createConceptModel(services, soundFixture().concepts[0]!);
   const stop = model.watch();
   await waitFor(() => expect(model.items.value).toBe(1));
   await waitFor(() => expect(model.state.value?.waiting).toBe(model.state.value!.cards.length));

@@ -21,6 +21,7 @@ import { cardLengthError, draftError, tagsError, withGap, withImages, withPictur
 import { CardPrompt } from './card-face.tsx';
 import styles from './card-forms.module.css';
 import { ChoiceField, conceptOptions } from './choice-field.tsx';
+import { WRITTEN_DECK_NAME } from './deck-names.ts';
 import { DraftOffers } from './draft-offers.tsx';
 import { OwnText } from './own-text.tsx';
 import { SaveRow } from './save-row.tsx';
@@ -101,7 +102,7 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
     const edited = editOf(writing?.key ?? version, shown, cardFields({ ...text, markup }));
     save(textsWritten('ownCard', [edited], version), () => {
       form.remove();
-      close(writing ? 'Changes saved.' : `Added ${counted(parts.length, 'card')} to your reviews.`);
+      close(writing ? 'Changes saved.' : `Added ${counted(parts.length, 'card')} to the deck “${WRITTEN_DECK_NAME}”.`);
     });
   };
   const close = (saved: string | null) => {

@@ -4,16 +4,22 @@ import { hasLength, stageOf, type ConceptMemory } from '#scheduling/concept-memo
 const WEEK_DAYS = 7;
 const MONTH_DAYS = 30.44;
 
-/** Where a concept stands: "8 of 26 cards" while it is being learnt, and then "9 days". */
-export const standingWords = (memory: ConceptMemory): string =>
-  hasLength(memory) ? lengthWords(memory.days) : `${memory.begun} of ${counted(memory.cards, 'card')}`;
+/**
+ * The label of a concept on the map and on its deck: "Not started", "12 of 35 started", "Lasts 5 weeks". A concept is
+ * also begun once one of its sections is done.
+ */
+export function memoryLabel(memory: ConceptMemory | undefined, isBegun: boolean): string {
+  if (!memory || (memory.stage === 'new' && !isBegun)) return 'Not started';
+  if (memory.isFading) return 'Fading';
+  return hasLength(memory) ? `Lasts ${lengthWords(memory.days)}` : `${memory.begun} of ${memory.cards} started`;
+}
 
-/** The same where no heading says what it is: "8 of 26 cards begun", "lasts 3 weeks". */
+/** The same within a sentence, where there's more room: "8 of 26 cards started", "lasts 3 weeks". */
 export function memoryWords(memory: ConceptMemory): string {
   if (memory.stage === 'new') return `${counted(memory.cards, 'card')} to learn`;
   if (memory.isFading) return 'fading';
-  const words = hasLength(memory) ? `lasts ${standingWords(memory)}` : `${standingWords(memory)} started`;
-  return memory.stage === 'durable' ? `${words}, well remembered` : words;
+  if (!hasLength(memory)) return `${memory.begun} of ${counted(memory.cards, 'card')} started`;
+  return `lasts ${lengthWords(memory.days)}${memory.stage === 'durable' ? ', well remembered' : ''}`;
 }
 
 /** "a few hours", "9 days", "3 weeks" */

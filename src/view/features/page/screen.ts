@@ -23,3 +23,5 @@ export interface Screen<Data> {
    */
   readonly View: ComponentType<{ readonly data: Data; readonly params: Params }>;
 }
+
+export const documentTitle = (title: string): string => `${title} · Quorum`;

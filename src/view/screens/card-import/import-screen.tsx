@@ -1,6 +1,8 @@
 import { useComputed } from '@preact/signals';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { nounFor } from '#base/counted.ts';
+import { queryOfFilter } from '#services/cards/card-filter.ts';
+import { importDeck } from '#services/cards/decks.ts';
 import { countCards, schedulesOf } from '#services/cards/import-plan.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
@@ -89,7 +91,7 @@ function Imported({ model, step }: { readonly model: ImportModel; readonly step:
       </div>
       <Foot>
         <ImportStatus model={model} />
-        <Button variant="go" href={href('/cards/?from=mine')}>
+        <Button variant="go" href={href(`/cards/${queryOfFilter({ deck: importDeck(plan.import) })}`)}>
           See your cards
         </Button>
         <div class={`buttons ${styles.actions}`}>

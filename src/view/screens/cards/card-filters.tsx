@@ -1,6 +1,6 @@
 import { useMemo } from 'preact/hooks';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { nameInLabel } from '#progress/imports.ts';
+import { importName } from '#features/cards/deck-names.ts';
 import { type CardFilter, type CardState, noFilter } from '#services/cards/card-filter.ts';
 import type { CardList } from '#services/cards/card-list.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -69,7 +69,7 @@ function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
           .filter(([from]) => from === filter.from),
         ...concepts.map(([id, name]) => [`concept:${id}`, name] as const).filter(([from]) => from === filter.from),
         ...(list?.imports ?? [])
-          .map(({ id, label }) => [`import:${id}`, nameInLabel(label)] as const)
+          .map((each, _, all) => [`import:${each.id}`, importName(each, all)] as const)
           .filter(([from]) => from === filter.from),
       ],
     },

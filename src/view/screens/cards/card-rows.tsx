@@ -6,6 +6,7 @@ import { CardLine } from '#features/cards/card-line.tsx';
 import { useShownRows } from '#features/page/list-state.ts';
 import { aboutCard } from './card-words.ts';
 import styles from './cards-screen.module.css';
+import type { NamedDeck } from './named-decks.ts';
 
 /** Only this many cards are drawn at first, however many there are. */
 const CARDS_PER_PAGE = 20;
@@ -19,9 +20,11 @@ interface CardRowsProps {
   /** `null` unless the learner is selecting cards. */
   readonly ticked: ReadonlySet<string> | null;
   readonly onPress: (id: string) => void;
+  /** The deck whose page this is. Its rows don't repeat what the page already says. */
+  readonly deck?: NamedDeck;
 }
 
-export function CardRows({ found, modules, queue, query, ticked, onPress }: CardRowsProps) {
+export function CardRows({ found, modules, queue, query, ticked, onPress, deck }: CardRowsProps) {
   const { list, count, showMore } = useShownRows<HTMLUListElement>(query, CARDS_PER_PAGE);
   const shown = found.slice(0, count);
   const next = Math.min(found.length - shown.length, 5 * CARDS_PER_PAGE);
@@ -33,7 +36,7 @@ export function CardRows({ found, modules, queue, query, ticked, onPress }: Card
           const words = (
             <span>
               <CardLine card={listed.card} row={queue.rows.get(id)} />{' '}
-              <span class={`quiet ${styles.about}`}>{aboutCard(listed, queue)}</span>
+              <span class={`quiet ${styles.about}`}>{aboutCard(listed, queue, deck)}</span>
             </span>
           );
           return (

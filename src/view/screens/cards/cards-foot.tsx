@@ -1,6 +1,8 @@
+import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import { ExportDialog } from '#features/cards/export-dialog.tsx';
+import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
@@ -12,16 +14,23 @@ import styles from './cards-screen.module.css';
 import { ChangeButtons } from './change-buttons.tsx';
 import { CramButton } from './cram-button.tsx';
 
+interface CardsFootProps {
+  readonly model: CardsModel;
+  /** The page's own buttons, which give way while the learner is selecting. */
+  readonly children?: ComponentChildren;
+}
+
 /** Says what a change has done, and has the actions for the ticked cards while the learner is selecting. */
-export function CardsFoot({ model }: { readonly model: CardsModel }) {
+export function CardsFoot({ model, children }: CardsFootProps) {
   const [isActing, setActing] = useState(false);
   const isSelecting = model.ticked.value !== null;
   return (
     <>
-      {(isSelecting || model.isWriting.value || model.outcome.value) && (
+      {(children || isSelecting || model.isWriting.value || model.outcome.value) && (
         <div class={styles.foot}>
-          <Foot>
+          <Foot isOneRow={!isSelecting && !model.outcome.value}>
             <Outcome model={model} />
+            {!isSelecting && children}
             {isSelecting && (
               <div class="buttons even">
                 <CramButton model={model} />
@@ -45,13 +54,14 @@ function Outcome({ model }: { readonly model: CardsModel }) {
   useLayoutEffect(() => moveFocus(words.current), [outcome]);
   if (model.isWriting.value) return model.error.value ? null : <Notice>Saving…</Notice>;
   if (outcome === null) return null;
-  const { undo } = outcome;
+  const { undo, deckPath } = outcome;
   const dismiss = () => {
     document.querySelector<HTMLElement>('main h1')?.focus({ preventScroll: true });
     model.outcome.value = null;
   };
+  const openDeck = deckPath && <Button href={href(deckPath)}>Open deck</Button>;
   return (
-    <Notice onDismiss={dismiss} actions={undo && <Button onClick={() => void undo()}>Undo</Button>}>
+    <Notice onDismiss={dismiss} actions={undo ? <Button onClick={() => void undo()}>Undo</Button> : openDeck}>
       <p key={outcome} ref={words} tabIndex={-1}>
         {outcome.words}
       </p>
@@ -64,19 +74,7 @@ function SelectionDialog({ model, onClose }: { readonly model: CardsModel; reado
   const chosen = model.chosen.value;
   const rows = model.list.value?.queue.rows ?? new Map<string, never>();
   const [isExporting, setExporting] = useState(false);
-  if (isExporting) {
-    const cards = chosen.map(({ card }) => card);
-    return (
-      <ExportDialog
-        {...{ cards, rows }}
-        startsWithCourse={!cards.some((card) => 'text' in card)}
-        onClose={(outcome) => {
-          onClose();
-          if (outcome) model.outcome.value = outcome;
-        }}
-      />
-    );
-  }
+  if (isExporting) return <ExportChosen {...{ model, onClose }} />;
   return (
     <Dialog title={`${counted(chosen.length, 'card')} selected`} isOpen onClose={onClose}>
       <ChangeButtons
@@ -88,5 +86,21 @@ function SelectionDialog({ model, onClose }: { readonly model: CardsModel; reado
       />
       <Button onClick={() => setExporting(true)}>Export for Anki</Button>
     </Dialog>
+  );
+}
+
+/** Exports the ticked cards or, if the learner isn't selecting, all that are listed. */
+export function ExportChosen({ model, onClose }: { readonly model: CardsModel; readonly onClose: () => void }): VNode {
+  const cards = model.chosen.value.map(({ card }) => card);
+  return (
+    <ExportDialog
+      cards={cards}
+      rows={model.list.value?.queue.rows ?? new Map<string, never>()}
+      startsWithCourse={!cards.some((card) => 'text' in card)}
+      onClose={(outcome) => {
+        onClose();
+        if (outcome) model.outcome.value = outcome;
+      }}
+    />
   );
 }

@@ -17,6 +17,8 @@ import type { CardChange } from './card-changes.ts';
 /** Says what has just happened. */
 interface Outcome {
   readonly words: string;
+  /** Where the new card went, unless that deck is already open. */
+  readonly deckPath?: string | undefined;
   readonly undo?: (() => Promise<void>) | undefined;
 }
 
@@ -70,8 +72,6 @@ export function createCardsModel(services: Services) {
     list,
     first,
     filter,
-    /** False among the decks, and during a search that began there, so that emptying the field brings them back. */
-    staysInList: signal(false),
     found,
     ticked,
     outcome,

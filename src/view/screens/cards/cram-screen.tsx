@@ -24,13 +24,13 @@ import { announceUndo, cardKeys } from '#features/cards/card-keys.ts';
 import { Milestone } from '#ui/layout/milestone.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
 import styles from './cards-screen.module.css';
-import { cardsScreen } from './cards-screen.tsx';
 import { CramOutlook, CramRest, OptionalOffer } from './cram-batches.tsx';
 import { type CramModel, createCramModel } from './cram-model.ts';
 
 export const cramScreen: Screen<TrackIndex> = {
   isFocused: true,
-  load: cardsScreen.load,
+  // The model reads the deck itself. It is loaded here too, so that the page says so if the deck is unavailable.
+  load: async (_params, content) => (await Promise.all([content.track(), content.deck()]))[0],
   title: () => 'Cram',
   View: CramView,
 };

@@ -6,6 +6,7 @@ import { type Import, importChanged, keysOnlyOf, labelOn, nameInLabel } from '#p
 import { deletionOf, textsWritten } from '#progress/writing-edits.ts';
 import type { WritingRow } from '#progress/writing.ts';
 import { type CardList, type ListedCard, writingsOf } from '#services/cards/card-list.ts';
+import { importName } from '#features/cards/deck-names.ts';
 import type { CardChange } from './card-changes.ts';
 
 export const cardsOf = ({ keys }: Import, { own }: CardList): readonly ListedCard[] =>
@@ -27,7 +28,7 @@ export function removalOf(removed: Import, list: CardList): Removal {
     deleted,
     spared: cards.length - deleted.length,
     label: 'Remove',
-    done: `Removed “${nameInLabel(removed.label)}”${withCards}.`,
+    done: `Removed “${importName(removed, list.imports)}”${withCards}.`,
     events: (version) => [
       ...textsWritten('ownCard', writings.map(deletionOf), version),
       ...importChanged(removed, version, 'releases', [...removed.keys]),
@@ -44,11 +45,17 @@ export function removalOf(removed: Import, list: CardList): Removal {
 }
 
 /** The texts of an import by the file that first brought them. */
-export function importsByFile({ keys }: Import, { own }: CardList): readonly Import[] {
+export function importsByFile({ keys, order }: Import, { own }: CardList): readonly Import[] {
   const parts = new Map<string, Import & { readonly keys: Set<string> }>();
   for (const writing of writingsOf(own).filter(({ key }: WritingRow) => keys.has(key))) {
     const { version = '', text: label = '' } = labelOn(writing) ?? {};
-    const part = parts.get(version) ?? { id: checksumOf(`part ${version}`), label, keys: new Set(), isJoined: false };
+    const part = parts.get(version) ?? {
+      id: checksumOf(`part ${version}`),
+      label,
+      keys: new Set(),
+      isJoined: false,
+      order,
+    };
     part.keys.add(writing.key);
     parts.set(version, part);
   }

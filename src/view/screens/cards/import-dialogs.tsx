@@ -7,10 +7,11 @@ import { readEditedKeys } from '#services/cards/edited-texts.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
+import { importName } from '#features/cards/deck-names.ts';
 import type { CardChange } from './card-changes.ts';
 import { cardsOf, importsByFile, removalOf, splitOf } from './import-changes.ts';
 
-export interface ImportDialogProps {
+interface ImportDialogProps {
   readonly chosen: Import;
   readonly list: CardList;
   readonly onApply: (change: CardChange) => void;
@@ -35,7 +36,7 @@ export function RemoveDialog({ chosen, list, onApply, onClose }: ImportDialogPro
   ];
   return (
     <Dialog
-      title={`Remove “${nameInLabel(chosen.label)}”?`}
+      title={`Remove “${importName(chosen, list.imports)}”?`}
       isOpen
       onClose={onClose}
       actions={<Actions change={removal} {...{ onApply, onClose }} />}
@@ -57,7 +58,7 @@ export function SplitDialog({ chosen, list, onApply, onClose }: ImportDialogProp
       onClose={onClose}
       actions={<Actions change={splitOf(chosen, parts)} {...{ onApply, onClose }} />}
     >
-      <p>These files share a row because they have the same name. If they’re different decks, each can have its own.</p>
+      <p>These files share a deck because they have the same name. Splitting gives each file its own deck.</p>
       <ul class="stack tight">
         {parts.map((part) => (
           <li key={part.id}>

@@ -5,10 +5,12 @@ import type { Address } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import type { CardsModel } from './cards-model.ts';
 import { TICKED_CARDS } from './cram-round.ts';
-import { ALL_QUERY } from './decks.ts';
+
+/** The list without a filter needs a query too, because the address without one shows the decks. */
+export const ALL_QUERY = '?all';
 
 interface CardsAddress {
-  readonly showsDecks: boolean;
+  readonly view: 'decks' | 'deck' | 'browser';
   /** The card whose details are shown, or an empty text. */
   readonly openId: string;
   readonly setOpenId: (id: string) => void;
@@ -18,10 +20,12 @@ interface CardsAddress {
 export function useCardsAddress(model: CardsModel): CardsAddress {
   const { navigation } = useServices();
   const [openId, setOpenId] = useState<string>();
+  const [hasQuery, setHasQuery] = useState(false);
   const follow = ({ query }: Address): void => {
     const ticked = navigation.entryState(TICKED_CARDS);
     model.filter.value = filterOfQuery(query);
-    model.staysInList.value = query !== '';
+    model.outcome.value = null;
+    setHasQuery(query !== '');
     model.ticked.value = ticked ? new Set(ticked) : null;
     setOpenId(new URLSearchParams(query).get('card') ?? '');
   };
@@ -29,10 +33,11 @@ export function useCardsAddress(model: CardsModel): CardsAddress {
   const isRead = openId !== undefined;
   const ticked = model.ticked.value;
   const named = { ...model.filter.value, card: openId ?? '' };
-  const query = queryOfFilter(named) || (model.staysInList.value || ticked ? ALL_QUERY : '');
+  const query = queryOfFilter(named) || (hasQuery || ticked ? ALL_QUERY : '');
   useAddress({ query: isRead ? query : undefined, onChange: follow });
   useLayoutEffect(() => {
     if (isRead) navigation.setEntryState(TICKED_CARDS, ticked ? [...ticked] : undefined);
   }, [ticked]);
-  return { showsDecks: query === '', openId: named.card, setOpenId };
+  const view = named.deck === '' ? 'browser' : 'deck';
+  return { view: query === '' ? 'decks' : view, openId: named.card, setOpenId };
 }

@@ -1,7 +1,6 @@
 import { signal } from '@preact/signals';
 import { itemsOnMainSteps } from '#assessment/main-items.ts';
 import { situationsOf } from '#assessment/twins.ts';
-import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/concept.ts';
 import { isTaught } from '#progress/played-steps.ts';
 import type { ConceptMemory } from '#scheduling/concept-memory.ts';
@@ -13,7 +12,8 @@ import type { Services } from '#services/services.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { withStatus, type CardWithStatus } from './card-status.ts';
-import { conceptAction, type ConceptAction } from './concept-action.ts';
+import { conceptAction, type StudyAction } from '#features/cards/study-actions.ts';
+import { noFilter } from '#services/cards/card-filter.ts';
 import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
 
 export interface ConceptState {
@@ -21,7 +21,7 @@ export interface ConceptState {
   readonly queue: TodaysQueue;
   /** Only a key concept has these two. */
   readonly memory: ConceptMemory | undefined;
-  readonly action: ConceptAction | undefined;
+  readonly action: StudyAction | undefined;
   /** In the order in which the course teaches them. */
   readonly cards: readonly CardWithStatus[];
   /**
@@ -34,7 +34,7 @@ export interface ConceptState {
 export type ConceptModel = ReturnType<typeof createConceptModel>;
 
 /** The cards of a concept and their status. They are updated whenever the log changes. */
-export function createConceptModel(services: Services, concept: Concept, modules: readonly ModuleSummary[]) {
+export function createConceptModel(services: Services, concept: Concept) {
   const { progress, content } = services;
   const state = signal<ConceptState | null>(null);
   const error = signal<StorageError | null>(null);
@@ -63,7 +63,7 @@ export function createConceptModel(services: Services, concept: Concept, modules
       isKept: studyRows.concepts.some((row) => row.concept === concept.id && row.isKept),
       queue,
       memory: memoriesIn(queue).concepts.get(concept.id),
-      action: conceptAction(concept, list.value, modules),
+      action: conceptAction(concept, list.value, { ...noFilter, from: `concept:${concept.id}` }),
       cards: own.map((card) =>
         withStatus(card, rows.get(card.id), today, histories.ok ? histories.value.get(card.id) : []),
       ),

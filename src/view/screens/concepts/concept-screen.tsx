@@ -27,8 +27,8 @@ export const conceptScreen: Screen<ConceptData> = {
 };
 
 function ConceptView({ data }: { readonly data: ConceptData }) {
-  const { concept, module, modules, sources } = data;
-  const model = useWatched((services) => createConceptModel(services, concept, modules));
+  const { concept, module, sources } = data;
+  const model = useWatched((services) => createConceptModel(services, concept));
   return (
     <References sources={sources}>
       <div class={`page ${styles.page}`} data-hue={module?.hue} data-columns={concept.isKey || undefined}>

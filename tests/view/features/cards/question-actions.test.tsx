@@ -31,7 +31,7 @@ test('a missed question becomes a card with its concept and its paragraph', asyn
   const { services, item } = await show(true);
   await press('Make a card');
   await press('Save');
-  await screen.findByText('Added 1 card to your reviews.');
+  await screen.findByText('Added 1 card to the deck “Cards you wrote”.');
   const texts = (await valueOf(services.progress.rows('ownCard'))).map(cardTextOf);
   expect(texts).toMatchObject([{ concept: item.concept, place: `/learn/9.1/${item.teaches.replace('#', '/#')}` }]);
 });

@@ -1,0 +1,56 @@
+/**
+ * Every card counts in exactly one deck, so the decks add up: a key concept, the course's optional cards, an import, or
+ * the cards that the learner wrote.
+ */
+import { keyOfOwnCard } from '#content/own-card-id.ts';
+import type { Import } from '#progress/imports.ts';
+import { askedCards } from '#services/study/planned-day.ts';
+import type { CardList } from './card-list.ts';
+import { isStarted } from './card-status.ts';
+import type { StudyCard } from './study-card.ts';
+
+export const DEEPER_DECK = 'deeper';
+export const WRITTEN_DECK = 'written';
+export const conceptDeck = (concept: string): string => `concept:${concept}`;
+export const importDeck = ({ id }: Pick<Import, 'id'>): string => `import:${id}`;
+
+/** The id of the deck that a card counts in. A card that several imports share counts in the oldest. */
+export function deckIdOf(card: StudyCard, imports: readonly Import[]): string {
+  if ('keyConcept' in card) return card.isDeeper ? DEEPER_DECK : conceptDeck(card.keyConcept);
+  const key = keyOfOwnCard(card.id);
+  let oldest: Import | undefined;
+  for (const each of imports) if (each.keys.has(key) && each.order < (oldest?.order ?? Infinity)) oldest = each;
+  return oldest ? importDeck(oldest) : WRITTEN_DECK;
+}
+
+export interface DeckCounts {
+  /** The deck's share of today's review. */
+  readonly today: number;
+  readonly started: number;
+  readonly cards: number;
+}
+
+export const emptyDeck: DeckCounts = { today: 0, started: 0, cards: 0 };
+
+/** By deck id. A deck in which no card counts is left out. */
+export function countDecks({ cards, imports, queue }: CardList): ReadonlyMap<string, DeckCounts> {
+  const asked = new Set(askedCards(queue).map(({ card }) => card));
+  const decks = new Map<string, DeckCounts>();
+  for (const { card, isDeleted } of cards) {
+    if (isDeleted) continue;
+    const id = deckIdOf(card, imports);
+    const before = decks.get(id) ?? emptyDeck;
+    decks.set(id, {
+      today: before.today + Number(asked.has(card.id)),
+      started: before.started + Number(isStarted(card, queue.rows.get(card.id))),
+      cards: before.cards + 1,
+    });
+  }
+  return decks;
+}
+
+/** An import whose cards are all deleted has no deck. */
+export function importsWithCards({ imports, own }: CardList): readonly Import[] {
+  const present = new Set(own.filter(({ isDeleted }) => !isDeleted).map(({ card }) => keyOfOwnCard(card.id)));
+  return imports.filter(({ keys }) => [...keys].some((key) => present.has(key)));
+}

@@ -1,0 +1,75 @@
+/** What the buttons on a deck, a concept or a filtered list of cards do. */
+import { counted, nounFor } from '#base/counted.ts';
+import type { ModuleSummary } from '#content/compiled.ts';
+import type { Concept } from '#content/concept.ts';
+import { STUDY_MORE, taskWords } from '#features/day/step-words.ts';
+import { type CardFilter, filterCards, queryOfFilter } from '#services/cards/card-filter.ts';
+import type { CardList, ListedCard } from '#services/cards/card-list.ts';
+import { filteredQueue } from '#services/cards/filtered-queue.ts';
+import { openReview } from '#services/study/planned-day.ts';
+import { withRetries } from '#services/study/retries.ts';
+import { queueForMore } from '#services/study/todays-queue.ts';
+
+export interface StudyAction {
+  /** Only `review` is part of today's plan. */
+  readonly kind: 'review' | 'more' | 'section' | 'cram';
+  readonly label: string;
+  readonly path: string;
+}
+
+/** Reviews these cards' share of today's review or, if they have none, studies more of them. Both count towards the schedule. */
+export function reviewAction(
+  list: CardList,
+  filter: CardFilter,
+  found?: readonly ListedCard[],
+): StudyAction | undefined {
+  const query = queryOfFilter(filter);
+  if (query !== '') {
+    const queue = filteredQueue(list, filter, found);
+    return actionFor(queue.filter?.isShareOfToday ? 'review' : 'more', queue.entries.length, `/review/${query}`);
+  }
+  const review = openReview(list.queue);
+  if (review) return actionFor('review', review.cards + review.retries, taskWords(review, list.queue.studyRows).path);
+  return actionFor('more', withRetries(queueForMore(list.queue)).entries.length, STUDY_MORE.path);
+}
+
+function actionFor(kind: 'review' | 'more', count: number, path: string): StudyAction | undefined {
+  const label = `${kind === 'review' ? `Review ${count}` : `Study ${count} more`} ${nounFor(count, 'card')}`;
+  return count > 0 ? { kind, label, path } : undefined;
+}
+
+/** There is none if all the cards are suspended. */
+export function cramAction(list: CardList, filter: CardFilter, found: readonly ListedCard[]): StudyAction | undefined {
+  const left = found.filter(({ card }) => !list.queue.rows.get(card.id)?.isSuspended).length;
+  const path = `/cards/cram/${queryOfFilter(filter)}`;
+  return left > 0 ? { kind: 'cram', label: `Cram ${counted(left, 'card')}`, path } : undefined;
+}
+
+/** The primary button of a key concept, whose cards `filter` finds. */
+export function conceptAction(
+  concept: Pick<Concept, 'module'>,
+  list: CardList,
+  filter: CardFilter,
+): StudyAction | undefined {
+  const found = filterCards(list, filter);
+  return reviewAction(list, filter, found) ?? sectionAction(concept, list, found) ?? cramAction(list, filter, found);
+}
+
+function sectionAction(
+  concept: Pick<Concept, 'module'>,
+  { queue: { studyRows, cards } }: CardList,
+  found: readonly ListedCard[],
+): StudyAction | undefined {
+  const { modules, known } = studyRows;
+  // Another module may prepare the concept without ever naming it.
+  const isOwn = ({ id }: ModuleSummary): boolean => id === concept.module;
+  const ownFirst = [...modules.filter(isOwn), ...modules.filter((module) => !isOwn(module))];
+  const unread = ownFirst.flatMap(({ id: module, sections }) =>
+    sections.filter(({ id }) => !known.has(id)).map((section) => ({ ...section, module })),
+  );
+  const cardsIn = (section: string): number =>
+    found.filter(({ card }) => cards.get(card.id)?.section === section).length;
+  // A section that teaches a single card of the concept is mostly about something else, so it comes last.
+  const next = unread.find(({ id }) => cardsIn(id) > 1) ?? unread.find(({ id }) => cardsIn(id) > 0);
+  return next && { kind: 'section', label: `Read “${next.title}”`, path: `/learn/${next.module}/${next.id}/` };
+}

@@ -1,0 +1,110 @@
+import type { VNode } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { counted } from '#base/counted.ts';
+import type { ModuleSummary } from '#content/compiled.ts';
+import { reviewAction } from '#features/cards/study-actions.ts';
+import { FindField } from '#features/page/find-field.tsx';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { type CardFilter, noFilter, queryOfFilter } from '#services/cards/card-filter.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { EmptyState } from '#ui/layout/empty-state.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { CardFilters } from './card-filters.tsx';
+import { CardRows } from './card-rows.tsx';
+import { CardsFoot } from './cards-foot.tsx';
+import type { CardsModel } from './cards-model.ts';
+import styles from './cards-screen.module.css';
+import { CramButton } from './cram-button.tsx';
+import { SelectionBar } from './selection-bar.tsx';
+
+interface CardBrowserProps {
+  readonly model: CardsModel;
+  readonly modules: readonly ModuleSummary[];
+  readonly onPress: (id: string) => void;
+}
+
+/** What an empty list says, by the query of its filter. */
+const emptyTitles: Readonly<Record<string, string>> = {
+  '?from=mine': 'You have no cards of your own yet',
+  '?show=due': 'No cards are left in today’s review',
+};
+
+/** All cards in one list, with a search field and filters. */
+export function CardBrowser({ model, modules, onPress }: CardBrowserProps): VNode {
+  const [list, filter] = [model.list.value, model.filter.value];
+  const onChange = (part: Partial<CardFilter>): void => {
+    model.filter.value = { ...model.filter.value, ...part };
+    model.outcome.value = null;
+    announce(counted(model.found.value.length, 'card'));
+  };
+  return (
+    <div class={styles.columns}>
+      <div class={styles.filters} data-print="no">
+        <FindField isCompact label="Search cards" value={filter.q} onInput={(q) => onChange({ q })} />
+        <CardFilters {...{ modules, list, filter, onChange }} />
+      </div>
+      <div class={`page ${styles.results}`}>
+        <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />
+        <FoundCards {...{ model, modules, onPress }} onShowAll={() => onChange(noFilter)} />
+        <CardsFoot model={model} />
+      </div>
+    </div>
+  );
+}
+
+function FoundCards({
+  model,
+  modules,
+  onPress,
+  onShowAll,
+}: CardBrowserProps & { readonly onShowAll: () => void }): VNode {
+  const [list, found, ticked] = [model.list.value, model.found.value, model.ticked.value];
+  const query = queryOfFilter(model.filter.value);
+  if (!list) return <FirstRows {...{ model, modules, onPress }} />;
+  if (found.length === 0)
+    return (
+      <EmptyState
+        title={emptyTitles[query] ?? 'No matching cards'}
+        action={<Button onClick={onShowAll}>Show all cards</Button>}
+      />
+    );
+  return (
+    <>
+      <SelectionBar model={model}>
+        <ReviewButton model={model} />
+        <CramButton model={model} />
+      </SelectionBar>
+      <CardRows {...{ found, query, ticked, modules }} queue={list.queue} onPress={ticked ? model.toggle : onPress} />
+    </>
+  );
+}
+
+function ReviewButton({ model }: Pick<CardBrowserProps, 'model'>): VNode | null {
+  const [list, found] = [model.list.value, model.found.value];
+  const action = useMemo(() => list && reviewAction(list, model.filter.value, found), [found]);
+  if (!action) return null;
+  // A phone has no room for the label's last word in this row.
+  const cut = action.label.lastIndexOf(' ');
+  return (
+    <Button variant="quiet" href={href(action.path)}>
+      {action.label.slice(0, cut)}
+      <span class="hidden-text">{action.label.slice(cut)}</span>
+    </Button>
+  );
+}
+
+/** The top of a very long list, until all of it is read. */
+function FirstRows({ model, modules, onPress }: CardBrowserProps): VNode | null {
+  const [first, query] = [model.first.value, queryOfFilter(model.filter.value)];
+  if (first === null || model.error.value) return null;
+  if (query !== '' && query !== '?from=mine') return <p class="quiet">Searching your cards…</p>;
+  return (
+    <>
+      <div class={`row ${styles.bar}`}>
+        <h2>{counted(first.count + (query === '' ? first.queue.deck.cards.length : 0), 'card')}</h2>
+      </div>
+      <CardRows found={first.own} ticked={null} queue={first.queue} {...{ query, modules, onPress }} />
+    </>
+  );
+}

@@ -1,0 +1,181 @@
+import type { ComponentChildren, VNode } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { counted } from '#base/counted.ts';
+import { cramAction, reviewAction } from '#features/cards/study-actions.ts';
+import { comingWords } from '#features/day/left-words.ts';
+import { STUDY_MORE } from '#features/day/step-words.ts';
+import { memoryLabel } from '#features/memory/memory-words.ts';
+import { Rows } from '#features/page/fold-row.tsx';
+import grid from '#features/page/tile-grid.module.css';
+import { noFilter } from '#services/cards/card-filter.ts';
+import type { CardList } from '#services/cards/card-list.ts';
+import { countDecks, type DeckCounts, emptyDeck } from '#services/cards/decks.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { begunConcepts } from '#services/study/begun-concepts.ts';
+import { memoriesIn } from '#services/study/concept-memories.ts';
+import { planOfQueue } from '#services/study/planned-day.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { LinkRow } from '#ui/controls/link-row.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
+import { Tile } from '#ui/drawing/tile.tsx';
+import { CardsFoot } from './cards-foot.tsx';
+import type { CardsModel } from './cards-model.ts';
+import css from './decks.module.css';
+import {
+  type CardsData,
+  conceptDecks,
+  deeperDeck,
+  importDecks,
+  type NamedDeck,
+  pathOfDeck,
+  writtenDeck,
+} from './named-decks.ts';
+import { ALL_QUERY } from './use-cards-address.ts';
+
+interface DeckListProps {
+  readonly model: CardsModel;
+  readonly data: CardsData;
+}
+
+/** All decks, each with its share of today's review. While a very long list is still being read, they have no counts. */
+export function DeckList({ model, data }: DeckListProps): VNode | null {
+  const list = model.list.value;
+  const counts = useMemo(() => (list ? countDecks(list) : new Map<string, DeckCounts>()), [list]);
+  if (!list && !model.first.value) return null;
+  const deeper = counts.get(deeperDeck.id);
+  const total = [...counts.values()].reduce((sum, { cards }) => sum + cards, 0);
+  return (
+    <>
+      <div class={css.decks} role="group" aria-label="Decks">
+        <Rows>
+          {list ? <OwnDecks {...{ list, counts }} /> : <p class={`quiet ${css.loading}`}>Loading your decks…</p>}
+        </Rows>
+        <ConceptTiles {...{ data, list, counts }} />
+        <Rows>
+          {deeper && (
+            <DeckRow deck={deeperDeck} today={deeper.today}>
+              {counted(deeper.cards, 'optional card')}
+              {deeper.started > 0 && ` · ${deeper.started} started`}
+            </DeckRow>
+          )}
+          <LinkRow href={href(`/cards/${ALL_QUERY}`)}>
+            <b class={css.name}>Browse all cards </b>
+            <span class="quiet">Search and filter{list && ` ${counted(total, 'card')}`}</span>
+          </LinkRow>
+        </Rows>
+      </div>
+      <CardsFoot model={model}>{list && <TodayActions list={list} />}</CardsFoot>
+    </>
+  );
+}
+
+interface CountedProps {
+  readonly list: CardList;
+  readonly counts: ReadonlyMap<string, DeckCounts>;
+}
+
+function OwnDecks({ list, counts }: CountedProps): VNode {
+  const imports = useMemo(() => importDecks(list), [list]);
+  const decks = counts.has(writtenDeck.id) ? [writtenDeck, ...imports] : imports;
+  return (
+    <>
+      {decks.map((deck) => {
+        const { today, cards } = counts.get(deck.id) ?? emptyDeck;
+        return (
+          <DeckRow key={deck.id} {...{ deck, today }}>
+            {deck.imported && 'Imported · '}
+            {cards > 0 ? counted(cards, 'card') : 'all its cards count in older decks'}
+          </DeckRow>
+        );
+      })}
+    </>
+  );
+}
+
+interface ConceptTilesProps extends Pick<CountedProps, 'counts'> {
+  readonly data: CardsData;
+  readonly list: CardList | null;
+}
+
+function ConceptTiles({ data, list, counts }: ConceptTilesProps): VNode {
+  const labelOf = useMemo(() => {
+    if (!list) return () => '';
+    const [{ concepts }, begun] = [memoriesIn(list.queue), begunConcepts(list.queue)];
+    return (id: string): string => memoryLabel(concepts.get(id), begun.has(id));
+  }, [list]);
+  const decks = conceptDecks(data).filter(({ id }) => !list || counts.has(id));
+  return (
+    <ul class={`${grid.above} ${css.tiles}`}>
+      {decks.map((deck) => (
+        <li key={deck.id}>
+          <Tile
+            href={href(pathOfDeck(deck))}
+            hue={deck.hue}
+            layout="above"
+            picture={<DrawingView drawing={deck.concept?.drawing} isDecorative />}
+            title={deck.name}
+            note={
+              <>
+                {labelOf(deck.concept?.id ?? '')}
+                <TodayBadge count={counts.get(deck.id)?.today ?? 0} />
+              </>
+            }
+          />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+interface DeckRowProps {
+  readonly deck: NamedDeck;
+  readonly today: number;
+  readonly children: ComponentChildren;
+}
+
+const DeckRow = ({ deck, today, children }: DeckRowProps): VNode => (
+  <LinkRow href={href(pathOfDeck(deck))} end={today > 0 ? <TodayBadge count={today} /> : undefined}>
+    <b class={css.name}>
+      <bdi>{deck.name}</bdi>{' '}
+    </b>
+    <span class="quiet">{children}</span>
+  </LinkRow>
+);
+
+function TodayBadge({ count }: { readonly count: number }): VNode | null {
+  if (count === 0) return null;
+  return (
+    <span class={css.badge}>
+      <span class="hidden-text">, </span>
+      {count} today
+    </span>
+  );
+}
+
+/** Today's review or, once there's none, what comes next and a way to keep studying. */
+function TodayActions({ list }: { readonly list: CardList }): VNode {
+  const { action, coming } = useMemo(() => {
+    const found = reviewAction(list, noFilter) ?? cramAction(list, noFilter, list.cards);
+    return { action: found, coming: found?.kind === 'review' ? '' : comingWords(list.queue) };
+  }, [list]);
+  if (action?.kind === 'review')
+    return (
+      <div class={css.actions}>
+        <Button variant="go" href={href(action.path)}>
+          {action.label}
+        </Button>
+      </div>
+    );
+  const { tasks, open } = planOfQueue(list.queue);
+  const isReviewed = tasks.some(({ kind }) => kind === 'reviewDone');
+  const state = isReviewed ? 'Today’s review is done' : 'Nothing to review now';
+  return (
+    <div class={css.actions}>
+      <p>
+        <b class={css.name}>{tasks.length > 0 && open.length === 0 ? 'Done for today' : state} </b>
+        <span class="quiet">{coming || 'Read a section to add cards.'}</span>
+      </p>
+      {action && <Button href={href(action.path)}>{action.kind === 'more' ? STUDY_MORE.label : 'Cram'}</Button>}
+    </div>
+  );
+}

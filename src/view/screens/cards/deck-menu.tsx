@@ -1,0 +1,64 @@
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { type CardFilter, queryOfFilter } from '#services/cards/card-filter.ts';
+import type { CardList } from '#services/cards/card-list.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { useServices } from '#services/services.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import { ExportChosen } from './cards-foot.tsx';
+import type { CardsModel } from './cards-model.ts';
+import { RemoveDialog, SplitDialog } from './import-dialogs.tsx';
+import { deeperDeck, type NamedDeck, writtenDeck } from './named-decks.ts';
+import { toggleSelecting } from './selection-bar.tsx';
+
+interface DeckMenuProps {
+  readonly model: CardsModel;
+  readonly list: CardList;
+  readonly deck: NamedDeck;
+  readonly onNewCard: () => void;
+  readonly onClose: () => void;
+}
+
+const importDialogs = { remove: RemoveDialog, split: SplitDialog };
+
+/** What else can be done with a deck. */
+export function DeckMenu({ model, list, deck, onNewCard, onClose }: DeckMenuProps): VNode {
+  const { navigation } = useServices();
+  const [asked, ask] = useState<'export' | keyof typeof importDialogs>();
+  const { imported } = deck;
+  if (asked === 'export') return <ExportChosen {...{ model, onClose }} />;
+  if (asked && imported) {
+    const ImportDialog = importDialogs[asked];
+    return (
+      <ImportDialog
+        {...{ list, onClose }}
+        chosen={imported}
+        onApply={(change) => {
+          // Either change ends this deck, so its Undo is offered among the decks.
+          navigation.replace('/cards/');
+          void model.apply(change);
+        }}
+      />
+    );
+  }
+  const closeAnd = (act: () => void) => (): void => {
+    onClose();
+    act();
+  };
+  return (
+    <Dialog title="Deck options" isOpen closesBeside onClose={onClose}>
+      <Button onClick={closeAnd(onNewCard)}>New card</Button>
+      {!model.ticked.value && <Button onClick={closeAnd(() => toggleSelecting(model))}>Select cards</Button>}
+      <Button href={href(`/cards/${queryOfFilter(browseFilterOf(deck))}`)}>Search and filter</Button>
+      <Button onClick={() => ask('export')}>Export for Anki</Button>
+      {imported?.isJoined && <Button onClick={() => ask('split')}>Split deck</Button>}
+      {imported && <Button onClick={() => ask('remove')}>Remove deck</Button>}
+    </Dialog>
+  );
+}
+
+/** The ids of the other decks are also values of the filter `from`. */
+function browseFilterOf({ id }: NamedDeck): Partial<CardFilter> {
+  return { from: { [deeperDeck.id]: 'optional', [writtenDeck.id]: 'mine' }[id] ?? id };
+}

@@ -1,0 +1,152 @@
+import type { VNode } from 'preact';
+import { useMemo, useState } from 'preact/hooks';
+import { counted, nounFor } from '#base/counted.ts';
+import { conceptAction, cramAction, reviewAction } from '#features/cards/study-actions.ts';
+import { Rows } from '#features/page/fold-row.tsx';
+import { PageHeader } from '#features/page/page-header.tsx';
+import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { isoDateWords } from '#features/words/date-words.ts';
+import { type Import, nameInLabel, timeInLabel } from '#progress/imports.ts';
+import type { CardList } from '#services/cards/card-list.ts';
+import { countDecks, emptyDeck } from '#services/cards/decks.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { askedCards } from '#services/study/planned-day.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { IconButton } from '#ui/controls/icon-button.tsx';
+import { LinkRow } from '#ui/controls/link-row.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
+import { EmptyState } from '#ui/layout/empty-state.tsx';
+import { CardRows } from './card-rows.tsx';
+import { CardsFoot } from './cards-foot.tsx';
+import type { CardsModel } from './cards-model.ts';
+import { DeckMenu } from './deck-menu.tsx';
+import css from './decks.module.css';
+import type { CardsData, NamedDeck } from './named-decks.ts';
+import { SelectionBar } from './selection-bar.tsx';
+
+interface DeckPageProps {
+  readonly model: CardsModel;
+  readonly data: CardsData;
+  /** `undefined` until the imports have been read, and if the deck doesn't exist. */
+  readonly deck: NamedDeck | undefined;
+  readonly onOpenCard: (id: string) => void;
+  readonly onNewCard: () => void;
+}
+
+/** One deck: its counts, one primary button and its cards. */
+export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageProps): VNode {
+  const [list, found, ticked] = [model.list.value, model.found.value, model.ticked.value];
+  const [isMenuOpen, setMenuOpen] = useState(false);
+  const todayFirst = useMemo(() => {
+    const asked = new Set(list ? askedCards(list.queue).map(({ card }) => card) : []);
+    return [...found.filter(({ card }) => asked.has(card.id)), ...found.filter(({ card }) => !asked.has(card.id))];
+  }, [found]);
+  return (
+    <>
+      <PageHeader
+        title={deck?.name ?? 'Deck'}
+        back={{ path: '/cards/', name: 'Flashcards' }}
+        end={deck && <IconButton icon="more" label="Deck options" isOff={!list} onClick={() => setMenuOpen(true)} />}
+      />
+      <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />
+      {!list && model.first.value && <p class="quiet">Loading this deck…</p>}
+      {list && deck && found.length > 0 && (
+        <div class={css.deck}>
+          <DeckSummary {...{ deck, list }} listed={found.length} />
+          <div class="stack">
+            {ticked && <SelectionBar model={model} />}
+            <CardRows
+              found={todayFirst}
+              query={deck.id}
+              queue={list.queue}
+              modules={data.modules}
+              onPress={ticked ? model.toggle : onOpenCard}
+              {...{ ticked, deck }}
+            />
+          </div>
+        </div>
+      )}
+      {list && (!deck || found.length === 0) && (
+        <EmptyState
+          title={deck ? 'This deck has no cards' : 'This deck isn’t on this device'}
+          action={<Button href={href('/cards/')}>See all decks</Button>}
+        >
+          {!deck && 'It may have been removed, or imported on another device that hasn’t synced yet.'}
+        </EmptyState>
+      )}
+      <CardsFoot model={model}>
+        {list && deck && found.length > 0 && <DeckActions {...{ model, list, deck }} />}
+      </CardsFoot>
+      {list && deck && isMenuOpen && (
+        <DeckMenu {...{ model, list, deck, onNewCard }} onClose={() => setMenuOpen(false)} />
+      )}
+    </>
+  );
+}
+
+interface DeckProps {
+  readonly deck: NamedDeck;
+  readonly list: CardList;
+}
+
+/** `listed` is more than the deck's own count if it shares cards with an older import. */
+function DeckSummary({ deck, list, listed }: DeckProps & { readonly listed: number }): VNode {
+  const { today, started, cards } = useMemo(() => countDecks(list), [list]).get(deck.id) ?? emptyDeck;
+  const { concept, imported } = deck;
+  const shared = listed - cards;
+  return (
+    <div class={css.summary}>
+      {concept?.drawing && (
+        <div class={css.picture}>
+          <DrawingView drawing={concept.drawing} />
+        </div>
+      )}
+      <Rows>
+        <ul class={css.counts} aria-label="Counts">
+          {Object.entries({ today, started, [nounFor(cards, 'card')]: cards }).map(([name, count]) => (
+            <li key={name}>
+              <b>{count}</b> <span class="quiet">{name}</span>
+            </li>
+          ))}
+        </ul>
+        {shared > 0 && (
+          <p class={`quiet ${css.shared}`}>
+            Plus {counted(shared, 'card')} that an older deck also has. Shared cards are counted and reviewed there.
+          </p>
+        )}
+        {concept && <LinkRow href={href(`/concepts/${concept.id}/`)}>See the concept card</LinkRow>}
+        {imported && <UpdateRow imported={imported} />}
+      </Rows>
+    </div>
+  );
+}
+
+function UpdateRow({ imported: { id, label } }: { readonly imported: Import }): VNode {
+  const date = timeInLabel(label).slice(0, 10);
+  return (
+    <LinkRow href={href(`/cards/import/?update=${id}`)}>
+      Update from a file{' '}
+      <span class={`quiet ${css.file}`}>
+        <bdi>{nameInLabel(label)}</bdi>
+        {date && `, imported ${isoDateWords(date)}`}
+      </span>
+    </LinkRow>
+  );
+}
+
+function DeckActions({ model, list, deck: { concept } }: DeckProps & { readonly model: CardsModel }): VNode | null {
+  const [filter, found] = [model.filter.value, model.found.value];
+  const [primary, cram] = useMemo(() => {
+    const cramming = cramAction(list, filter, found);
+    return [concept ? conceptAction(concept, list, filter) : (reviewAction(list, filter, found) ?? cramming), cramming];
+  }, [found]);
+  if (!primary) return null;
+  return (
+    <div class={css.actions}>
+      {cram && primary.kind !== 'cram' && <Button href={href(cram.path)}>Cram</Button>}
+      <Button variant="go" href={href(primary.path)}>
+        {primary.label}
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,42 @@
+/** The decks as Flashcards shows them, with their names and pictures. */
+import type { ModuleSummary } from '#content/compiled.ts';
+import type { Concept } from '#content/concept.ts';
+import { DEEPER_DECK_NAME, importName, WRITTEN_DECK_NAME } from '#features/cards/deck-names.ts';
+import type { Import } from '#progress/imports.ts';
+import { queryOfFilter } from '#services/cards/card-filter.ts';
+import type { CardList } from '#services/cards/card-list.ts';
+import { conceptDeck, DEEPER_DECK, importDeck, importsWithCards, WRITTEN_DECK } from '#services/cards/decks.ts';
+import type { Hue } from '#ui/styles/hue.ts';
+
+export interface CardsData {
+  readonly modules: readonly ModuleSummary[];
+  readonly keyConcepts: readonly Concept[];
+}
+
+export interface NamedDeck {
+  readonly id: string;
+  readonly name: string;
+  readonly concept?: Concept;
+  readonly hue?: Hue | undefined;
+  readonly imported?: Import;
+}
+
+export const deeperDeck: NamedDeck = { id: DEEPER_DECK, name: DEEPER_DECK_NAME };
+export const writtenDeck: NamedDeck = { id: WRITTEN_DECK, name: WRITTEN_DECK_NAME };
+
+export const pathOfDeck = ({ id }: NamedDeck): string => `/cards/${queryOfFilter({ deck: id })}`;
+
+export const conceptDecks = ({ keyConcepts, modules }: CardsData): readonly NamedDeck[] =>
+  keyConcepts.map((concept) => ({
+    id: conceptDeck(concept.id),
+    name: concept.name,
+    concept,
+    hue: modules.find(({ id }) => id === concept.module)?.hue,
+  }));
+
+export const importDecks = (list: CardList): readonly NamedDeck[] =>
+  importsWithCards(list).map((imported, _, all) => ({
+    id: importDeck(imported),
+    name: importName(imported, all),
+    imported,
+  }));

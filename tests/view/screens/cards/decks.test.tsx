@@ -1,0 +1,181 @@
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, screen, within } from '@testing-library/preact';
+import { beforeEach, expect, test } from 'vitest';
+import { importName } from '#features/cards/deck-names.ts';
+import { cardsScreen } from '#screens/cards/cards-screen.tsx';
+import { reviewScreen } from '#screens/review/review-screen.tsx';
+import { youScreen } from '#screens/you/you-screen.tsx';
+import { readCardList } from '#services/cards/card-list.ts';
+import { countDecks, importDeck } from '#services/cards/decks.ts';
+import { readFilteredQueue } from '#services/cards/filtered-queue.ts';
+import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
+import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { withManyCards } from '#tests/support/many-cards.ts';
+import { importCards, numberedCards } from '#tests/support/own-cards.ts';
+import { valueOf } from '#tests/support/stores.ts';
+import { append, grade } from '#tests/support/studying.ts';
+
+const content = fixtureContent(withManyCards(3));
+let services: FakeServices;
+beforeEach(() => {
+  services = fakeServices(content);
+  localStorage.clear();
+});
+
+const open = (path: string) => {
+  cleanup();
+  history.replaceState(null, '', path);
+  return path.startsWith('/review/')
+    ? renderScreen(reviewScreen, {}, services)
+    : renderScreen(cardsScreen, {}, services);
+};
+const wordsOf = ({ textContent }: Element) => textContent.replaceAll(/\s+/g, ' ').replace(' ,', ',').trim();
+const decks = async () =>
+  within(await screen.findByRole('group', { name: 'Decks' }))
+    .getAllByRole('link')
+    .map(wordsOf);
+const pathOf = async (name: string | RegExp) => (await screen.findByRole('link', { name })).getAttribute('href') ?? '';
+const counts = async () =>
+  within(await screen.findByRole('list', { name: 'Counts' }))
+    .getAllByRole('listitem')
+    .map(wordsOf);
+const press = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
+const readSection = () => append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+const review = async (query: string) => {
+  for (const { card } of (await valueOf(readFilteredQueue(services, query))).entries) await grade(services, card);
+};
+
+test('each deck shows its share of the review, and opens as a page whose button reviews that share and leads back', async () => {
+  await open('/cards/');
+  expect(await decks()).toEqual([
+    expect.stringMatching(/Crossing Not started$/),
+    'Browse all cards Search and filter 3 cards',
+  ]);
+  await importCards(services, numberedCards(2), 'mine', 'on_call.txt');
+  await readSection();
+  services.pass({ days: 1 });
+  await open('/cards/');
+  expect(await decks()).toEqual([
+    'On call Imported · 2 cards, 2 today',
+    expect.stringMatching(/Crossing 0 of 3 started, 3 today$/),
+    'Browse all cards Search and filter 5 cards',
+  ]);
+  expect(await pathOf('Review 5 cards')).toBe('/review/');
+  const page = await pathOf(/^Crossing/);
+  await open(page);
+  await screen.findByRole('heading', { level: 1, name: 'Crossing' });
+  expect([await counts(), screen.queryByLabelText('Search cards')]).toEqual([
+    ['3 today', '0 started', '3 cards'],
+    null,
+  ]);
+  await open(await pathOf('Review 3 cards'));
+  await screen.findByText('1 of 3');
+  expect(await pathOf('The deck')).toBe(page);
+});
+
+test('once the day is done, no deck has cards for today, and going on is called studying more', async () => {
+  await importCards(services, numberedCards(15), 'mine', 'queues.txt');
+  await importCards(services, numberedCards(30).slice(15), 'mine', 'caches.txt');
+  await review('');
+  await open('/cards/');
+  await screen.findByText('Done for today');
+  screen.getByText(/^Tomorrow: \d+ cards\.$/);
+  expect((await decks()).join()).not.toContain('today');
+  await open(await pathOf(/^Queues/));
+  expect(await counts()).toEqual(['0 today', '5 started', '15 cards']);
+  await pathOf('Study 5 more cards');
+});
+
+test('reviewing one import’s share finishes that deck for the day, and leaves the other’s share alone', async () => {
+  const queues = await importCards(services, numberedCards(15), 'mine', 'queues.txt');
+  const caches = await importCards(services, numberedCards(30).slice(15), 'mine', 'caches.txt');
+  await review(`?deck=${importDeck(queues.import)}`);
+  const counted = countDecks(await valueOf(readCardList(services)));
+  expect([queues, caches].map((plan) => counted.get(importDeck(plan.import))?.today)).toEqual([0, 5]);
+});
+
+test('a card that two imports share is listed in both and counts in the older one, even after that is updated', async () => {
+  const older = await importCards(services, numberedCards(3), 'mine', 'older.csv');
+  services.pass({ days: 1 });
+  await importCards(services, numberedCards(4).slice(2), 'mine', 'newer.csv');
+  services.pass({ days: 1 });
+  await importCards(services, numberedCards(3), 'mine', 'older.csv', older.import.id);
+  await open('/cards/');
+  expect((await decks()).slice(0, 2).sort()).toEqual([
+    'Newer Imported · 1 card, 1 today',
+    'Older Imported · 3 cards, 3 today',
+  ]);
+  await open(await pathOf(/^Newer/));
+  await screen.findByText(/^Plus 1 card that an older deck also has/);
+  expect(within(screen.getByRole('list', { name: 'Cards' })).getAllByRole('listitem')).toHaveLength(2);
+  await pathOf('Review 1 card');
+});
+
+test('a card written in a concept’s deck says which deck it went to, and links to it', async () => {
+  await open('/cards/?deck=concept:crossing');
+  await counts();
+  await press('Deck options');
+  await press('New card');
+  fireEvent.input(await screen.findByLabelText('Question'), { target: { value: 'Where?' } });
+  fireEvent.input(screen.getByLabelText('Answer'), { target: { value: 'Here' } });
+  await press('Save');
+  await screen.findByText('Added 1 card to the deck “Cards you wrote”.');
+  await open(await pathOf('Open deck'));
+  expect(await counts()).toEqual(['1 today', '0 started', '1 card']);
+  screen.getByRole('button', { name: /^Where\? Crossing/ });
+});
+
+test('a deck’s cards can be selected and exported from its page', async () => {
+  const { import: made } = await importCards(services, numberedCards(2));
+  await open(`/cards/?deck=${importDeck(made)}`);
+  await counts();
+  for (const step of ['Deck options', 'Export for Anki', 'Export 2 cards']) await press(step);
+  await screen.findByText(/^Saved 2 cards/);
+  for (const step of ['Deck options', 'Select cards', 'All', 'Actions', 'Suspend (2 cards)']) await press(step);
+  await screen.findByText('Suspended 2 cards.');
+});
+
+test('a link to a deck that isn’t here says so', async () => {
+  await open('/cards/?deck=import:gone');
+  await screen.findByText('This deck isn’t on this device');
+  expect(await pathOf('See all decks')).toBe('/cards/');
+});
+
+test('a concept’s tile has the same label as the map', async () => {
+  await readSection();
+  for (const [card, label] of [
+    ['watch-1', '1 of 3 started'],
+    ['watch-2', 'Lasts'],
+  ] as const) {
+    await grade(services, card);
+    await open('/cards/');
+    const [tile = ''] = await decks();
+    expect(tile).toContain(`Crossing ${label}`);
+    cleanup();
+    await renderScreen(youScreen, {}, services);
+    expect(tile).toContain(
+      wordsOf(within(await screen.findByRole('list', { name: 'Key concepts' })).getByRole('link')),
+    );
+  }
+});
+
+test.each([
+  ['on_call.txt', 'On call'],
+  ['k8s-cheat-sheet.md', 'K8s cheat sheet'],
+  ['notes-2026-03-01.csv', 'Notes 2026-03-01'],
+  ['On-call cards.apkg', 'On-call cards'],
+  ['Release 1.2', 'Release 1.2'],
+  ['日本語.colpkg', '日本語'],
+  ['.csv', '.csv'],
+  ['Pasted rows', 'Pasted rows'],
+])('the import of %s is called %s', (file, name) => {
+  expect(importName({ id: 'a', label: `${file}, 2026-03-01 09:30` }, [])).toBe(name);
+});
+
+test('imports that would share a name show their file and time', () => {
+  const all = ['team.csv, 2026-03-01 09:30', 'team.md, 2026-03-01 09:30'].map((label, order) => ({
+    ...{ id: label, label, order },
+    ...{ keys: new Set<string>(), isJoined: false },
+  }));
+  expect(all.map((each) => importName(each, all))).toEqual(all.map(({ label }) => label));
+});
