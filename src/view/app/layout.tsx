@@ -20,6 +20,9 @@ const tabs = [
   { tab: 'learn', name: 'Learn', path: '/learn/' },
   { tab: 'practise', name: 'Practise', path: '/practise/' },
   { tab: 'you', name: 'Progress', path: '/you/' },
+  // Only the sidebar has room for these two. In the tab bar, they're part of Progress.
+  { tab: 'settings', name: 'Settings', path: '/you/settings/' },
+  { tab: 'sync', name: 'Sync', path: '/you/sync/' },
 ] as const;
 
 const loadEmptiedNotice = () => import('#features/backup/emptied-notice.tsx').then((file) => file.EmptiedNotice);
@@ -66,7 +69,7 @@ export function Layout({ tab: current, isFocused, updates, cameFrom, children }:
           <span>Quorum</span>
         </a>
         {tabs.map(({ tab, name, path }) => (
-          <a key={tab} class={styles.tab} href={href(path)} aria-current={tab === current ? 'page' : undefined}>
+          <a key={tab} class={styles.tab} href={href(path)} data-tab={tab} aria-current={currentOf(tab, current)}>
             <Icon name={tab} />
             <span>{name}</span>
           </a>
@@ -86,6 +89,11 @@ export function Layout({ tab: current, isFocused, updates, cameFrom, children }:
       <LiveRegion />
     </div>
   );
+}
+
+function currentOf(tab: Tab, current: Tab | null): 'page' | 'true' | undefined {
+  if (tab === current) return 'page';
+  return tab === 'you' && (current === 'settings' || current === 'sync') ? 'true' : undefined;
 }
 
 /**

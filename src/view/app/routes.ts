@@ -1,7 +1,7 @@
 /** Every address of the app, and its screen. To add a screen, add its folder and an entry here. */
 import type { Params, Screen } from '#features/page/screen.ts';
 
-export type Tab = 'today' | 'learn' | 'practise' | 'you';
+export type Tab = 'today' | 'learn' | 'practise' | 'you' | 'settings' | 'sync';
 
 export interface Route {
   /** A pattern with `:names`, always with a trailing slash. A name that ends with `?` may be missing. */
@@ -82,11 +82,11 @@ export const routes: readonly Route[] = [
   route('/you/finished/', 'you', () =>
     import('#screens/you/course-record-screen.tsx').then((file) => file.courseEndScreen),
   ),
-  route('/you/settings/', 'you', () =>
+  route('/you/settings/', 'settings', () =>
     import('#screens/settings/settings-screen.tsx').then((file) => file.settingsScreen),
   ),
-  route('/you/sync/', 'you', () => import('#screens/sync/sync-screen.tsx').then((file) => file.syncScreen)),
-  route('/you/sources/', 'you', () =>
+  route('/you/sync/', 'sync', () => import('#screens/sync/sync-screen.tsx').then((file) => file.syncScreen)),
+  route('/you/sources/', 'settings', () =>
     import('#screens/settings/sources-screen.tsx').then((file) => file.sourcesScreen),
   ),
   route('/learn/:module/:section/', 'learn', () =>

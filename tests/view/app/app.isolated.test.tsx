@@ -108,8 +108,8 @@ test('going back gives the focus to the link that was followed, even if it appea
   let gate = Promise.resolve();
   const rows = (async (kind) => gate.then(() => services.progress.rows(kind))) as Services['progress']['rows'];
   await start('/cards/', { progress: { ...services.progress, rows } });
-  fireEvent.click(await screen.findByRole('link', { name: /^All cards/ }));
-  await isFocused(heading('Flashcards'));
+  fireEvent.click(await screen.findByRole('link', { name: /^Browse all cards/ }));
+  await isFocused(heading('All cards'));
   const link = () => screen.findByRole('link', { name: /^Cram \d/ });
   const goBack = entryNow();
   fireEvent.click(await link());
@@ -117,7 +117,7 @@ test('going back gives the focus to the link that was followed, even if it appea
   let load = () => {};
   gate = new Promise((resolve) => (load = resolve));
   goBack();
-  await isFocused(heading('Flashcards'));
+  await isFocused(heading('All cards'));
   load();
   await isFocused(link());
 });
@@ -318,6 +318,8 @@ test('the page has a link that skips the tabs, and one live region', async () =>
     '/learn/',
     '/practise/',
     '/you/',
+    '/you/settings/',
+    '/you/sync/',
   ]);
 });
 

@@ -1,34 +1,51 @@
 import type { ComponentChildren, Ref } from 'preact';
 import { useId } from 'preact/hooks';
 import { href } from '#services/device/navigation-service.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Icon } from '#ui/styles/icon.tsx';
 import { PageHeader } from './page-header.tsx';
 import styles from './you-page.module.css';
 
-const pages = [
-  { title: 'Progress', name: 'Progress', path: '/you/' },
-  { title: 'Settings', name: 'Settings', path: '/you/settings/' },
-  { title: 'Sync', name: 'Sync', path: '/you/sync/' },
+const settingsPages = [
+  { title: 'Settings', path: '/you/settings/' },
+  { title: 'Sync', path: '/you/sync/' },
 ] as const;
 
 interface YouPageProps {
-  readonly title: (typeof pages)[number]['title'];
+  readonly title: 'Progress' | (typeof settingsPages)[number]['title'];
   readonly notice: ComponentChildren;
   /** Two stacks of parts, which stand side by side on a wide screen. */
   readonly children: ComponentChildren;
 }
 
-/** The frame of the pages under the tab You, with the links between them. */
+/** The frame of Progress, Settings and Sync. On a wide screen, the sidebar takes over the links between them. */
 export function YouPage({ title, notice, children }: YouPageProps) {
   return (
     <div class={`stack ${styles.page}`} data-wide>
-      <PageHeader title={title} />
-      <nav class={styles.pages} aria-label="Progress and settings">
-        {pages.map((page) => (
-          <a key={page.path} href={href(page.path)} aria-current={page.title === title ? 'page' : undefined}>
-            {page.name}
-          </a>
-        ))}
-      </nav>
+      {title === 'Progress' ? (
+        <PageHeader
+          title={title}
+          end={
+            <span class={styles.settings}>
+              <Button href={href('/you/settings/')}>
+                <Icon name="settings" />
+                Settings
+              </Button>
+            </span>
+          }
+        />
+      ) : (
+        <>
+          <PageHeader title={title} back={{ path: '/you/', name: 'Back to Progress' }} />
+          <nav class={styles.pages} aria-label="Settings and sync">
+            {settingsPages.map((page) => (
+              <a key={page.path} href={href(page.path)} aria-current={page.title === title ? 'page' : undefined}>
+                {page.title}
+              </a>
+            ))}
+          </nav>
+        </>
+      )}
       {notice}
       <div class={`stack ${styles.columns}`}>{children}</div>
     </div>

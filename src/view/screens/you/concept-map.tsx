@@ -4,7 +4,7 @@ import type { Track } from '#content/track.ts';
 import { newConcept } from '#scheduling/concept-memory.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { MemoryNode } from '#features/memory/memory-node.tsx';
-import { standingWords } from '#features/memory/memory-words.ts';
+import { memoryLabel } from '#features/memory/memory-words.ts';
 import css from './concept-map.module.css';
 import { mapLayout } from './map-layout.ts';
 import type { YouState } from './you-model.ts';
@@ -46,7 +46,7 @@ export function ConceptMap({ index, track, state: { memories, begun }, children 
                 <a href={href(`/concepts/${id}/`)} data-hue={hue} data-empty={!begun.has(id) || undefined}>
                   <MemoryNode memory={memory} isBegun={begun.has(id)} />
                   <b>{places.get(id)?.label} </b>
-                  {begun.has(id) && <span>{memory.isFading ? 'fading' : standingWords(memory)}</span>}
+                  <span>{memoryLabel(memory, begun.has(id))}</span>
                 </a>
               </li>
             );

@@ -1,7 +1,8 @@
 import { useEffect } from 'preact/hooks';
-import type { TrackIndex } from '#content/compiled.ts';
+import type { PuzzleSummary, TrackIndex } from '#content/compiled.ts';
 import type { Track } from '#content/track.ts';
 import { rememberedByWeek } from '#scheduling/memory-growth.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { Rail } from '#ui/charts/rail.tsx';
@@ -14,6 +15,7 @@ import type { Screen } from '#features/page/screen.ts';
 import { Part, YouPage } from '#features/page/you-page.tsx';
 import { OnPaper } from '#features/print/on-paper.tsx';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { puzzleProgress } from '#progress/puzzle-progress.ts';
 import { noStanding } from '#progress/standing.ts';
 import { ConceptMap } from './concept-map.tsx';
 import { GrowthLine } from './growth-line.tsx';
@@ -31,12 +33,17 @@ const FORECAST_DAYS = 30;
 interface YouData {
   readonly index: TrackIndex;
   readonly track: Track;
+  readonly puzzles: readonly PuzzleSummary[];
 }
 
 export const youScreen: Screen<YouData> = {
   load: async (_params, content) => {
-    const [index, { track }] = await Promise.all([content.track(), content.front()]);
-    return { index, track };
+    const [index, { track }, list] = await Promise.all([
+      content.track(),
+      content.front(),
+      content.puzzles().catch(nullIfUnavailable),
+    ]);
+    return { index, track, puzzles: list?.puzzles ?? [] };
   },
   title: () => 'Progress',
   View: YouView,
@@ -74,10 +81,17 @@ function YouView({ data }: { readonly data: YouData }) {
 }
 
 /** The course leads the page until it is passed, and then the memory does. A learner with only their own cards sees those. */
-function Progress({ index, track, state, notes }: YouData & { readonly state: YouState; readonly notes: number }) {
+function Progress({
+  index,
+  track,
+  puzzles,
+  state,
+  notes,
+}: YouData & { readonly state: YouState; readonly notes: number }) {
   const { queue, sections, checks, begun, isCoursePassed, graded, today } = state;
   const hasCourse = sections.length + checks.length + begun.size > 0;
   const own = !hasCourse && queue !== null && queue.ownCards.length > 0 ? queue : null;
+  const solved = puzzles.filter((puzzle) => puzzleProgress(puzzle, state.puzzles).isSolved).length;
   const growth = <GrowthLine weeks={rememberedByWeek(graded, today)} today={today} />;
   return (
     <div class={styles.progress}>
@@ -102,6 +116,11 @@ function Progress({ index, track, state, notes }: YouData & { readonly state: Yo
       <AnotherLookPart looks={state.looks} />
       <Deferred load={loadOpenChoices} props={{}} />
       <Rows>
+        {!import.meta.env.WITHOUT_LAB && puzzles.length > 0 && (
+          <LinkRow href={href('/puzzles/')} end={`${solved} of ${puzzles.length} solved`}>
+            Puzzles
+          </LinkRow>
+        )}
         <LinkRow href={href('/you/record/')} end={isCoursePassed ? 'finished' : undefined}>
           Course record
         </LinkRow>

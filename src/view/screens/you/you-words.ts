@@ -73,7 +73,7 @@ export function readingWords(modules: readonly ModuleSummary[], rows: readonly S
   const read = rows.filter(({ section, isRead, isSkipped }) => isRead && !isSkipped && core.includes(section)).length;
   if (read === 0) return 'You’ve passed every check, so the sections are optional for you.';
   const hasDeeper = modules.some(({ deeper }) => deeper.length > 0);
-  if (read === core.length) return `You’ve read the whole ${hasDeeper ? 'core' : 'course'} and passed every check.`;
+  if (read === core.length) return `You’ve read every ${hasDeeper ? 'core ' : ''}section and passed every check.`;
   return `You’ve passed every check, and read ${read} of the ${counted(core.length, hasDeeper ? 'core section' : 'section')}.`;
 }
 

@@ -10,7 +10,7 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { importCards, numberedCards } from '#tests/support/own-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append, grade } from '#tests/support/studying.ts';
-import { addTwin } from '#tests/authoring/fixture.ts';
+import { addTwin, soundPuzzle } from '#tests/authoring/fixture.ts';
 
 let services: FakeServices;
 beforeEach(() => {
@@ -45,7 +45,7 @@ test('a new learner sees the whole course ahead and the empty map, and no empty 
   await open();
   expect(lead()).toMatch(/^The course has 1 section\.About \d+ minutes? and 1 check remain\.$/);
   expect(linkIn('Modules').getAttribute('href')).toBe('/learn/9.1/two-harbours/');
-  expect(linkIn('Key concepts').textContent).toBe('Crossing ');
+  expect(linkIn('Key concepts').textContent).toBe('Crossing Not started');
   expect(linkIn('Key concepts').getAttribute('href')).toBe('/concepts/crossing/');
   expect(screen.queryByText(/^(Worth another look|Your reviews)$/)).toBeNull();
 });
@@ -64,7 +64,18 @@ test.each([
       .trim(),
   ).toBe(note);
   expect(linkIn('Modules').getAttribute('href')).toBe('/check/9.1/');
-  expect(linkIn('Key concepts').textContent).toBe('Crossing 0 of 3 cards');
+  expect(linkIn('Key concepts').textContent).toBe('Crossing 0 of 3 started');
+});
+
+test('the page says how many puzzles are solved, and its header leads to Settings', async () => {
+  services = fakeServices(fixtureContent(({ puzzles }) => void puzzles.push(soundPuzzle())));
+  await open();
+  screen.getByRole('link', { name: /^Puzzles\s0 of 1 solved$/ });
+  const { id: puzzle, rounds } = (await services.content.puzzles()).puzzles[0]!;
+  const solved = { kind: 'puzzleSolved', rung: 'alone', hints: 0, wrongClaims: 0, moves: 5, by: 'moves' } as const;
+  for (const { id: round } of rounds) await append(services, { ...solved, puzzle, round, isClean: true, cards: [] });
+  await screen.findByRole('link', { name: /^Puzzles\s1 of 1 solved$/ });
+  expect(screen.getByRole('link', { name: 'Settings' }).getAttribute('href')).toBe('/you/settings/');
 });
 
 test('once the course is passed, it folds into one row, and the memory leads', async () => {
@@ -78,7 +89,7 @@ test('once the course is passed, it folds into one row, and the memory leads', a
     for (const { id } of (await services.content.deck()).cards) await grade(services, id, 'easy');
   }
   await waitFor(() => expect(lead()).toMatch(/^You should remember every key concept for months\./));
-  expect(linkIn('Key concepts').textContent).toMatch(/^Crossing \d months$/);
+  expect(linkIn('Key concepts').textContent).toMatch(/^Crossing Lasts \d months$/);
 });
 
 test('after a long break, the headline agrees with the map', async () => {
@@ -87,7 +98,7 @@ test('after a long break, the headline agrees with the map', async () => {
   services.pass({ days: 60 });
   await open();
   expect(lead()).toMatch(/^Much of what you’ve learned is fading/);
-  expect(linkIn('Key concepts').textContent).toBe('Crossing fading');
+  expect(linkIn('Key concepts').textContent).toBe('Crossing Fading');
 });
 
 test('a card that is missed on a second day is worth another look, until it is no longer weak', async () => {
@@ -175,10 +186,10 @@ test('the reviews say when a card returns, unless it was put away', async () => 
   await waitFor(() => expect(screen.queryByText('Your reviews')).toBeNull());
 });
 
-test('the new cards of today count as cards of today', async () => {
+test('the forecast follows the day’s plan, which leaves a section’s cards for the next day', async () => {
   await append(services, read);
   await open();
-  expect(part('Your reviews').getByText('3 today')).toBeTruthy();
+  expect(part('Your reviews').getByText('3 tomorrow')).toBeTruthy();
 });
 
 test('from the second day on, the learner sees how much longer cards are remembered', async () => {
@@ -188,7 +199,7 @@ test('from the second day on, the learner sees how much longer cards are remembe
   await grade(services, 'ferry-needs-two');
   await open();
   expect(screen.queryByText(/You (now )?remember/)).toBeNull();
-  expect(linkIn('Key concepts').textContent).toBe('Crossing 2 days');
+  expect(linkIn('Key concepts').textContent).toBe('Crossing Lasts 2 days');
 });
 
 test('after some weeks, a line shows how the remembered cards have grown', async () => {
