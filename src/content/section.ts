@@ -229,6 +229,16 @@ const sectionKeys = z.strictObject({
         .describe(
           'The idea in sentences, in order, which somebody could read alone. A measured number needs its source again.',
         ),
+      repeatsCard: z
+        .array(z.int().min(1))
+        .optional()
+        .describe(
+          'The numbers of the points, from 1, that only repeat the concept card this section ends with. The end screen leaves them out.',
+        ),
+    })
+    .refine(({ points, repeatsCard = [] }) => repeatsCard.every((number) => number <= points.length), {
+      path: ['repeatsCard'],
+      error: 'Each number must be that of a point, counted from 1.',
     })
     .optional()
     .describe('The whole idea of a section of steps on one screen, below its takeaway. It follows the last step.'),

@@ -7,6 +7,10 @@ export const SUMMARY_ID = 'summary';
 export const textsOfSummary = ({ takeaway, summary }: Pick<Section, 'takeaway' | 'summary'>): readonly string[] =>
   summary ? [...(takeaway === undefined ? [] : [takeaway]), ...summary.points] : [];
 
+/** The points that add something to the concept card that the section ends with. */
+export const pointsBesideCard = ({ points, repeatsCard }: NonNullable<Section['summary']>): readonly string[] =>
+  points.filter((_, index) => !repeatsCard?.includes(index + 1));
+
 /** The summaries of a module's core make its revision sheet, but only if none is missing. */
 export const canMakeRevisionSheet = (sections: readonly Section[]): boolean =>
   sections.length > 0 && sections.every(({ summary }) => summary !== undefined);

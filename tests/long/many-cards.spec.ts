@@ -32,7 +32,7 @@ test('20,000 own cards are imported, backed up, restored and found', largestImpo
 
     await open(there, 'cards/?from=mine');
     await expect(there.getByRole('heading', { name: '20000 cards' })).toBeVisible();
-    await there.getByLabel('Search all cards').fill('service19991x');
+    await there.getByLabel('Search cards').fill('service19991x');
     await expect(there.getByRole('list', { name: 'Cards' }).getByRole('listitem')).toHaveText([/service19991x/]);
     await open(there, 'search/?q=service20000x');
     await there.getByRole('link', { name: /service20000x/ }).click();

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { Lesson } from '#content/lesson.ts';
+import { pointsBesideCard } from '#content/summary.ts';
 import { Prose } from '#figures/prose.tsx';
 import { PictureView } from '#figures/pictures/picture-view.tsx';
 import css from './whole-idea.module.css';
@@ -11,6 +12,8 @@ interface WholeIdeaProps {
   readonly id?: string;
   /** Takes the place of the picture, and is heard first. */
   readonly card?: ComponentChildren;
+  /** Whether that card states the idea itself, so the takeaway and the points that repeat it are left out. */
+  readonly isOnCard?: boolean;
   /** Follows the points, so that a tall card beside them leaves no gap. */
   readonly below?: ComponentChildren;
   /** Stands between the takeaway and the points. */
@@ -23,17 +26,21 @@ export function WholeIdea({
   heading: Heading,
   id,
   card,
+  isOnCard = false,
   below,
   children,
 }: WholeIdeaProps) {
   if (!summary) return null;
+  const points = isOnCard ? pointsBesideCard(summary) : summary.points;
   return (
     <div class={css.frame} id={id}>
-      <div class={css.idea}>
+      <div class={css.idea} data-on-card={isOnCard || undefined}>
         {card && <div class={`stack ${css.picture}`}>{card}</div>}
-        <Heading class={css.takeaway}>
-          <Prose text={takeaway} />
-        </Heading>
+        {!isOnCard && (
+          <Heading class={css.takeaway}>
+            <Prose text={takeaway} />
+          </Heading>
+        )}
         {!card && (
           <div class={css.picture}>
             <PictureView picture={summary.picture} />
@@ -41,13 +48,15 @@ export function WholeIdea({
         )}
         <div class={`stack loose ${css.words}`}>
           {children}
-          <ol class={css.points}>
-            {summary.points.map((point) => (
-              <li key={point}>
-                <Prose as="p" text={point} />
-              </li>
-            ))}
-          </ol>
+          {points.length > 0 && (
+            <ol class={css.points}>
+              {points.map((point) => (
+                <li key={point}>
+                  <Prose as="p" text={point} />
+                </li>
+              ))}
+            </ol>
+          )}
           {below}
         </div>
       </div>

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Lesson } from '#content/lesson.ts';
 import { plainText } from '#content/markup.ts';
-import { textsOfSummary } from '#content/summary.ts';
+import { pointsBesideCard, textsOfSummary } from '#content/summary.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
 import type { Screen } from '#features/page/screen.ts';
 import { ShareDialog } from '#features/page/share-dialog.tsx';
@@ -62,7 +62,11 @@ interface SummaryProps extends LessonData {
 export function Summary({ content, section, card, handedOver, children }: SummaryProps) {
   const onCards = card ? conceptsEnding({ content, section }).map(({ summary }) => summary) : [];
   const Heading = card ? 'h2' : 'h1';
-  const sources = useMemo(() => citedOrder([onCards, section.takeaway, textsOfSummary(section)], content.sources), []);
+  // A card from an older course may only have a definition, and then the summary isn't a repeat.
+  const isOnCard = onCards.some((onCard) => onCard !== undefined);
+  const texts =
+    isOnCard && section.summary ? pointsBesideCard(section.summary) : [section.takeaway, textsOfSummary(section)];
+  const sources = useMemo(() => citedOrder([onCards, texts], content.sources), []);
   const below = (
     <div class={`stack ${css.below}`}>
       {!section.summary && handedOver}
@@ -74,7 +78,7 @@ export function Summary({ content, section, card, handedOver, children }: Summar
     <References sources={sources} meanings={content.meanings}>
       <article class={`stack loose ${css.summary}`} data-beside data-summary>
         {section.summary ? (
-          <WholeIdea section={section} heading={Heading} card={card} below={below}>
+          <WholeIdea section={section} heading={Heading} {...{ card, isOnCard, below }}>
             {handedOver}
           </WholeIdea>
         ) : (

@@ -66,6 +66,26 @@ test('the cards lead to one ending, with the whole idea, its offers and the way 
   expect((await screen.findByRole('dialog')).textContent).toContain('/learn/9.1/two-harbours/summary/');
 });
 
+test('an ending with a concept card drops the takeaway and the points that repeat it, and the summary page keeps them', async () => {
+  const points = ['The card says this too.', 'Only the section says this.'];
+  services = fakeServices(
+    fixtureContent((fixture) => {
+      withSummary(fixture);
+      Object.assign(fixture.section.summary!, { points, repeatsCard: [1] });
+      const summary = { problem: 'A sound.', remedy: 'A ferry.', catch: 'Fog.' };
+      Object.assign(fixture.concepts[0]!, { summary, endsSection: 'two-harbours' });
+    }),
+  );
+  const shown = () => [TAKEAWAY, ...points].map((text) => screen.queryByText(text) !== null);
+  await openAnew(services);
+  await press('Skip section');
+  await screen.findByRole('heading', { level: 1, name: 'Crossing' });
+  expect(shown()).toEqual([false, false, true]);
+  cleanup();
+  await renderScreen(summaryScreen, { module: '9.1', section: 'two-harbours' }, services);
+  expect(shown()).toEqual([true, true, true]);
+});
+
 test('the browser’s Back leads from the one page to the ending again', async () => {
   await openAnew(services);
   await press('Skip section');
