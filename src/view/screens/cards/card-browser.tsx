@@ -30,24 +30,39 @@ const emptyTitles: Readonly<Record<string, string>> = {
   '?show=due': 'No cards are left in today’s review',
 };
 
+interface SearchedProps extends CardBrowserProps {
+  /** Shown instead of the list until the learner searches. The field is the same in both, so it keeps the focus. */
+  readonly decks: VNode | false;
+  /** Called when a filter is used, after which an empty search no longer brings the decks back. */
+  readonly onFilter: () => void;
+}
+
 /** All cards in one list, with a search field and filters. */
-export function CardBrowser({ model, modules, onPress }: CardBrowserProps): VNode {
+export function CardBrowser({ model, modules, onPress, decks, onFilter }: SearchedProps): VNode {
   const [list, filter] = [model.list.value, model.filter.value];
-  const onChange = (part: Partial<CardFilter>): void => {
+  const find = (part: Partial<CardFilter>): void => {
     model.filter.value = { ...model.filter.value, ...part };
     model.outcome.value = null;
     announce(counted(model.found.value.length, 'card'));
   };
+  const onChange = (part: Partial<CardFilter>): void => {
+    onFilter();
+    find(part);
+  };
   return (
-    <div class={styles.columns}>
+    <div class={styles.columns} data-decks={decks ? true : undefined}>
       <div class={styles.filters} data-print="no">
-        <FindField isCompact label="Search cards" value={filter.q} onInput={(q) => onChange({ q })} />
-        <CardFilters {...{ modules, list, filter, onChange }} />
+        <FindField isCompact label="Search cards" value={filter.q} onInput={(q) => find({ q })} />
+        {!decks && <CardFilters {...{ modules, list, filter, onChange }} />}
       </div>
       <div class={`page ${styles.results}`}>
         <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />
-        <FoundCards {...{ model, modules, onPress }} onShowAll={() => onChange(noFilter)} />
-        <CardsFoot model={model} />
+        {decks || (
+          <>
+            <FoundCards {...{ model, modules, onPress }} onShowAll={() => onChange(noFilter)} />
+            <CardsFoot model={model} />
+          </>
+        )}
       </div>
     </div>
   );

@@ -5,7 +5,6 @@ import { useCardDialog } from '#features/cards/use-card-dialog.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
 import { documentTitle, type Screen } from '#features/page/screen.ts';
-import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { noFilter } from '#services/cards/card-filter.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -39,7 +38,7 @@ export const cardsScreen: Screen<CardsData> = {
 function CardsView({ data }: { readonly data: CardsData }): VNode {
   const { modules } = data;
   const model = useWatched(createCardsModel);
-  const { view, openId, setOpenId } = useCardsAddress(model);
+  const { view, stayInList, openId, setOpenId } = useCardsAddress(model);
   const [list, filter] = [model.list.value, model.filter.value];
   const decks = useMemo(
     () => [...conceptDecks(data), deeperDeck, writtenDeck, ...(list ? importDecks(list) : [])],
@@ -74,12 +73,17 @@ function CardsView({ data }: { readonly data: CardsData }): VNode {
           }
         />
       )}
-      {view === 'decks' && <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />}
-      {view === 'decks' && <DeckList {...{ model, data }} />}
       {view === 'deck' && (
         <DeckPage key={filter.deck} {...{ model, data, deck }} onOpenCard={setOpenId} onNewCard={newCard.open} />
       )}
-      {view === 'browser' && <CardBrowser {...{ model, modules }} onPress={setOpenId} />}
+      {view !== 'deck' && (
+        <CardBrowser
+          {...{ model, modules }}
+          decks={view === 'decks' && <DeckList {...{ model, data }} />}
+          onPress={setOpenId}
+          onFilter={stayInList}
+        />
+      )}
       {newCard.dialog}
       {queue && opened && (
         <CardDetails

@@ -11,6 +11,8 @@ export const ALL_QUERY = '?all';
 
 interface CardsAddress {
   readonly view: 'decks' | 'deck' | 'browser';
+  /** Keeps the list of all cards open even if its filter is emptied. */
+  readonly stayInList: () => void;
   /** The card whose details are shown, or an empty text. */
   readonly openId: string;
   readonly setOpenId: (id: string) => void;
@@ -39,5 +41,5 @@ export function useCardsAddress(model: CardsModel): CardsAddress {
     if (isRead) navigation.setEntryState(TICKED_CARDS, ticked ? [...ticked] : undefined);
   }, [ticked]);
   const view = named.deck === '' ? 'browser' : 'deck';
-  return { view: query === '' ? 'decks' : view, openId: named.card, setOpenId };
+  return { view: query === '' ? 'decks' : view, stayInList: () => setHasQuery(true), openId: named.card, setOpenId };
 }

@@ -179,3 +179,15 @@ test('imports that would share a name show their file and time', () => {
   }));
   expect(all.map((each) => importName(each, all))).toEqual(all.map(({ label }) => label));
 });
+
+test('the decks give way to a search and return when it is emptied, while the field keeps the focus', async () => {
+  await open('/cards/');
+  await decks();
+  const field = screen.getByLabelText('Search cards');
+  field.focus();
+  fireEvent.input(field, { target: { value: 'watch-2' } });
+  await screen.findByRole('heading', { name: '1 card' });
+  fireEvent.input(field, { target: { value: '' } });
+  await decks();
+  expect(document.activeElement).toBe(field);
+});
