@@ -49,7 +49,7 @@ export function memoryHeadline(state: YouState, { keyConcepts }: TrackIndex): He
 export function memoryNote(state: YouState): string {
   if (state.queue === null) return 'The course’s cards haven’t been downloaded yet. Go online to download them.';
   if (isMostlyFading(state)) return `${FADING} ${RETURNS}`;
-  return 'Each concept fills up as you review its cards.';
+  return 'Each concept fills as you review its cards.';
 }
 
 export function ownCardsWords(queue: TodaysQueue): Headline {
