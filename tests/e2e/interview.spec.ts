@@ -43,7 +43,7 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
     await button(page, 'Save').tap();
     await expect(page.getByText('Added 1 card to the deck “Cards you wrote”.')).toBeFocused();
     await page.getByLabel('Search cards').fill('our checkout backoff');
-    await expect(rows(page)).toHaveText(['Why did <our> checkout go down? Mine · new']);
+    await expect(rows(page)).toHaveText(['Why did <our> checkout go down? Mine · new today']);
     expect(await overflow(page)).toEqual([]);
     await page.getByRole('link', { name: 'Cram 1 card' }).tap();
     for (const answer of ['Missed it', 'Got it', 'Got it']) await cram(page, answer);

@@ -46,7 +46,7 @@ test('a learner can answer the first question, read a section and get to its car
   await expect(heading(page)).toBeFocused();
   await press(page, link(page, 'Done for today'));
   await expect(page.getByRole('heading', { level: 1, name: 'Today' })).toBeFocused();
-  await press(page, link(page, 'First review'));
+  await press(page, link(page, 'Study more'));
   await expect(openCard(page).and(page.locator(':focus-within'))).toBeVisible();
 });
 

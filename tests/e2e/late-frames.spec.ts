@@ -141,10 +141,10 @@ test('going back to an open card also restores the scroll position of the list b
   expect(scrolled).toBeGreaterThan(0);
   await page.getByRole('dialog').getByText('Related lessons').click();
   await page.getByRole('dialog').locator('a[href*="/learn/"]').first().click();
-  await expect(page).not.toHaveTitle(/^Flashcards/);
+  await expect(page).not.toHaveTitle(/^All cards/);
   await stopFrames(page);
   await page.goBack();
   await expect(page.getByRole('dialog')).toBeVisible();
-  await resumeFrames(page, 'Flashcards');
+  await resumeFrames(page, 'All cards');
   await expect.poll(() => page.evaluate(() => scrollY)).toBe(scrolled);
 });

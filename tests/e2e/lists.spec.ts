@@ -33,7 +33,7 @@ const lists: readonly List[] = [
   { path: 'outages/', to: '/outages/' },
   { path: 'design/', to: '/design/outbox/' },
   { path: 'questions/', to: '/questions/review/' },
-  { path: 'cards/', to: '?concept=' },
+  { path: 'cards/', to: '?deck=' },
   { path: 'cards/', to: '/cram/', words: 'leader' },
   { path: 'cards/?concept=raft&from=course', to: '/cram/' },
   { path: 'cards/?all', to: '/cram/', buttons: ['Show 100 more', 'Select', 'All'] },

@@ -1,6 +1,6 @@
 /** The tabs are short, and yet everything stays close and keeps its address. */
 import type { Page } from '@playwright/test';
-import { expect, open, test } from './support/app-test.ts';
+import { expect, morningAfter, open, test } from './support/app-test.ts';
 import { conceptPages, moduleContent } from './support/course.ts';
 import { readSection } from './support/learner.ts';
 import { storeStudiedWeeks } from './support/studied-weeks.ts';
@@ -86,14 +86,16 @@ test('an address unfolds what it points at, and so does a citation', async ({ pa
 });
 
 for (const who of ['new cards', 'due cards'])
-  test(`Today, Practise, You and Cards give one count for a day with ${who}`, async ({ page, site }) => {
+  test(`Today, Practise, Progress and Flashcards give one count for a day with ${who}`, async ({ page, site }) => {
     const countOn = async (path: string, words: RegExp): Promise<number> => {
       await open(page, path);
       await expect(main(page)).toContainText(words, { useInnerText: true });
       return Number(words.exec(await main(page).innerText())?.[1]);
     };
-    if (who === 'new cards') await readSection(page, 'learn/5.1/two-machines-is-enough/');
-    else await storeStudiedWeeks(page, site.url);
+    if (who === 'new cards') {
+      await readSection(page, 'learn/5.1/two-machines-is-enough/');
+      await page.context().clock.setFixedTime(morningAfter(1));
+    } else await storeStudiedWeeks(page, site.url);
     const today = await countOn('', /(\d+)\s+cards/);
     expect(today).toBeGreaterThan(0);
     expect({
