@@ -1,5 +1,6 @@
 /** What Today says around its list. */
 import { counted } from '#base/counted.ts';
+import { FEW_CARDS } from '#progress/day-plan.ts';
 import { finishingPass, isListed } from '#progress/standing.ts';
 import { isWeekly } from '#progress/weekly-review.ts';
 import type { Day } from '#services/study/read-day.ts';
@@ -27,8 +28,12 @@ export function headline({ plan: { tasks, open, laterMinutes }, queue, isDone }:
 export function outlookWords({ plan, queue, left, rows, today }: Day): string {
   const [first] = plan.open;
   if (!queue) return first ? '' : 'Go online to download them.';
-  if (first?.kind === 'review')
-    return first.isWelcome ? 'It will come back to you quickly, so a few cards are enough for today’s review.' : '';
+  if (first?.kind === 'review') {
+    if (!first.isWelcome) return '';
+    return first.cards > FEW_CARDS
+      ? 'It will come back to you quickly. Start with a few cards, and stop whenever you like.'
+      : 'It will come back to you quickly, so a few cards are enough for today’s review.';
+  }
   const sentences = [
     left.due > 0 && moreDueWords(left.due),
     (!first || isWeekly(rows.settings, today)) && comingWords(queue),
