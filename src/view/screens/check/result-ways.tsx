@@ -51,7 +51,7 @@ export function ResultWays({
             ),
         )}
       </div>
-      <div class={styles.stop}>
+      <div class={day?.isDone ? undefined : styles.stop}>
         <StopButton day={day} />
       </div>
     </Foot>

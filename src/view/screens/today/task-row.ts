@@ -56,8 +56,11 @@ function finishedWords(
   const failed = steps.find((step) => plan.deadline && step.kind === 'check' && !step.result.passed);
   const step = failed ?? steps.find(isNew) ?? steps[0];
   if (!step) return { title: 'The course', note: 'Finished for today', path: '/learn/' };
-  const others = Math.min(sections + checks, steps.length) - 1;
-  const more = others > 0 ? `, plus ${others} more` : '';
+  const others = Object.entries({ section: sections, check: checks }).flatMap(([kind, count]) => {
+    const rest = Math.min(count, steps.filter((each) => each.kind === kind).length) - Number(step.kind === kind);
+    return rest > 0 ? [counted(rest, kind)] : [];
+  });
+  const more = others.length > 0 ? ` · also did ${others.join(' and ')}` : '';
   const { id } = step.module;
   if (step.kind === 'section')
     return { title: step.section.title, note: `Finished${more}`, path: `/learn/${id}/${step.section.id}/` };
