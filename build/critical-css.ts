@@ -59,7 +59,13 @@ function partOfConditional({ name, params, raws, nodes = [] }: AtRule): Part {
  * The classes without which a selector cannot match. Those in the brackets of `:is`, `:has` or `:not` may be missing.
  */
 const classesOf = (selector: string): readonly string[] =>
-  [...selector.replaceAll(/\([^()]*\)/g, '').matchAll(/\.(-?[A-Za-z_][\w-]*)/g)].map(([, name]) => name ?? '');
+  [...withoutBrackets(selector).matchAll(/\.(-?[A-Za-z_][\w-]*)/g)].map(([, name]) => name ?? '');
+
+/** Brackets can be nested, as in `:has(:is(…))`. */
+function withoutBrackets(selector: string): string {
+  const shorter = selector.replaceAll(/\([^()]*\)/g, '');
+  return shorter === selector ? selector : withoutBrackets(shorter);
+}
 
 const isConditional = ({ name, nodes }: AtRule): boolean =>
   ['layer', 'media', 'supports', 'container'].includes(name) && nodes !== undefined;

@@ -16,7 +16,7 @@ test('if a rule has several selectors, only those that can match are kept', () =
 });
 
 test('a selector needs all of its classes, except for those inside `:not()` and `:is()`', () => {
-  const kept = '.page:not(.other){a:b}.page:is(.wide,.other){a:b}';
+  const kept = '.page:not(.other){a:b}.page:is(.wide,.other){a:b}.page:not(.other,:has(a)){a:b}';
   check(`.page .other{a:b}${kept}`, page, kept);
 });
 
