@@ -274,7 +274,7 @@ test('single-key shortcuts can be switched off', async ({ page, site }) => {
   await expect.poll(async () => (await storedRow(page, 'settings', 'all'))?.shortcuts).toBe(false);
   await openReview(page);
   // Where shortcuts work, the screen mentions them, so they must not be mentioned even for a moment.
-  await expect(page.getByText(/Space: show/)).toHaveCount(0);
+  await expect(page.locator('main [data-keys], main kbd')).toHaveCount(0);
   await page.keyboard.press('Space');
   await expect(button(page, 'Show answer')).toBeVisible();
   await press(page, button(page, 'Show answer'));

@@ -1,4 +1,4 @@
-/** Walks through every step of the course on a small phone. */
+/** Walks through every step of the course on a small phone, and looks at each on a tablet and a small laptop too. */
 import type { Locator, Page } from '@playwright/test';
 import { actionOf } from '#authoring/actions.ts';
 import { rulesOf } from '#content/actions.ts';
@@ -7,6 +7,7 @@ import type { Lesson } from '#content/lesson.ts';
 import type { Step } from '#content/step.ts';
 import { optionsOfAsk } from '#tests/support/step-options.ts';
 import { expect, open } from './support/app-test.ts';
+import { flawsOfFrame, LAPTOP, TABLET } from './support/frame.ts';
 import { atStep, sectionIsOpen } from './support/learner.ts';
 import { coreSection, goToStep, hasThreeOptions, openStep, sectionsInSteps } from './support/open-step.ts';
 import { answerStep, awaitedIn, enterAnswer, flawsOfStep, stepIsReady, tryAgain, verdictOf } from './support/steps.ts';
@@ -43,11 +44,13 @@ async function expectVerdict(page: Page, text: string, name: string): Promise<vo
 
 const flawsButHeight = async (page: Page) => (await flawsOfStep(page)).filter((flaw) => !flaw.endsWith('too tall'));
 
-/** A table has larger letters on a laptop, whereas a drawing only grows as a whole. */
-async function expectTableToFitLaptop(page: Page, name: string): Promise<void> {
-  if ((await page.locator('[data-scene] table').count()) === 0) return;
-  await resize(page, 1280, 800);
-  expect.soft(await flawsButHeight(page), `${name}, on a laptop`).toEqual([]);
+async function expectToFitLargeScreens(page: Page, name: string): Promise<void> {
+  for (const { width, height } of [TABLET, LAPTOP]) {
+    await resize(page, width, height);
+    expect
+      .soft([...(await flawsButHeight(page)), ...(await flawsOfFrame(page))], `${name}, at ${width} px`)
+      .toEqual([]);
+  }
   await resize(page, 360, 740);
 }
 
@@ -76,7 +79,7 @@ async function walkThrough(page: Page, steps: readonly Step[]): Promise<void> {
     await answerStep(page, step, true);
     if (marking) await expectVerdict(page, why, `${id}, after the right answer`);
     await expectToFitNarrowest(page, `${id}, after the right answer`);
-    await expectTableToFitLaptop(page, id);
+    await expectToFitLargeScreens(page, id);
     await button(page, 'Next').click();
   }
 }
@@ -96,7 +99,7 @@ async function walkThroughSection(page: Page, section: Lesson): Promise<void> {
   const flawsOfSummary = longSummaries.has(id) ? flawsButHeight : flawsOfStep;
   expect.soft(await flawsOfSummary(page), 'the summary').toEqual([]);
   await expectToFitNarrowest(page, 'the summary');
-  await expectTableToFitLaptop(page, 'the summary');
+  await expectToFitLargeScreens(page, 'the summary');
 }
 
 /** What a step asks, and how its picture is drawn. */

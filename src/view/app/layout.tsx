@@ -14,6 +14,7 @@ import { Deferred } from '#ui/layout/deferred.tsx';
 import { useServices } from '#services/services.ts';
 import { offlineError } from '#services/updates/offline-error.ts';
 import { rebuildFraction } from './rebuild-fraction.ts';
+import { useAppKeys } from './use-app-keys.ts';
 
 const tabs = [
   { tab: 'today', name: 'Today', path: '/' },
@@ -35,7 +36,7 @@ const loadUpdatePrompt = () => import('./update-prompt.tsx').then((file) => file
 
 interface LayoutProps {
   readonly tab: Tab | null;
-  /** Whether the tab bar is hidden on a phone. */
+  /** Whether the tabs are hidden. */
   readonly isFocused: boolean | undefined;
   readonly updates: Updates;
   /** Such as "review" or "check", if the learner came from there to look something up. */
@@ -45,6 +46,7 @@ interface LayoutProps {
 
 /** The frame around every screen: a bottom bar on a phone, a rail at the left from 900 px. */
 export function Layout({ tab: current, isFocused, updates, cameFrom, children }: LayoutProps) {
+  useAppKeys();
   const mayBeInterrupted = useHasUnfinishedWork();
   useEffect(() => {
     // If the code is unavailable, we go on without it.

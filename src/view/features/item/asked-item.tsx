@@ -16,7 +16,7 @@ import { emptyDraft } from './draft.ts';
 import styles from './item.module.css';
 import type { AnswerProps } from './drawn-kind.ts';
 import { drawnKindOf, responseOf } from './kinds.ts';
-import { QuestionPicture } from './question-picture.tsx';
+import { diagramOf, QuestionPicture } from './question-picture.tsx';
 import { useWholeFoot } from './use-whole-foot.ts';
 
 interface AskedItemProps {
@@ -105,7 +105,11 @@ export function AskedItem({
             <below.Prompt {...props} />
           </p>
         )}
-        <div class={`stack ${styles.above}`} data-explains={isMissed && item.solution?.picture !== undefined}>
+        <div
+          class={`stack ${styles.above}`}
+          data-diagram={diagramOf(item)}
+          data-explains={isMissed && item.solution?.picture !== undefined}
+        >
           <QuestionPicture {...props} />
         </div>
       </div>

@@ -23,7 +23,7 @@ export const focusHowSure = (): void => moveFocus(document.getElementById(LABEL_
 /** Asks "How sure are you?" below a question. Tapping one of the options also submits the answer. */
 export function HowSure({ label, isOff, hasKeys = false, onChoose }: HowSureProps) {
   return (
-    <Foot>
+    <Foot isInline>
       <div class={`stack ${styles.howSure}`} role="group" aria-labelledby={LABEL_ID}>
         <p class="quiet" id={LABEL_ID}>
           {label}
@@ -35,7 +35,7 @@ export function HowSure({ label, isOff, hasKeys = false, onChoose }: HowSureProp
               <Button key={confidence} isOff={isOff} shortcut={key} onClick={() => onChoose(confidence)}>
                 {confidenceWords[confidence]}
                 {key && (
-                  <kbd class="key" aria-hidden="true">
+                  <kbd class="key" data-off={isOff || undefined} aria-hidden="true">
                     {key}
                   </kbd>
                 )}

@@ -38,3 +38,6 @@ export function withKey(item: Item, { parts }: ShownParts, draft: AnswerDraft, i
   const part = parts[index];
   return part === undefined ? draft : { ...draft, ...drawnKindOf(item).press?.(draft, part.id) };
 }
+
+/** How many digits choose an option. No item has more than six, and a question that asks for a number needs its digits. */
+export const optionKeysOf = (item: Item): number => (drawnKindOf(item).press ? 6 : 0);

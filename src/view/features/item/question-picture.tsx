@@ -8,6 +8,10 @@ import type { ShownTarget } from '#figures/pictures/targets.tsx';
 import type { AnswerProps } from './drawn-kind.ts';
 import { drawnKindOf } from './kinds.ts';
 
+/** The value of `data-diagram`. A solution's picture doesn't count, or the question would move when it's answered. */
+export const diagramOf = (item: Item): 'picture' | undefined =>
+  (item.picture ?? drawnKindOf(item).Diagram) && 'picture';
+
 /** The picture of a question, or afterwards that of its solution. */
 export function QuestionPicture(props: AnswerProps<Item>): VNode {
   const { picture, solution } = props.item;

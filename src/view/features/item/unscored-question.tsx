@@ -7,12 +7,12 @@ import type { Item } from '#content/item.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
+import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { AskedItem } from './asked-item.tsx';
 import { emptyDraft } from './draft.ts';
-import { responseOf, withKey } from './kinds.ts';
+import { optionKeysOf, responseOf, withKey } from './kinds.ts';
 import type { QuestionWork } from './open-item.ts';
 
 export interface UnscoredQuestionProps {
@@ -38,9 +38,6 @@ export interface UnscoredQuestionProps {
   readonly onNext: () => void;
 }
 
-/** No item has more options than this. */
-const OPTION_KEYS = 6;
-
 /** A question that is not part of a check. The learner answers it, reads why, and goes on. */
 export function UnscoredQuestion(props: UnscoredQuestionProps) {
   const { item, kicker, comesBack, isWaiting, hint, children, restored, onWork, onRight, onMissed, onNext } = props;
@@ -64,11 +61,8 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
     else onMissed?.(Math.round(pageAgeMs() - askedAtMs));
   };
   const goOn = given ? onNext : answer;
-  const choosing = Array.from({ length: OPTION_KEYS }, (_, index) => [
-    String(index + 1),
-    () => change({ draft: withKey(item, shown, draft, index) }),
-  ]);
-  useShortcuts({ ...(!given && Object.fromEntries(choosing)), ' ': goOn, Enter: goOn });
+  const choosing = digitKeys(optionKeysOf(item), (index) => change({ draft: withKey(item, shown, draft, index) }));
+  useShortcuts({ ...(!given && choosing), ' ': goOn });
 
   return (
     <>

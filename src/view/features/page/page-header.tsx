@@ -27,7 +27,7 @@ export function PageHeader({ title, back, end, start, onSearch, isHeading = true
       end={
         <>
           {end}
-          <a class={styles.search} href={href('/search/')} aria-label="Search" onClick={onSearch}>
+          <a class={styles.search} href={href('/search/')} aria-label="Search" data-search onClick={onSearch}>
             <Icon name="search" />
           </a>
         </>

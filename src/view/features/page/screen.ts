@@ -11,7 +11,7 @@ export type Params = Readonly<Record<string, string>>;
 export interface Screen<Data> {
   /** Resolves to `undefined` if the page does not exist. */
   readonly load: (params: Params, content: ContentService) => Promise<Data | undefined>;
-  /** Whether to hide the tab bar on a phone, so that the learner can concentrate on one thing. */
+  /** Whether to hide the tabs, so that the learner can concentrate on one thing. */
   readonly isFocused?: boolean;
   /** The document's title, to which the name of the app is added. */
   readonly title: (data: Data) => string;

@@ -44,7 +44,7 @@ export function KeyCard({ concept, questions, heading: Heading, isEnding }: KeyC
         ))}
       </div>
       {drawing && (
-        <div class={css.picture}>
+        <div class={css.picture} data-diagram={isEnding ? undefined : 'picture'}>
           <DrawingView drawing={drawing} />
         </div>
       )}

@@ -14,7 +14,7 @@ interface WholeIdeaProps {
   readonly card?: ComponentChildren;
   /** Whether that card states the idea itself, so the takeaway and the points that repeat it are left out. */
   readonly isOnCard?: boolean;
-  /** Follows the points, so that a tall card beside them leaves no gap. */
+  /** Follows the points. Only a page of its own has this, and there the picture can stand beside the words. */
   readonly below?: ComponentChildren;
   /** Stands between the takeaway and the points. */
   readonly children?: ComponentChildren;
@@ -35,14 +35,18 @@ export function WholeIdea({
   return (
     <div class={css.frame} id={id}>
       <div class={css.idea} data-on-card={isOnCard || undefined}>
-        {card && <div class={`stack ${css.picture}`}>{card}</div>}
+        {card && (
+          <div class={`stack ${css.picture}`} data-diagram="card">
+            {card}
+          </div>
+        )}
         {!isOnCard && (
           <Heading class={css.takeaway}>
             <Prose text={takeaway} />
           </Heading>
         )}
         {!card && (
-          <div class={css.picture}>
+          <div class={css.picture} data-diagram={below ? 'picture' : undefined}>
             <PictureView picture={summary.picture} />
           </div>
         )}

@@ -66,7 +66,7 @@ export function CramRest({ cram, model }: BatchProps) {
           {leftWords(cram)} Your place is saved if you stop.
         </Milestone>
       </div>
-      <Foot keys="Space: continue · Z: undo">
+      <Foot keys="Z: undo">
         <div class="buttons even">
           <Button href={href('/')}>Stop here</Button>
           <Button variant="go" onClick={model.nextBatch}>

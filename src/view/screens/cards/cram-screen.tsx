@@ -6,6 +6,7 @@ import { filterOfQuery, pageOfFilter } from '#services/cards/card-filter.ts';
 import { type StudyCard, shownWords } from '#services/cards/study-card.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
+import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { IconButton } from '#ui/controls/icon-button.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
@@ -56,15 +57,22 @@ function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
     z: undo,
   });
   return (
-    <div class={`page ${styles.cram}`} data-hue={modules.find(({ id }) => id === card?.module)?.hue}>
-      <h1 class="hidden-text">Cram</h1>
-      <PageHeader
-        title={round && card ? `${doneCount(round.cram)} of ${round.cram.size} known` : 'Cram'}
-        isHeading={false}
-        back={origin}
-        end={round && <IconButton icon="undo" label="Undo" isOff={past.length === 0} onClick={undo} />}
-      />
-      {round && card && <Beads beads={batchBeads(round.cram)} />}
+    <StudyFrame
+      class={styles.cram}
+      hue={modules.find(({ id }) => id === card?.module)?.hue}
+      header={
+        <>
+          <h1 class="hidden-text">Cram</h1>
+          <PageHeader
+            title={round && card ? `${doneCount(round.cram)} of ${round.cram.size} known` : 'Cram'}
+            isHeading={false}
+            back={origin}
+            end={round && <IconButton icon="undo" label="Undo" isOff={past.length === 0} onClick={undo} />}
+          />
+        </>
+      }
+      progress={round && card && <Beads beads={batchBeads(round.cram)} />}
+    >
       <StorageNotice error={error} onRetry={() => void model.load()} />
       {round && card && (past.length === 0 || round.cram.answered === 0) && (
         <CramOutlook cram={round.cram} model={model} />
@@ -72,7 +80,7 @@ function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
       {round && isResting && <CramRest cram={round.cram} model={model} />}
       {round && card && !isResting && <OpenCard key={`${card.id} ${round.cram.answered}`} card={card} model={model} />}
       {round && !card && <CramOver cram={round.cram} backTo={origin.path} model={model} />}
-    </div>
+    </StudyFrame>
   );
 }
 
@@ -85,7 +93,7 @@ function batchBeads(cram: Cram): readonly Bead[] {
 }
 
 function OpenCard({ card, model }: { readonly card: StudyCard; readonly model: CramModel }) {
-  const { queue, isShown, round } = model.state.value;
+  const { queue, isShown, round, past } = model.state.value;
   const { open, dialog } = useCardDialog();
   const row = queue?.rows.get(card.id);
   const isRetry = round?.cram.retries.some(({ place }) => round.ids[place] === card.id);
@@ -112,7 +120,7 @@ function OpenCard({ card, model }: { readonly card: StudyCard; readonly model: C
       {dialog}
       <Foot
         hint="Cramming doesn’t affect your schedule"
-        keys={isShown ? '1: Missed it · 2 or Space: Got it · Z: undo' : 'Space: show answer · Z: undo'}
+        keys={[isShown && '1: Missed it · 2: Got it', past.length > 0 && 'Z: undo'].filter(Boolean).join(' · ')}
       >
         {isShown ? (
           <div class="buttons even">

@@ -5,6 +5,7 @@ import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
 import { useServices } from '#services/services.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import { Notice } from '#ui/layout/notice.tsx';
+import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { QuestionBeads } from '#features/item/question-round.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
 import { useAddress } from '#features/page/use-address.ts';
@@ -19,7 +20,6 @@ import { PastAnswer } from './past-answer.tsx';
 import { RetryMissed } from './retry-missed.tsx';
 import { AttemptResult } from './attempt-result.tsx';
 import { CheckStart } from './check-start.tsx';
-import styles from './check-screen.module.css';
 
 interface CheckData {
   readonly bank: CheckBank;
@@ -66,20 +66,18 @@ function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, others } 
   useEffect(() => (showsQuestion ? services.navigation.holdUpdates() : undefined), [showsQuestion]);
 
   return (
-    <div
-      class={`page ${styles.page}`}
-      data-hue={bank.module.hue}
-      data-wide={open && 'run' in open.item ? true : undefined}
-    >
-      <div class="stack tight">
+    <StudyFrame
+      hue={bank.module.hue}
+      header={
         <PageHeader
           title={`Check ${bank.module.id}`}
           isHeading={!open && !isInAttempt}
           back={{ path: `/learn/${bank.module.id}/`, name: bank.module.title }}
           end={finished ? undefined : `pass mark ${PASS_RIGHT} of ${CHECK_ITEMS}`}
         />
-        {open && <Progress model={model} open={open} />}
-      </div>
+      }
+      progress={open && <Progress model={model} open={open} />}
+    >
       <ContinuedElsewhere model={model} />
       {open && (
         <ItemView key={`${attempt?.attempt} ${open.item.id}`} bank={bank} model={model} open={open} onNext={goOn} />
@@ -99,7 +97,7 @@ function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, others } 
       )}
       {!open && !attempt && <CheckStart {...{ unread, bank, hasRevisionSheet, model }} />}
       <StorageNotice error={error} onRetry={() => void model.retry()} />
-    </div>
+    </StudyFrame>
   );
 }
 

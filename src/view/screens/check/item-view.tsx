@@ -5,10 +5,11 @@ import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
+import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
 import { focusHowSure, HowSure } from '#features/item/how-sure.tsx';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
 import { AskedItem } from '#features/item/asked-item.tsx';
+import { optionKeysOf } from '#features/item/kinds.ts';
 import { useQueue } from '#features/memory/use-queue.ts';
 import { whenAskedAgain, whenMissReturns } from '#services/study/returns.ts';
 import { nextItem } from '#assessment/check-attempt.ts';
@@ -22,9 +23,6 @@ interface ItemViewProps {
   /** Goes on from a question that has its answer. */
   readonly onNext: () => void;
 }
-
-/** No item has more options than this. */
-const OPTION_KEYS = 6;
 
 /** One question of the check. When it has been answered, it shows the verdict and the reasons. */
 export function ItemView({ bank, model, open, onNext }: ItemViewProps) {
@@ -65,19 +63,17 @@ function useComesBack({ item, given, isVariant }: OpenCheckItem): string | null 
 }
 
 /**
- * The keys 1 to 6 choose an option. G, T and S say how sure the learner is, which also gives the answer. Space and
- * Enter go on to the next question, or give the answer to an extra question.
+ * The keys 1 to 6 choose an option. G, T and S say how sure the learner is, which also gives the answer. Space
+ * goes on to the next question, or gives the answer to an extra question.
  */
-function useItemKeys(model: CheckModel, { given, isVariant }: OpenCheckItem, onNext: () => void) {
-  const choosing = Object.fromEntries(
-    Array.from({ length: OPTION_KEYS }, (_, index) => [String(index + 1), () => model.pressKey(index)]),
-  );
+function useItemKeys(model: CheckModel, { item, given, isVariant }: OpenCheckItem, onNext: () => void) {
+  const choosing = digitKeys(optionKeysOf(item), model.pressKey);
   const answering = { g: () => model.answer('guess'), t: () => model.answer('think'), s: () => model.answer('sure') };
   const goOn = given ? onNext : model.answerVariant;
   useShortcuts({
     ...(!given && choosing),
     ...(!given && !isVariant && answering),
-    ...((given || isVariant) && { ' ': goOn, Enter: goOn }),
+    ...((given || isVariant) && { ' ': goOn }),
   });
 }
 
@@ -112,7 +108,8 @@ function Answering({ model, isVariant }: { readonly model: CheckModel; readonly 
  */
 function Afterwards({ bank, model, open: { item }, onNext }: ItemViewProps) {
   const { attempt } = model.state.value;
-  const variant = model.variant();
+  // This may generate a drill, which is too slow to repeat whenever the log is written.
+  const variant = useMemo(model.variant, [item.id]);
   const isLast = attempt !== null && nextItem(attempt, bank) === undefined;
   return (
     <>
@@ -121,7 +118,7 @@ function Afterwards({ bank, model, open: { item }, onNext }: ItemViewProps) {
           {asksTheSame(item, variant) ? 'Try another like it' : `Try another on “${bank.concepts[item.concept]}”`}
         </Button>
       )}
-      <Foot keys="Space: continue">
+      <Foot>
         <div class="buttons even">
           <Button href={href(pathOfParagraph(item.teaches, bank.module.id))}>See the lesson</Button>
           <Button variant="go" onClick={onNext}>

@@ -40,7 +40,11 @@ export function ResultWays({
   const hint = main?.hint ?? other?.hint;
   return (
     <Foot>
-      {hint && <p class={`quiet ${styles.hint}`}>{hint}</p>}
+      {hint && (
+        <p class={`quiet ${styles.hint}`} data-hint>
+          {hint}
+        </p>
+      )}
       <div class={`buttons ${styles.after}`}>
         {[other, main].map(
           (way) =>

@@ -1,6 +1,8 @@
+import type { VNode } from 'preact';
 import { Prose } from '#figures/prose.tsx';
 import { CAME_FROM, href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
+import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { IconButton } from '#ui/controls/icon-button.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
@@ -27,22 +29,36 @@ export const conceptScreen: Screen<ConceptData> = {
 };
 
 function ConceptView({ data }: { readonly data: ConceptData }) {
-  const { concept, module, sources } = data;
+  const { concept, module, questions, sources } = data;
+  const turning = useTurning(data);
   const model = useWatched((services) => createConceptModel(services, concept));
   return (
     <References sources={sources}>
-      <div class={`page ${styles.page}`} data-hue={module?.hue} data-columns={concept.isKey || undefined}>
-        {concept.isKey ? <TurnableCard {...data} /> : <Definition {...data} />}
+      <StudyFrame
+        class={styles.page}
+        hue={module?.hue}
+        header={<PageHeader title="Concepts" isHeading={false} back={BACK} end={turning.buttons} />}
+      >
+        {concept.isKey ? (
+          <div {...turning.swipe}>
+            <KeyCard concept={concept} questions={questions.filter(({ id }) => id === concept.question)} heading="h1" />
+          </div>
+        ) : (
+          <Definition {...data} />
+        )}
         <ConceptFolds data={data} model={model} />
         <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />
         <MainButton model={model} />
-      </div>
+      </StudyFrame>
     </References>
   );
 }
 
 /** The first card follows the last. Turning adds no entry to the history, so Back leaves the cards at once. */
-function TurnableCard({ concept, keys, questions }: ConceptData) {
+function useTurning({ concept, keys }: ConceptData): {
+  readonly buttons: VNode | false;
+  readonly swipe: ReturnType<typeof useSwipe>;
+} {
   const { navigation } = useServices();
   const at = keys.findIndex(({ id }) => id === concept.id);
   const neighbour = (by: number) => keys.at((at + by) % keys.length) ?? concept;
@@ -51,8 +67,8 @@ function TurnableCard({ concept, keys, questions }: ConceptData) {
     if (cameFrom) navigation.handOver(CAME_FROM, cameFrom);
     navigation.replace(`/concepts/${neighbour(by).id}/`);
   };
-  useShortcuts({ ArrowLeft: () => turn(-1), ArrowRight: () => turn(1) });
-  const buttons = keys.length > 1 && (
+  useShortcuts(concept.isKey ? { ArrowLeft: () => turn(-1), ArrowRight: () => turn(1) } : {});
+  const buttons = concept.isKey && keys.length > 1 && (
     <span class={styles.turn}>
       <IconButton icon="back" label={`Previous: ${neighbour(-1).name}`} onClick={() => turn(-1)} />
       <span>
@@ -61,29 +77,19 @@ function TurnableCard({ concept, keys, questions }: ConceptData) {
       <IconButton icon="back" label={`Next: ${neighbour(1).name}`} onClick={() => turn(1)} />
     </span>
   );
-  return (
-    <>
-      <PageHeader title="Concepts" isHeading={false} back={BACK} end={buttons} />
-      <div {...useSwipe(turn)}>
-        <KeyCard concept={concept} questions={questions.filter(({ id }) => id === concept.question)} heading="h1" />
-      </div>
-    </>
-  );
+  return { buttons, swipe: useSwipe(turn) };
 }
 
 function Definition({ concept: { name, meaning, below = '' }, module, names }: ConceptData) {
   return (
-    <>
-      <PageHeader title="Concepts" isHeading={false} back={BACK} />
-      <header class={`stack ${styles.head}`}>
-        <p class="kicker">{module && <a href={href(`/learn/${module.id}/`)}>{`${module.id} ${module.title}`}</a>}</p>
-        <h1 tabIndex={-1}>{name}</h1>
-        <Prose as="p" class={styles.meaning} text={meaning} />
-        <p class="quiet">
-          Listed under <a href={href(`/concepts/${below}/`)}>{names[below] ?? below}</a>
-        </p>
-      </header>
-    </>
+    <header class={`stack ${styles.head}`}>
+      <p class="kicker">{module && <a href={href(`/learn/${module.id}/`)}>{`${module.id} ${module.title}`}</a>}</p>
+      <h1 tabIndex={-1}>{name}</h1>
+      <Prose as="p" class={styles.meaning} text={meaning} />
+      <p class="quiet">
+        Listed under <a href={href(`/concepts/${below}/`)}>{names[below] ?? below}</a>
+      </p>
+    </header>
   );
 }
 

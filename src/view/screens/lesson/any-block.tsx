@@ -64,8 +64,10 @@ function predictionIn(block: ScreenBlock, model: LessonModel) {
 
 /** The figure of a screen. On a wide screen it is beside the text. */
 function Experiment({ block, model }: { readonly block: ExperimentBlock; readonly model: LessonModel }) {
+  // On one page, there may be several figures.
+  const isOnePage = model.state.value.onePageAt !== null;
   return (
-    <aside class={styles.side} aria-label="Figure">
+    <aside data-diagram={isOnePage ? undefined : 'picture'} aria-label="Figure">
       {block.kind === 'hash-ring' && (
         <div id={block.id} class={styles.ring}>
           <Deferred load={loadHashRing} props={{ block }} ifMissing={missing('A hash ring')} />

@@ -62,7 +62,11 @@ function LessonWays(props: EndProps) {
       </div>
       <StopButton day={day} way={way} />
       {/* This is only true once the log has been written. */}
-      {isRead && day && <span class="quiet">{doneWords({ content, section }, day)}</span>}
+      {isRead && day && (
+        <span class="quiet" data-hint>
+          {doneWords({ content, section }, day)}
+        </span>
+      )}
     </div>
   );
 }

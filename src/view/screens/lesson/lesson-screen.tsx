@@ -11,6 +11,8 @@ import { useServices } from '#services/services.ts';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { Deferred, loadAhead } from '#ui/layout/deferred.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
+import { StudyFrame } from '#ui/layout/study-frame.tsx';
+import { classNames } from '#ui/styles/class-names.ts';
 import { ExpectedWidth, useExpectedWidth } from '#ui/space-time/use-width.ts';
 import { onTimePassed } from '#services/device/time-passed.ts';
 import { BookmarkButton } from './bookmark-button.tsx';
@@ -28,7 +30,6 @@ import {
 } from './lesson-places.ts';
 import styles from './lesson-screen.module.css';
 import { hasEnded, isExtra } from './lesson-state.ts';
-import { ModuleContents } from './module-contents.tsx';
 import { RecallPrompts } from './recall-prompts.tsx';
 import { StepBar } from './step-bar.tsx';
 import { PageStep } from './step/page-step.tsx';
@@ -56,10 +57,9 @@ function LessonView({ data }: { readonly data: LessonData }) {
   const { navigation } = services;
   const { content, section } = data;
   const model = useMemo(() => createLessonModel(services, content, section), []);
-  const { at, error, isRead, readBefore, onePageAt, repeated } = model.state.value;
+  const { at, error, isRead, onePageAt, repeated } = model.state.value;
   const step = model.step.value;
   const isOnePage = onePageAt !== null;
-  const read = isRead ? [...readBefore, section.id] : readBefore;
   const page = useRef<HTMLDivElement>(null);
   useShownStep(model, page);
   useLessonAddress(model);
@@ -96,8 +96,6 @@ function LessonView({ data }: { readonly data: LessonData }) {
   const title = useTitle(model);
   const pageWidthPx = useExpectedWidth(page);
   const bookmarks = useBookmarks(at);
-  // The list is the same on every step, so a step does not render it again.
-  const contents = useMemo(() => <ModuleContents {...data} read={read} />, [read.join()]);
   const question = isOnePage ? undefined : content.questions.find(({ id }) => id === step?.question);
   // The focus goes to the words of the step, which stand below the question.
   useEffect(() => {
@@ -106,24 +104,25 @@ function LessonView({ data }: { readonly data: LessonData }) {
   const isAtEnd = at === 'end' && !isOnePage;
   return (
     <>
-      <div
-        class={`page ${styles.lesson}`}
-        data-wide
-        data-worked={(step && !step.page && !isOnePage) || isAtEnd || undefined}
-        data-hue={content.module.hue}
-        ref={page}
-      >
-        {contents}
-        <div class={`stack tight ${styles.top}`}>
+      <StudyFrame
+        class={classNames(styles.lesson, ((step && !step.page && !isOnePage) || isAtEnd) && styles.worked)}
+        hue={content.module.hue}
+        elementRef={page}
+        header={
           <PageHeader
             isHeading={false}
             title={title}
             back={{ path: `/learn/${content.module.id}/`, name: content.module.title }}
             end={isAtEnd ? <ShareSummary section={section} /> : <BookmarkButton {...{ section, model, bookmarks }} />}
           />
-          {!isOnePage && <StepBar model={model} turnPage={turnPage} />}
-          {question && <QuestionBanner question={question} />}
-        </div>
+        }
+        progress={!isOnePage && <StepBar model={model} turnPage={turnPage} />}
+      >
+        {question && (
+          <div class={styles.question}>
+            <QuestionBanner question={question} />
+          </div>
+        )}
         <ExpectedWidth.Provider value={pageWidthPx}>
           {isOnePage ? (
             <Deferred load={loadOnePage} props={{ ...data, model, bookmarks, turnPage }} />
@@ -133,7 +132,7 @@ function LessonView({ data }: { readonly data: LessonData }) {
         </ExpectedWidth.Provider>
         {(step || isOnePage) && <CardFromSelection module={content.module.id} section={section.id} />}
         <StorageNotice error={error} onRetry={() => void model.retry()} />
-      </div>
+      </StudyFrame>
       <OnPaper load={loadPrintedSection} props={{ content, section }} />
     </>
   );
@@ -185,7 +184,8 @@ function usePreparedSteps({ state }: LessonModel): void {
     // On a slow network, the code of a board would hold up what the first step still needs.
     if (!isLoaded) return;
     // If something cannot be loaded now, its step tries again when it is shown.
-    if (typeof at === 'number') for (const step of section.steps.slice(at, at + 2)) prepareStep(step).catch(() => {});
+    if (typeof at === 'number')
+      for (const step of section.steps.slice(at, at + 2)) prepareStep(step).catch(() => {});
     else if (hasQuestions) loadAhead(loadQuestions).catch(() => {});
   }, [at, isLoaded]);
 }

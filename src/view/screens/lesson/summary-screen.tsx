@@ -15,6 +15,7 @@ import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
+import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';
 import css from './lesson-end.module.css';
 import { conceptsEnding, loadLesson, ONE_PAGE_ID, pathOf, summaryPathOf, type LessonData } from './lesson-places.ts';
@@ -26,15 +27,18 @@ export const summaryScreen: Screen<LessonData> = {
   title: ({ section }) => `${section.title}: summary`,
   description: ({ section }) => plainText(section.takeaway ?? section.title),
   View: ({ data: { content, section } }) => (
-    <div class={`page ${styles.lesson}`} data-wide data-worked data-hue={content.module.hue}>
-      <div class={styles.top}>
+    <StudyFrame
+      class={`${styles.lesson} ${styles.worked}`}
+      hue={content.module.hue}
+      header={
         <PageHeader
           isHeading={false}
           title={section.title}
           back={{ path: `/learn/${content.module.id}/`, name: content.module.title }}
           end={<ShareSummary section={section} />}
         />
-      </div>
+      }
+    >
       <Summary content={content} section={section} />
       <Foot isOneRow>
         <div class={css.ways}>
@@ -46,7 +50,7 @@ export const summaryScreen: Screen<LessonData> = {
           </Button>
         </div>
       </Foot>
-    </div>
+    </StudyFrame>
   ),
 };
 
@@ -83,7 +87,10 @@ export function Summary({ content, section, card, handedOver, children }: Summar
           </WholeIdea>
         ) : (
           <div class={css.plain}>
-            <div class={card ? `stack ${css.cards}` : css.picture}>
+            <div
+              class={card ? `stack ${css.cards}` : css.picture}
+              data-diagram={card ? 'card' : section.drawing && 'picture'}
+            >
               {card ?? <DrawingView drawing={section.drawing} />}
             </div>
             <Heading>{section.takeaway ? <Prose text={section.takeaway} /> : section.title}</Heading>

@@ -20,12 +20,12 @@ export function Dashboard({ model: { outage, play, lookAt } }: { readonly model:
   };
   if (!outage.diagram)
     return (
-      <div class={styles.dashboard}>
+      <div class={styles.dashboard} data-diagram="picture">
         <DrawingView drawing={moment.drawing} />
       </div>
     );
   return (
-    <div class={styles.dashboard}>
+    <div class={styles.dashboard} data-diagram="picture">
       <div class={styles.gauges}>
         <p class={styles.clock}>
           <b>{moment.time}</b> <span>{moment.date}</span>

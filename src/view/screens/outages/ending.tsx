@@ -52,7 +52,11 @@ export function Ending({ model: { outage, focusKey }, sources }: EndingProps) {
           <SourceList sources={sources} />
         </Disclosure>
       </Sheet>
-      {day !== undefined && <WayOnButton way={wayThroughDay(day)} />}
+      {day !== undefined && (
+        <div data-docked>
+          <WayOnButton way={wayThroughDay(day)} />
+        </div>
+      )}
     </>
   );
 }

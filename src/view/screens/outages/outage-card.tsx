@@ -53,7 +53,7 @@ export function OutageCard({ card, isShown, grade, focusKey, onShow, onGrade }: 
     );
   };
   return (
-    <section class={`stack ${styles.card}`}>
+    <section class={`stack ${styles.card}`} data-docked>
       <CardSurface kicker="One card to keep">
         <CardFace
           card={card}

@@ -1,6 +1,7 @@
 import type { OutagePage, OutagePages } from '#content/compiled.ts';
 import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';
+import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Beads } from '#ui/drawing/beads.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
@@ -49,28 +50,33 @@ function OutageView({ outage, sources, meanings }: OutageData) {
   return (
     // The moments have no footnotes, because the list that they would lead to is part of the ending.
     <References sources={[]} meanings={meanings}>
-      <div class={`page ${styles.outage}`} data-hue={outage.hue} data-columns>
-        <PageHeader title={outage.title} back={{ path: '/outages/', name: 'Real outages' }} />
+      <StudyFrame
+        class={styles.outage}
+        hue={outage.hue}
+        header={<PageHeader title={outage.title} back={{ path: '/outages/', name: 'Real outages' }} />}
+      >
         <Dashboard model={model} />
         <div class={styles.step} key={model.play.step}>
           {step.stage === 'end' ? <Ending {...{ model, sources }} /> : <StepWords {...{ model, step }} />}
           <StorageNotice error={model.error} onRetry={model.retry} />
-          <div class={styles.foot}>
+          <div class={styles.foot} data-foot>
             {model.play.step > 0 && (
               <Button variant="quiet" onClick={() => model.goTo(model.play.step - 1)}>
                 Back
               </Button>
             )}
-            <Beads
-              beads={steps.map((_, index) => ({ isLit: index <= model.play.step }))}
-              at={model.play.step}
-              label={`Step ${model.play.step + 1} of ${steps.length}`}
-            />
+            <div data-progress>
+              <Beads
+                beads={steps.map((_, index) => ({ isLit: index <= model.play.step }))}
+                at={model.play.step}
+                label={`Step ${model.play.step + 1} of ${steps.length}`}
+              />
+            </div>
             <Onward model={model} step={step} />
           </div>
         </div>
         <OnPaper load={loadPrinted} props={{ outage, sources }} />
-      </div>
+      </StudyFrame>
     </References>
   );
 }

@@ -2,6 +2,8 @@ import type { PlayedMoment, PlayedOption } from '#content/compiled.ts';
 import { plainText } from '#content/markup.ts';
 import { verdictWords } from '#figures/player/verdict-words.ts';
 import { Prose } from '#figures/prose.tsx';
+import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
+import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 import { useFocus } from '#ui/layout/focus.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import { Icon } from '#ui/styles/icon.tsx';
@@ -25,6 +27,8 @@ export function Question({ model, moment, question }: QuestionProps) {
     model.choose(option);
     if (answer !== undefined) announce(plainText(`${headOf(option, answer, moment)} ${option.why}`));
   };
+  const { options } = question;
+  useShortcuts(digitKeys(options.length, (index) => options[index] && tap(options[index])));
   return (
     <>
       <div ref={words} class={styles.words} data-asks>
@@ -44,7 +48,7 @@ export function Question({ model, moment, question }: QuestionProps) {
         </h2>
       </div>
       <div class={styles.options} role="group" aria-label="Your answer">
-        {question.options.map((option) => (
+        {options.map((option, index) => (
           <button
             key={option.id}
             type="button"
@@ -55,6 +59,11 @@ export function Question({ model, moment, question }: QuestionProps) {
           >
             {answer !== undefined && <Mark isRight={option.isRight === true} />}
             <span>{plainText(option.text)}</span>
+            {shortcutsEnabled.value && (
+              <kbd class="key end" aria-hidden="true">
+                {index + 1}
+              </kbd>
+            )}
           </button>
         ))}
       </div>

@@ -2,6 +2,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { CheckBank, FamilySummary } from '#content/compiled.ts';
 import { levels } from '#assessment/drill-head.ts';
 import type { DrillAnswer } from '#drills/next-level.ts';
+import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { DrillsUnavailable } from '#features/item/drills-unavailable.tsx';
 import { UnscoredQuestion } from '#features/item/unscored-question.tsx';
 import { useQueue } from '#features/memory/use-queue.ts';
@@ -49,18 +50,22 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
   useEffect(() => void model.load(), []);
   useEffect(() => (isOpen ? services.navigation.holdUpdates() : undefined), [isOpen]);
   return (
-    <div class="page" data-hue={bank.module.hue}>
-      <div class="stack tight">
+    <StudyFrame
+      hue={bank.module.hue}
+      header={
         <PageHeader title="Quiz" isHeading={false} back={{ path: '/practise/questions/', name: 'Quiz and checks' }} />
-        {open && (
+      }
+      progress={
+        open && (
           <QuestionBeads
             count={DRILLS_PER_SET}
             answers={answers.slice(setStart, setStart + open.number - 1).map(({ isRight }) => isRight)}
             at={open.number - 1}
             label={`Question ${open.number} of ${DRILLS_PER_SET}`}
           />
-        )}
-      </div>
+        )
+      }
+    >
       {open ? (
         <UnscoredQuestion
           key={`${open.number} ${open.item.id}`}
@@ -77,7 +82,7 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
         <BetweenSets family={family} bank={bank} model={model} comesBack={comesBack} />
       )}
       <StorageNotice error={error} onRetry={() => void model.retry()} />
-    </div>
+    </StudyFrame>
   );
 }
 

@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { TrackIndex } from '#content/compiled.ts';
+import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { ReturningQuestion } from '#features/item/returning-question.tsx';
 import { UnscoredQuestion } from '#features/item/unscored-question.tsx';
 import { useQueue } from '#features/memory/use-queue.ts';
@@ -39,18 +40,23 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
   useEffect(() => void model.load(), []);
   useEffect(() => (isOpen ? services.navigation.holdUpdates() : undefined), [isOpen]);
   return (
-    <div class="page" data-hue={open?.bank.module.hue}>
-      <div class="stack tight">
+    <StudyFrame
+      hue={open?.bank.module.hue}
+      header={
         <PageHeader title="Quiz" isHeading={!open} back={{ path: '/practise/questions/', name: 'Quiz and checks' }} />
-        {open && questions && (
+      }
+      progress={
+        open &&
+        questions && (
           <QuestionBeads
             count={questions.length}
             answers={questions.slice(0, at).map((each) => !model.state.value.missed.includes(each))}
             at={at}
             label={`Question ${at + 1} of ${questions.length}`}
           />
-        )}
-      </div>
+        )
+      }
+    >
       {extra?.isOpen && (
         <UnscoredQuestion
           key={extra.item.id}
@@ -77,7 +83,7 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
       {questions?.length === 0 && <NothingRead />}
       {questions && questions.length > 0 && !open && <Afterwards model={model} queue={queue} />}
       <StorageNotice error={error} onRetry={() => void model.retry()} />
-    </div>
+    </StudyFrame>
   );
 }
 

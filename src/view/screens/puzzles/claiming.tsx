@@ -9,7 +9,7 @@ import { isClaimRight, reasonFor } from '#puzzles/judge.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { useFocus } from '#ui/layout/focus.ts';
-import { useIsWide } from '#ui/layout/use-media.ts';
+import { useIsSplit } from '#ui/layout/use-media.ts';
 import css from './claiming.module.css';
 import { Goal } from './goal.tsx';
 import styles from './puzzle-screen.module.css';
@@ -44,7 +44,7 @@ export function Claiming({ model, roundInPlay: { game, round }, claim, onWatch, 
   const isOnStage = hasFacts || !hasTimeline(game);
   const [miss, setMiss] = useState<Miss | null>(null);
   const said = useFocus<HTMLParagraphElement>(miss ?? true);
-  const isWide = useIsWide();
+  const isSplit = useIsSplit();
   useShortcuts({ Escape: onEnd });
   const answer = (words: string): void => {
     const reason = reasonFor(claim, words);
@@ -56,7 +56,7 @@ export function Claiming({ model, roundInPlay: { game, round }, claim, onWatch, 
   return (
     <>
       <Goal round={round} note="This attempt gets stuck here." />
-      <div class={page.board} data-table={isOnStage ? 'stage' : 'timeline'}>
+      <div class={page.board} data-diagram="board" data-table={isOnStage ? 'stage' : 'timeline'}>
         {isOnStage ? (
           <PointingContext.Provider value={hasFacts ? pointing : null}>
             <Board state={state} scenery={scenery} />
@@ -97,19 +97,19 @@ export function Claiming({ model, roundInPlay: { game, round }, claim, onWatch, 
           ))}
         </div>
       </PointingContext.Provider>
-      <div class={page.bottom}>
-        <div class={`${page.actions} ${styles.wide}`}>
+      {isSplit && isOnStage && (
+        <aside class={styles.history} aria-label="Messages over time">
+          <RunHistory game={game} replay={replay} telling={telling} title="Example attempt" />
+        </aside>
+      )}
+      <div class={page.bottom} data-foot="words">
+        <div class={`${page.actions} ${styles.wide}`} data-whole>
           {!miss && <Button onClick={onWatch}>Watch the attempt</Button>}
           <Button variant={miss ? 'go' : 'plain'} onClick={onEnd}>
             {miss && !isRefuted ? 'Back to the board' : 'Keep trying'}
           </Button>
         </div>
       </div>
-      {isWide && isOnStage && (
-        <aside class={page.beside} aria-label="Messages over time">
-          <RunHistory game={game} replay={replay} telling={telling} title="Example attempt" />
-        </aside>
-      )}
     </>
   );
 }

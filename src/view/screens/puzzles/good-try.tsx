@@ -22,7 +22,13 @@ export function GoodTry({ model, roundInPlay: { game, round, start }, onWatched 
   return (
     <>
       <Goal round={round} note="Here’s an example attempt." />
-      <div class={css.played} ref={run} role="group" aria-label="Example attempt, followed by a question">
+      <div
+        class={css.played}
+        data-diagram="board"
+        ref={run}
+        role="group"
+        aria-label="Example attempt, followed by a question"
+      >
         <PlayedRun
           game={game}
           path={nearMissOf(game, round)}
@@ -34,8 +40,8 @@ export function GoodTry({ model, roundInPlay: { game, round, start }, onWatched 
           onPlayedOut={onWatched}
         />
       </div>
-      <div class={page.bottom}>
-        <div class={`${page.actions} ${styles.wide}`}>
+      <div class={page.bottom} data-foot="words">
+        <div class={`${page.actions} ${styles.wide}`} data-whole>
           <Button onClick={onWatched}>Go to the question</Button>
         </div>
       </div>

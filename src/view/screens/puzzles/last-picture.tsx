@@ -33,7 +33,11 @@ export function LastPicture(stage: StageProps) {
   const marks = endingMarks(round, board, model.puzzle.hides);
   const isOnStage = !hasTimeline(game);
   return (
-    <div class={styles.final} data-wired={isOnStage && (state.messages.length > 0 || state.trails !== undefined)}>
+    <div
+      class={styles.final}
+      data-diagram="picture"
+      data-wired={isOnStage && (state.messages.length > 0 || state.trails !== undefined)}
+    >
       {isOnStage ? (
         <LastStage {...stage} state={state} marks={marks} />
       ) : (

@@ -12,7 +12,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
-import { useIsWide } from '#ui/layout/use-media.ts';
+import { useIsSplit } from '#ui/layout/use-media.ts';
 import { focusMove, withSelectedMove } from '#figures/stage/move-list.tsx';
 import { Prose } from '#figures/prose.tsx';
 import { givenMoves, isAtStart } from '#puzzles/attempt.ts';
@@ -82,7 +82,7 @@ export function Playing(stage: StageProps) {
   };
   const onMove = (index: number) => model.apply({ kind: 'move', index });
   const RoundBoard = hasTimeline(game) ? RoundTimeline : RoundStage;
-  const isWide = useIsWide();
+  const isSplit = useIsSplit();
   useSpokenMoves(replay.indexes, { last, countText }, parts, moves.length === 0);
   useShortcuts(asked ? {} : { u: undo, z: undo, h: () => setDialog('help') });
   if (isWatching) return <GoodTry {...stage} onWatched={() => watch(false)} />;
@@ -94,12 +94,17 @@ export function Playing(stage: StageProps) {
       <RoundBoard
         {...stage}
         board={{ ...board, ...(isOpening && { before: undefined }), moves, shown: next?.index, onMove }}
-        opening={isOpening && <Told texts={openingOf(model.puzzle, round)} />}
+        opening={(isOpening || isSplit) && <Told texts={openingOf(model.puzzle, round)} />}
         caption={caption()}
         letArrive={letArrive}
       />
-      <div class={page.bottom}>
-        <div class={`${page.actions} ${styles.wide}`}>
+      {isSplit && !hasTimeline(game) && (
+        <aside class={styles.history} aria-label="Messages over time">
+          <RunSoFar {...stage} />
+        </aside>
+      )}
+      <div class={page.bottom} data-foot="words">
+        <div class={`${page.actions} ${styles.wide}`} data-whole>
           <button type="button" class={styles.count} onClick={() => setDialog('moves')}>
             <b>History</b> <span>{countText}</span>
           </button>
@@ -114,11 +119,6 @@ export function Playing(stage: StageProps) {
           </Button>
         </div>
       </div>
-      {isWide && !hasTimeline(game) && (
-        <aside class={page.beside} aria-label="Messages over time">
-          <RunSoFar {...stage} />
-        </aside>
-      )}
       <MovesDialog {...stage} isOpen={dialog === 'moves'} onClose={close} />
       <HelpDialog {...stage} isOpen={dialog === 'help'} onClose={close} onShowMove={showMove} />
       {round.reasons && (

@@ -3,6 +3,7 @@ import type { ModuleSummary, ProvenPuzzle, PuzzlePages, PuzzleSummary } from '#c
 import { SUMMARY_ID } from '#content/summary.ts';
 import type { Source } from '#content/track.ts';
 import { useServices } from '#services/services.ts';
+import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { classNames } from '#ui/styles/class-names.ts';
 import { Notice } from '#ui/layout/notice.tsx';
 import { useDay } from '#features/day/use-day.ts';
@@ -62,21 +63,21 @@ function PuzzleView({ data }: { readonly data: PuzzleData }) {
   useEffect(() => (isUnfinished ? services.navigation.holdUpdates() : undefined), [isUnfinished]);
   return (
     <References sources={sources} meanings={pages.meanings}>
-      <div
-        class={classNames(page.page, styles.page)}
-        data-hue={module?.hue}
-        data-solved={isRepairing || attempt?.isSolved}
-        data-wide
+      <StudyFrame
+        class={classNames(page.page, styles.page, (isRepairing || attempt?.isSolved) && styles.solved)}
+        hue={module?.hue}
+        header={
+          <PageHeader
+            title={puzzle.title}
+            back={back}
+            end={attempt && <Story model={model} bounds={roundInPlay?.game.bounds ?? []} />}
+          />
+        }
       >
-        <PageHeader
-          title={puzzle.title}
-          back={back}
-          end={attempt && <Story model={model} bounds={roundInPlay?.game.bounds ?? []} />}
-        />
         {linkError && <Notice>{linkWords[linkError]}</Notice>}
         <Stage data={data} model={model} sources={sources} />
         <StorageNotice error={error} onRetry={() => void model.retry()} />
-      </div>
+      </StudyFrame>
     </References>
   );
 }
@@ -111,8 +112,15 @@ function Stage({ data, model, sources }: StageProps) {
   const way = () => wayAfterPuzzle(model, day, data.puzzles, navigation.address().query);
   if (isRepairing && repair) return <RepairRound model={model} repair={repair} way={way()} />;
   if (gameError !== null) return <p>Couldn’t load this puzzle: {gameError}.</p>;
-  // Until the log has been read, the goal is all that can be shown.
-  if (rows === null || !roundInPlay || !attempt) return <Goal round={round} />;
+  // Until the log has been read, the goal is all that can be shown. The board's place is kept, so that nothing moves.
+  if (rows === null || !roundInPlay || !attempt)
+    return (
+      <>
+        <Goal round={round} />
+        <div data-diagram="board" />
+        <div data-foot="words" />
+      </>
+    );
   const stage = { model, roundInPlay, attempt };
   if (attempt.isSolved) return <PuzzleEnd {...stage} {...data} sources={sources} way={way()} />;
   return <Playing key={round.id} {...stage} />;

@@ -52,7 +52,7 @@ export function RoundTimeline({
           {opening}
         </div>
       )}
-      <div class={page.board} data-table="timeline">
+      <div class={page.board} data-diagram="board" data-table="timeline">
         <TimelineBoard {...board} {...{ story, setting, caption }} budget={budgetIn(lastState(replay))}>
           <div class={styles.aboveTray}>
             {isBeginning && <b aria-hidden="true">{whatToTap(board)}</b>}

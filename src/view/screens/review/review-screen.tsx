@@ -10,6 +10,7 @@ import type { EntryKey } from '#services/device/navigation-service.ts';
 import { onTimePassed } from '#services/device/time-passed.ts';
 import { useServices } from '#services/services.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
+import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Deferred } from '#ui/layout/deferred.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
@@ -88,32 +89,46 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
   const [menu, setMenu] = useState<'open' | 'closed' | null>(null);
 
   return (
-    <div class={`page ${styles.review}`} data-hue={modules.find(({ id }) => id === card?.module)?.hue}>
-      {!drill && <h1 class="hidden-text">Review</h1>}
-      <PageHeader
-        title={
-          queue && isOpen ? `${counts.at} of ${counts.of}${counts.retry ? ` · retry ${counts.retry}` : ''}` : 'Review'
-        }
-        isHeading={false}
-        back={wayBack(queue)}
-        onSearch={pause}
-        end={
-          queue && (
-            <>
-              <IconButton
-                icon="undo"
-                label="Undo"
-                isOff={isWriting || undos.length === 0}
-                onClick={() => undo(model)}
-              />
-              {isOpen && (
-                <IconButton icon="more" label="Card options" isOff={Boolean(drill)} onClick={() => setMenu('open')} />
-              )}
-            </>
-          )
-        }
-      />
-      {isOpen && <Progress model={model} modules={modules} />}
+    <StudyFrame
+      class={styles.review}
+      hue={modules.find(({ id }) => id === card?.module)?.hue}
+      header={
+        <>
+          {!drill && <h1 class="hidden-text">Review</h1>}
+          <PageHeader
+            title={
+              queue && isOpen
+                ? `${counts.at} of ${counts.of}${counts.retry ? ` · retry ${counts.retry}` : ''}`
+                : 'Review'
+            }
+            isHeading={false}
+            back={wayBack(queue)}
+            onSearch={pause}
+            end={
+              queue && (
+                <>
+                  <IconButton
+                    icon="undo"
+                    label="Undo"
+                    isOff={isWriting || undos.length === 0}
+                    onClick={() => undo(model)}
+                  />
+                  {isOpen && (
+                    <IconButton
+                      icon="more"
+                      label="Card options"
+                      isOff={Boolean(drill)}
+                      onClick={() => setMenu('open')}
+                    />
+                  )}
+                </>
+              )
+            }
+          />
+        </>
+      }
+      progress={isOpen && <Progress model={model} modules={modules} />}
+    >
       <StorageNotice error={error} onRetry={() => void model.retry()} />
       {!queue && !error && (
         <p class="read">
@@ -140,7 +155,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
         <OpenCard key={`${card.id} ${session.answered}`} {...{ card, model }} onSetAside={showNotice} onLeave={pause} />
       )}
       {queue && !isUnfinished && <Deferred load={loadReviewOver} props={{ model, queue, modules }} />}
-    </div>
+    </StudyFrame>
   );
 }
 
@@ -205,12 +220,13 @@ function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: 
 }
 
 function AnswerButtons({ model }: { readonly model: ReviewModel }) {
-  const { isShown, preview, isWriting } = model.state.value;
+  const { isShown, preview, isWriting, undos } = model.state.value;
   const hasKeys = shortcutsEnabled.value;
+  const keys = undos.length > 0 && 'Z: undo';
   if (!isShown) {
     return (
-      <Foot keys="Space: show answer · Z: undo">
-        <div class={styles.show}>
+      <Foot keys={keys}>
+        <div class={styles.show} data-whole>
           <Button variant="go" onClick={model.show}>
             Show answer
           </Button>
@@ -219,7 +235,7 @@ function AnswerButtons({ model }: { readonly model: ReviewModel }) {
     );
   }
   return (
-    <Foot keys="1–4: rate · Space: Good · Z: undo">
+    <Foot keys={keys}>
       <Grades
         due={dueWords(preview)}
         onGrade={(grade) => void model.grade(grade)}

@@ -41,7 +41,7 @@ export function ReadingPart({ model: { field } }: { readonly model: SettingsMode
           <label class={styles.switch}>
             <span>
               Single-key shortcuts{WORD_GAP}
-              <span class={`quiet ${styles.under}`}>1 to 4 to rate, Z to undo, / to search</span>
+              <span class={`quiet ${styles.under}`}>Enter to continue, digits to choose, Z to undo, / to search</span>
             </span>
             <input
               type="checkbox"

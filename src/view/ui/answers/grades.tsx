@@ -31,7 +31,7 @@ const pairs: readonly (readonly GradeButton[])[] = [
 
 export function Grades({ due, onGrade, isOff = false, hasKeys = false }: GradesProps) {
   return (
-    <div class={`buttons ${css.grades}`} role="group" aria-label="How well did you know it?">
+    <div class={`buttons ${css.grades}`} data-whole role="group" aria-label="How well did you know it?">
       {pairs.map((pair, index) => (
         <div key={index} class={css.pair}>
           {pair.map(({ grade, word, key }) => (

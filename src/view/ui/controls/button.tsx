@@ -4,7 +4,7 @@ import css from './button.module.css';
 
 export interface ButtonProps {
   readonly children: ComponentChildren;
-  /** `go` is the screen's main action; there is at most one. */
+  /** `go` is the screen's main action; there is at most one, and Enter presses it. */
   readonly variant?: 'plain' | 'go' | 'quiet';
   /** Turns the button into a link to this address, which must include the app's base path. */
   readonly href?: string | undefined;
@@ -24,12 +24,14 @@ export interface ButtonProps {
 
 export function Button({ children, variant = 'plain', href, elementRef, ...rest }: ButtonProps) {
   const look = classNames(css.button, css[variant]);
+  const isPrimary = variant === 'go' || undefined;
   if (href !== undefined) {
     return (
       <a
         class={look}
         href={href}
         data-print="no"
+        data-primary={isPrimary}
         data-returns={rest.returns}
         onClick={rest.onClick}
         aria-describedby={rest.describedBy}
@@ -43,6 +45,7 @@ export function Button({ children, variant = 'plain', href, elementRef, ...rest 
     <button
       class={look}
       type={rest.type ?? 'button'}
+      data-primary={isPrimary}
       onClick={clickUnlessOff(rest)}
       aria-disabled={rest.isOff ? 'true' : undefined}
       aria-pressed={rest.isPressed}

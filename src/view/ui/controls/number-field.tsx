@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useId } from 'preact/hooks';
+import { useShortcuts } from './shortcuts.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import field from './number-field.module.css';
 import css from '#ui/answers/option.module.css';
@@ -8,6 +9,8 @@ import { onEnter } from './on-enter.ts';
 import { showWholeField } from './show-whole-field.ts';
 
 interface NumberFieldProps {
+  /** Whether typing a digit anywhere on the page goes into this field. */
+  readonly takesDigits?: boolean;
   readonly label: ComponentChildren;
   /** False if a heading already asks the question, so that the label need not repeat it. */
   readonly isLabelShown?: boolean;
@@ -22,11 +25,20 @@ interface NumberFieldProps {
 }
 
 /** A text field for a number. A field of type `number` would let a scroll wheel change an answer by accident. */
-export function NumberField({ label, isLabelShown = true, unit, value, onInput, onSubmit, error }: NumberFieldProps) {
+export function NumberField(props: NumberFieldProps) {
+  const { label, isLabelShown = true, takesDigits, unit, value, onInput, onSubmit, error } = props;
   const id = useId();
   const ambiguity = ambiguityWords(value, { unit });
   const note = error ?? ambiguity;
   useEffect(() => void (ambiguity && announce(ambiguity)), [ambiguity]);
+  // The field doesn't take the focus by itself, because a screen reader would then skip the question.
+  const startWith = (digit: number) => (): void => {
+    onInput(`${value}${digit}`);
+    document.getElementById(id)?.focus();
+  };
+  useShortcuts(
+    takesDigits ? Object.fromEntries(Array.from({ length: 10 }, (_, digit) => [digit, startWith(digit)])) : {},
+  );
   return (
     <div class="stack roomy">
       <label class={isLabelShown ? css.legend : 'hidden-text'} for={id}>

@@ -11,9 +11,10 @@ const pressable = 'a[href], button, summary, input, select, textarea, [role=butt
 
 /**
  * Makes single-key shortcuts work while the component is on screen. A shortcut does nothing if the focused control
- * needs the key itself, for example to type a letter or to press a button with the space bar.
+ * needs the key itself, for example to type a letter or to press a button with the space bar. A fallback only gets the
+ * keys that no other shortcut has taken.
  */
-export function useShortcuts(shortcuts: Shortcuts): void {
+export function useShortcuts(shortcuts: Shortcuts, { isFallback = false } = {}): void {
   const latest = useRef(shortcuts);
   latest.current = shortcuts;
   // An ordinary effect would miss a key that is pressed right after the screen has appeared.
@@ -25,10 +26,16 @@ export function useShortcuts(shortcuts: Shortcuts): void {
       event.preventDefault();
       action();
     };
-    document.addEventListener('keydown', press);
-    return () => document.removeEventListener('keydown', press);
+    // An event reaches the window after the document.
+    const target: GlobalEventHandlers = isFallback ? window : document;
+    target.addEventListener('keydown', press);
+    return () => target.removeEventListener('keydown', press);
   }, []);
 }
+
+/** The digits from 1 upwards, each of which chooses one of `count` options. */
+export const digitKeys = (count: number, choose: (index: number) => void): Shortcuts =>
+  Object.fromEntries(Array.from({ length: count }, (_, index) => [index + 1, () => choose(index)]));
 
 /** Some layouts need AltGr for a key such as the slash, and Windows reports that as Ctrl and Alt. */
 const isAltGraph = (event: KeyboardEvent): boolean =>

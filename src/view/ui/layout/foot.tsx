@@ -10,18 +10,25 @@ interface FootProps {
   readonly keys?: ComponentChildren;
   /** A single row of actions is low enough to stay in view on a phone that is held sideways. */
   readonly isOneRow?: boolean;
+  /** On a large screen, the actions directly follow the words instead of going to the frame's foot. */
+  readonly isInline?: boolean;
 }
 
 /**
- * The screen's main actions. On a phone they stay within reach of the thumb, and from 900 px they follow the text for as
- * long as that keeps them in view.
+ * The screen's main actions. On a phone they stay within reach of the thumb, and `StudyFrame` gives them a fixed place
+ * on larger screens. A child with `data-whole` fills the row there, instead of leaving its right half to the primary button.
  */
-export function Foot({ children, hint, keys, isOneRow }: FootProps) {
+export function Foot({ children, hint, keys, isOneRow, isInline }: FootProps) {
+  const shownKeys = shortcutsEnabled.value && keys;
   return (
-    <div class={css.foot} data-foot data-one-row={isOneRow}>
+    <div class={css.foot} data-foot={isInline ? 'inline' : true} data-one-row={isOneRow}>
       {children}
-      {hint !== undefined && <p class={`quiet ${css.hint}`}>{hint}</p>}
-      {keys !== undefined && shortcutsEnabled.value && <p class={`quiet ${css.hint} ${css.keys}`}>{keys}</p>}
+      {(hint || shownKeys) && (
+        <div class={css.hints} data-hint>
+          {hint && <p class={`quiet ${css.hint}`}>{hint}</p>}
+          {shownKeys && <p class={`quiet ${css.hint} ${css.keys}`}>{shownKeys}</p>}
+        </div>
+      )}
     </div>
   );
 }

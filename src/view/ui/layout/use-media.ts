@@ -6,6 +6,8 @@ export function useMedia(query: string): boolean {
   useEffect(() => {
     const media = matchMedia(query);
     const follow = () => setMatching(media.matches);
+    // The window may have changed since the first render.
+    follow();
     media.addEventListener('change', follow);
     return () => media.removeEventListener('change', follow);
   }, [query]);
@@ -14,3 +16,7 @@ export function useMedia(query: string): boolean {
 
 /** Whether there is room for a second column. */
 export const useIsWide = (): boolean => useMedia('(min-width: 900px)');
+
+/** Whether `StudyFrame` puts a diagram beside the words. */
+export const useIsSplit = (): boolean =>
+  useMedia('(min-width: 900px) and (min-height: 561px) and (orientation: landscape)');

@@ -290,12 +290,6 @@ test('updates wait while a recall prompt is open or something is not saved yet',
   await waitFor(() => expect(services.holds()).toBe(0));
 });
 
-test('the sections of the module are listed, and the open one is marked', async () => {
-  await show();
-  const contents = screen.getByRole('navigation', { name: 'Sections in this module' });
-  expect(within(contents).getByRole('link', { current: 'page' }).textContent).toBe('Two harbours');
-});
-
 const tides: ModelsBlock = {
   kind: 'models',
   id: 'tides-in-order',

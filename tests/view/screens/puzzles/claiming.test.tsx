@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import type { Window as HappyWindow } from 'happy-dom';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import { puzzleScreen } from '#screens/puzzles/puzzle-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -96,7 +96,12 @@ test('a claim without facts shows the timeline of its try, and offers only its t
   await screen.findByRole('heading', { name: 'Correct: it’s impossible' });
 });
 
-test('only the opening tells what has changed, also if moves are made for the player', async () => {
+test('on a phone, only the opening tells what has changed, also if moves are made for the player', async ({
+  onTestFinished,
+}) => {
+  const never = matchMedia('(max-width: 1px)');
+  const phone = vi.spyOn(window, 'matchMedia').mockReturnValue(never);
+  onTestFinished(() => phone.mockRestore());
   await play({ ...twice, start: ['Customer pays 20'] });
   await screen.findByText('Now no try carries a key.');
   await press(/reaches Shop/);

@@ -42,6 +42,7 @@ function NumericAnswer({ item, draft, onChange, onSubmit, isAnswered, confidence
     <NumberField
       label="Your answer"
       isLabelShown={false}
+      takesDigits
       unit={item.unit}
       value={draft.typed}
       onInput={(typed) => onChange({ typed })}

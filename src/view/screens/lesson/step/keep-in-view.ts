@@ -9,6 +9,10 @@ import { onWindowEvents } from '#ui/layout/window-event.ts';
 const LEAST_ROOM_PX = 260;
 const MARGIN_PX = 8;
 
+/** On a wide screen, the frame keeps the picture and the bar in place. */
+const isFixed = (element: Element | null): boolean =>
+  element !== null && getComputedStyle(element).position === 'fixed';
+
 /** Tells the browser how much of the window the picture covers, so that it scrolls nothing to a place behind it. */
 export function usePinnedPicture(picture: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
@@ -25,7 +29,7 @@ export function usePinnedPicture(picture: RefObject<HTMLElement | null>): void {
     const measure = (): void => {
       const element = picture.current;
       if (!element?.parentElement) return;
-      const isBeside = element.clientWidth < 0.7 * element.parentElement.clientWidth;
+      const isBeside = isFixed(element) || element.clientWidth < 0.7 * element.parentElement.clientWidth;
       const isPinned = element.clientHeight <= innerHeight - (isBeside ? 0 : LEAST_ROOM_PX);
       element.toggleAttribute('data-scrolls', !isPinned);
       style.scrollPaddingTop = `${(isPinned && !isBeside ? element.clientHeight : 0) + MARGIN_PX}px`;
@@ -47,12 +51,13 @@ export function usePinnedPicture(picture: RefObject<HTMLElement | null>): void {
 export function scrollToVerdict(verdict: HTMLElement): () => void {
   const { scrollHeight, style } = document.documentElement;
   const { top } = (verdict.closest('[data-option]') ?? verdict).getBoundingClientRect();
+  const bar = document.querySelector('[data-bar]');
+  const isBarFixed = isFixed(bar);
   // A picture that takes the answer and is not pinned keeps the upper half of the window, because the mistake shows there.
-  const hasPictureAbove = document.querySelector('[data-layout=picture] > [data-scrolls]') !== null;
-  const toVerdict =
-    scrollY + top - (hasPictureAbove ? innerHeight / 2 : Number.parseFloat(style.scrollPaddingTop) || 0);
-  const end = Math.min(scrollHeight - innerHeight, toVerdict);
-  const missing = restOfCutRow(end - scrollY);
+  const hasPictureAbove = !isBarFixed && document.querySelector('[data-layout=picture] > [data-scrolls]') !== null;
+  const coveredPx = (Number.parseFloat(style.scrollPaddingTop) || 0) + (isBarFixed ? (bar?.clientHeight ?? 0) : 0);
+  const end = Math.min(scrollHeight - innerHeight, scrollY + top - (hasPictureAbove ? innerHeight / 2 : coveredPx));
+  const missing = isBarFixed ? 0 : restOfCutRow(end - scrollY);
   const step = verdict.closest<HTMLElement>('[data-step]');
   step?.style.setProperty('padding-block-end', `${missing}px`);
   scrollTo({ top: end + missing, behavior: scrollBehavior() });

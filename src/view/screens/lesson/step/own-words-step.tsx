@@ -15,5 +15,6 @@ function OwnWordsStep(props: WidgetProps<AskOf<'own-words'>, never>) {
   const block = { ...ask, id: step.id };
   // Whether the question was answered before is known only after the log has been read.
   const question = model.state.value.isLoaded && <Deferred load={loadQuestion} props={{ block, model }} />;
-  return <StepFrame {...props} layout="form" controls={question} />;
+  const isUnfinished = model.state.value.records[step.id]?.answer === undefined;
+  return <StepFrame {...props} layout="form" controls={question} isUnfinished={isUnfinished} />;
 }

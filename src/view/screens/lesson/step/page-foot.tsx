@@ -23,14 +23,7 @@ export function PageFoot({ model, stepsBack, exits: { onNext: onForward, onBack 
     if (!stepsBack.undoMove()) onBack?.();
   };
   return (
-    <Foot
-      isOneRow
-      keys={
-        <>
-          <kbd class="key">Space</kbd> next, <kbd class="key">←</kbd> back
-        </>
-      }
-    >
+    <Foot isOneRow>
       <div class={`buttons ${styles.pinned}`}>
         <Button onClick={goBack}>Back</Button>
         {(isOwed || !actions) && (

@@ -44,6 +44,8 @@ export interface StepFrameProps extends StepProps {
   readonly hint?: ComponentChildren;
   /** The main button while the question is open, if an answer has to be confirmed. */
   readonly confirm?: ComponentChildren;
+  /** A `form` that is still open. It can be skipped, but not by the primary button, which Enter presses. */
+  readonly isUnfinished?: boolean;
   /** A further button after the answer. */
   readonly more?: ComponentChildren;
 }
@@ -54,12 +56,14 @@ export function StepFrame(props: StepFrameProps) {
   const hasVerdict = answer !== undefined || mistake !== undefined;
   const pinned = useRef<HTMLDivElement>(null);
   usePinnedPicture(pinned);
+  const kind = step.ask?.kind === 'move' ? 'board' : 'picture';
+  const diagram = picture ? kind : undefined;
   const state = answer && (answer.isRight === null ? 'shown' : 'answered');
   return (
     <>
       <article class={css.step} data-layout={layout} data-step={step.ask?.kind ?? 'read'} data-state={ask && state}>
         <Words {...props} hasVerdict={hasVerdict} />
-        <div class={css.picture} ref={pinned}>
+        <div class={css.picture} data-diagram={diagram} ref={pinned}>
           {picture}
         </div>
         {controls && <div class={css.controls}>{controls}</div>}
@@ -124,14 +128,14 @@ function OpenFoot({ exits: { onBack, onSkipSection, onOnePage }, confirm, mistak
   );
 }
 
-function ClosedFoot({ answer, exits, more, onAgain }: StepFrameProps) {
+function ClosedFoot({ answer, exits, more, onAgain, isUnfinished }: StepFrameProps) {
   return (
     <div class={css.foot}>
       {exits.onBack && <Button onClick={exits.onBack}>Back</Button>}
       {answer && <IconButton icon="undo" label="Ask me again" onClick={onAgain} />}
       {answer && more}
       <div class={css.main}>
-        <Button variant="go" onClick={exits.onNext}>
+        <Button variant={isUnfinished ? 'plain' : 'go'} onClick={exits.onNext}>
           Next
         </Button>
       </div>

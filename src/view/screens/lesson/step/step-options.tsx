@@ -1,9 +1,10 @@
 import type { StepOption } from '#content/action-rules.ts';
 import type { Picked } from '#content/actions/options.ts';
 import { Prose } from '#figures/prose.tsx';
+import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 import { TryList } from '#ui/answers/try-list.tsx';
 import { OtherOptions } from '#ui/answers/other-options.tsx';
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
+import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
 import { pickingOf } from './picking.tsx';
 import { StepFrame, type StepFrameProps } from './step-frame.tsx';
 import { AnswerVerdict, MissVerdict } from './verdicts.tsx';
@@ -18,7 +19,7 @@ interface StepWithOptionsProps extends Omit<StepFrameProps, 'answer' | 'layout'>
 export function StepWithOptions({ options, isSeveral = false, ...props }: StepWithOptionsProps) {
   const { answer, mistake, misses } = props;
   const { onTap, isRight, isMarked, frame } = pickingOf(options, isSeveral, props);
-  useShortcuts(onTap ? Object.fromEntries(options.map(({ id }, index) => [index + 1, () => onTap(id)])) : {});
+  useShortcuts(onTap ? digitKeys(options.length, (index) => onTap(options[index]?.id ?? '')) : {});
   const missed = mistake && options.find(({ id }) => misses.at(-1)?.includes(id));
   // A stored miss may name an option that an edit has removed or made right.
   const placesVerdicts = !isSeveral && (!mistake || (missed !== undefined && !missed.isRight));
@@ -46,7 +47,7 @@ export function StepWithOptions({ options, isSeveral = false, ...props }: StepWi
       hint={isSeveral ? 'Select all that apply.' : undefined}
       controls={
         <>
-          <TryList options={tried} onTap={onTap} hasKeys />
+          <TryList options={tried} onTap={onTap} hasKeys={shortcutsEnabled.value} />
           <OtherOptions
             options={folded.map(({ id, text, why }) => ({
               id,

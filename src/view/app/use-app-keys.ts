@@ -1,0 +1,18 @@
+import { useShortcuts } from '#ui/controls/shortcuts.ts';
+
+/** Outside a study screen, Enter only follows links, so that it never saves or imports anything by surprise. */
+const primaryButtons = [
+  '[data-frame] [data-foot] [data-primary]',
+  '[data-frame] [data-primary]',
+  'main a[data-primary]',
+];
+
+/** The keys that work on every screen, unless the screen has its own use for them. */
+export function useAppKeys(): void {
+  useShortcuts({ Enter: () => press(primaryButtons), '/': () => press(['main [data-search]']) }, { isFallback: true });
+}
+
+function press(selectors: readonly string[]): void {
+  const found = selectors.flatMap((selector) => [...document.querySelectorAll<HTMLElement>(selector)]);
+  found.find((element) => element.getClientRects().length > 0)?.click();
+}

@@ -1,0 +1,39 @@
+import type { ComponentChildren, Ref, VNode } from 'preact';
+import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import { classNames } from '#ui/styles/class-names.ts';
+import type { Hue } from '#ui/styles/hue.ts';
+import css from './study-frame.module.css';
+
+interface StudyFrameProps {
+  readonly hue: Hue | undefined;
+  readonly header: ComponentChildren;
+  /** The beads that show how far the learner is. */
+  readonly progress?: ComponentChildren;
+  /** For the screen's layout on a phone. */
+  readonly class?: string | undefined;
+  readonly elementRef?: Ref<HTMLDivElement>;
+  readonly children: ComponentChildren;
+}
+
+/**
+ * The page of every study screen: a bar, the words, an optional diagram and a `Foot`. The children stay in reading order,
+ * so the diagram is marked where it stands, with `data-diagram`. Its value is `picture`, `board` for one that fills its
+ * panel, or `card` for one with its own border. On a wide screen, it gets the left half.
+ */
+export function StudyFrame({ hue, header, progress, class: own, elementRef, children }: StudyFrameProps): VNode {
+  return (
+    <div
+      class={classNames('page', css.frame, own)}
+      data-frame
+      data-hue={hue}
+      data-keys={shortcutsEnabled.value || undefined}
+      ref={elementRef ?? null}
+    >
+      <div class={css.bar} data-bar>
+        {header}
+        {progress && <div data-progress>{progress}</div>}
+      </div>
+      {children}
+    </div>
+  );
+}
