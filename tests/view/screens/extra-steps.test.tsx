@@ -119,18 +119,21 @@ test('no review has the drill of an extra step before it is played', async () =>
   expect(await drills()).toBe(1);
 });
 
+const linkEndingIn = (note: string) =>
+  screen.findByRole('link', { name: (name) => name.replaceAll(/\s+/g, ' ').replaceAll(/ ?· /g, ' · ').endsWith(note) });
+
 test.each([
   ['read', 'summary', read],
   ['known', 'summary', skipped],
   ['known', 'extra-steps', passed],
 ])('a section that is %s counts its unplayed steps in the list, and leads to #%s', async (mark, fragment, events) => {
   await renderScreen(moduleScreen, { module: '9.1' }, services);
-  const linkOf = async (note: string) => (await screen.findByText(note)).closest('a')?.getAttribute('href');
+  const linkOf = async (note: string) => (await linkEndingIn(note)).getAttribute('href');
   expect(screen.queryByText(/extra step/)).toBeNull();
   await append(...events);
   expect(await linkOf(`${mark} · go deeper: 3 steps`)).toBe(`/learn/9.1/two-harbours/#${fragment}`);
   await append(...playedOthers);
-  await screen.findByText(`${mark} · go deeper: 1 step`);
+  await linkEndingIn(`${mark} · go deeper: 1 step`);
   await append(playedOne);
   expect(await linkOf(mark)).toBe('/learn/9.1/two-harbours/');
 });
@@ -138,7 +141,7 @@ test.each([
 test('Learn counts them too', async () => {
   await append(...read);
   await renderScreen(learnScreen, {}, services);
-  expect(await screen.findByText('read · go deeper: 3 steps')).toBeTruthy();
+  expect(await linkEndingIn('read · go deeper: 3 steps')).toBeTruthy();
 });
 
 test('a section is in progress once its first step is answered, but not if an older version has only opened it', async () => {

@@ -21,14 +21,16 @@ interface SectionListProps {
 
 interface CoreSectionsProps extends SectionListProps {
   readonly state: ModuleState | undefined;
-  /** Whether a phone shows only the next entry and the one after it. */
-  readonly isShort?: boolean;
+  /** In an overview, a phone shows only the next entry and the one after it, and a larger screen one line for each. */
+  readonly isOverview?: boolean;
+  /** False if the course continues in another module, so that no entry stands out. */
+  readonly isCurrent?: boolean;
 }
 
 const SHORT_ENTRIES = 2;
 
 /** The sections of a module and its check, each with its drawing. The one that comes next stands out. */
-export function CoreSections({ state, isShort = false, ...list }: CoreSectionsProps) {
+export function CoreSections({ state, isOverview = false, isCurrent = true, ...list }: CoreSectionsProps) {
   const { module } = list;
   const hasDrawings = module.sections.some(({ id }) => `section:${id}` in list.drawings);
   const check: Entry = {
@@ -42,10 +44,10 @@ export function CoreSections({ state, isShort = false, ...list }: CoreSectionsPr
   const next = state ? entries.findIndex(({ path }) => state.next && path === pathOfStep(state.next)) : 0;
   const first = Math.max(0, Math.min(next, entries.length - SHORT_ENTRIES));
   return (
-    <ol class={css.steps}>
+    <ol class={`${css.steps} ${isOverview ? css.overview : css.tiles}`}>
       {entries.map((entry, index) => (
-        <li key={entry.title} data-far={(isShort && (index < first || index >= first + SHORT_ENTRIES)) || undefined}>
-          <EntryLink {...entry} isNext={index === next} />
+        <li key={entry.title} data-far={(isOverview && (index < first || index >= first + SHORT_ENTRIES)) || undefined}>
+          <EntryLink {...entry} isNext={isCurrent && index === next} />
         </li>
       ))}
     </ol>
@@ -53,7 +55,7 @@ export function CoreSections({ state, isShort = false, ...list }: CoreSectionsPr
 }
 
 export const DeeperSections = (list: SectionListProps) => (
-  <ul class={css.steps}>
+  <ul class={`${css.steps} ${css.tiles}`}>
     {list.module.deeper.map((section) => (
       <li key={section.id}>
         <EntryLink {...entryOf(section, list)} isNext={false} />
@@ -66,6 +68,7 @@ interface Entry {
   readonly path: string;
   readonly title: string;
   readonly note: string;
+  readonly extraNote?: string | undefined;
   readonly picture: ComponentChildren;
   readonly isFinished: boolean;
 }
@@ -77,13 +80,22 @@ function entryOf({ id, title, minutes }: SectionSummary, { module, marks, extras
   return {
     path: `/learn/${module.id}/${id}/${extra ? `#${extra.fragment}` : ''}`,
     title,
-    note: extra ? `${standing} · go deeper: ${counted(extra.count, 'step')}` : standing,
+    note: standing,
+    extraNote: extra && ` · go deeper: ${counted(extra.count, 'step')}`,
     picture: <DrawingView drawing={drawings[`section:${id}`]} isDecorative />,
     isFinished: isDone(mark),
   };
 }
 
-const EntryLink = ({ path, title, note, picture, isFinished, isNext }: Entry & { readonly isNext: boolean }) => (
+const EntryLink = ({
+  path,
+  title,
+  note,
+  extraNote,
+  picture,
+  isFinished,
+  isNext,
+}: Entry & { readonly isNext: boolean }) => (
   <a class={css.step} href={href(path)} data-next={isNext || undefined}>
     <span class={css.thumbnail}>{picture}</span>
     <span class={css.words}>
@@ -93,7 +105,10 @@ const EntryLink = ({ path, title, note, picture, isFinished, isNext }: Entry & {
       </span>
       <span class={isNext ? 'kicker' : 'quiet'}>
         {isFinished && <Icon name="check" />}
-        {isNext ? `Next · ${note}` : note}
+        <span>
+          {isNext ? `Next · ${note}` : note}
+          {extraNote && <span class={css.extra}>{extraNote}</span>}
+        </span>
       </span>
     </span>
   </a>

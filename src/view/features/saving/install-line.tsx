@@ -1,9 +1,11 @@
 import type { VNode } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { dismiss, isDismissed } from '#services/device/dismissals.ts';
 import { useServices } from '#services/services.ts';
 import { offlineError } from '#services/updates/offline-error.ts';
 import { type OfflineReadiness, watchOfflineReadiness } from '#services/updates/offline-readiness.ts';
+import { observeSize } from '#ui/layout/observe-size.ts';
+import { onWindowEvents } from '#ui/layout/window-event.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { IconButton } from '#ui/controls/icon-button.tsx';
@@ -17,6 +19,8 @@ export function InstallLine({ hasProgress }: InstallProps): VNode | null {
   const isAtRisk = useIsAtRisk();
   const [isClosed, setClosed] = useState(false);
   const [isExplaining, setExplaining] = useState(false);
+  const line = useRef<HTMLDivElement>(null);
+  useEffect(() => keepClearOfButtons(line.current), []);
   // Whoever has dismissed the line with nothing to lose is warned once more when there is progress.
   const dismissal = isAtRisk && hasProgress ? 'sevenDaysDismissed' : 'installDismissed';
   if (isClosed || isDismissed(dismissal)) return null;
@@ -31,7 +35,7 @@ export function InstallLine({ hasProgress }: InstallProps): VNode | null {
   };
   return (
     <>
-      <div class={css.line} role="group" aria-label="Installing" data-install-line data-print="no">
+      <div class={css.line} ref={line} role="group" aria-label="Installing" data-install-line data-print="no">
         <div class={`quiet ${css.words}`}>
           <Readiness />
           {isAtRisk && <p class={css.warning}>This browser deletes progress after seven days without a visit.</p>}
@@ -48,6 +52,22 @@ export function InstallLine({ hasProgress }: InstallProps): VNode | null {
       )}
     </>
   );
+}
+
+/** The line stops sticking, and simply ends the page, if it would cover a button while the page is scrolled to its top. */
+function keepClearOfButtons(line: HTMLElement | null): (() => void) | undefined {
+  const main = line?.closest('main');
+  if (!line || !main) return undefined;
+  const check = (): void => {
+    const bottom = innerHeight - (Number.parseFloat(getComputedStyle(line).bottom) || 0);
+    const isCovered = (button: Element): boolean => {
+      const box = button.getBoundingClientRect();
+      return box.top + scrollY < bottom && box.bottom + scrollY > bottom - line.offsetHeight && !line.contains(button);
+    };
+    line.toggleAttribute('data-in-flow', [...main.querySelectorAll('button, a[data-print=no]')].some(isCovered));
+  };
+  const stops = [observeSize(main, check), onWindowEvents({ resize: check })];
+  return () => stops.forEach((stop) => stop());
 }
 
 const readinessWords: Readonly<Record<OfflineReadiness, string>> = {

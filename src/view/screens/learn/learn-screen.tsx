@@ -1,3 +1,4 @@
+import { counted } from '#base/counted.ts';
 import type { Drawings, TrackFront, TrackIndex } from '#content/compiled.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Ring } from '#ui/drawing/ring.tsx';
@@ -17,6 +18,9 @@ interface LearnData {
   readonly front: TrackFront;
   readonly drawings: Drawings;
 }
+
+/** Only a phone shows thumbnails here, and only those of the open module. */
+const NO_DRAWINGS: Drawings = {};
 
 export const learnScreen: Screen<LearnData> = {
   load: async (_params, content) => {
@@ -45,13 +49,24 @@ function LearnView({ data: { index, front, drawings } }: { readonly data: LearnD
                 </a>
               </h2>
             </ModuleCover>
-            {module === open && (
+            {module.status === 'complete' && (
               <div class={styles.sections}>
-                <CoreSections {...{ module, marks, extras, drawings }} state={states.get(module.id)} isShort />
+                <CoreSections
+                  {...{ module, marks, extras }}
+                  drawings={module === open ? drawings : NO_DRAWINGS}
+                  state={states.get(module.id)}
+                  isOverview
+                  isCurrent={module === open}
+                />
                 <a class={styles.all} href={href(`/learn/${module.id}/`)}>
                   {module.sections.length === 1 ? '1 section' : `All ${module.sections.length} sections`}
                   {module.items > 0 && ' and the check'}
                 </a>
+                {module.deeper.length > 0 && (
+                  <a class={styles.deeper} href={href(`/learn/${module.id}/`)}>
+                    Go deeper: {counted(module.deeper.length, 'optional section')}
+                  </a>
+                )}
               </div>
             )}
           </div>

@@ -47,12 +47,14 @@ export function FirstVisit({ track: { title, hook, modules, subject }, answered,
         )}
         <ul class="stack loose">
           {modules.map(({ id, title, hue, minutes, cover }) => (
-            <li key={id} class="stack tight" data-hue={hue}>
+            <li key={id} class="entry" data-hue={hue}>
               {cover && <div class={styles.cover}>{hasCovers && <DrawingView drawing={cover} isDecorative />}</div>}
               <p class="kicker">
                 Module {id} · {minutes} min
               </p>
-              <p class="ask">{title}</p>
+              <a class="ask" href={href(`/learn/${id}/`)}>
+                {title}
+              </a>
             </li>
           ))}
         </ul>

@@ -37,12 +37,12 @@ test('the state of a module changes from open to begun, read and passed, which e
   expect(screen.queryByRole('link', { name: /^END/ })).toBeNull();
   await append(services, { kind: 'checkStarted', attempt: 'two', module: '9.1', items: [] });
   await append(services, { kind: 'checkFinished', attempt: 'two', module: '9.1', right: 9, of: 10, passed: true });
-  expect(await screen.findByText(/passed, 9 of 10/)).toBeTruthy();
+  expect(await screen.findByRole('link', { name: 'Module check passed, 9 of 10' })).toBeTruthy();
   expect(screen.getByRole('img', { name: 'Module 9.1 badge' })).toBeTruthy();
   expect(screen.getByRole('link', { name: /^END/ }).getAttribute('href')).toBe('/you/finished/');
 });
 
-test('the sections are those of the module that was read last and is not passed', async () => {
+test('the open module is the one that was read last and is not passed', async () => {
   const content = fixtureContent();
   const track = await content.track();
   const modules = track.modules.flatMap((module) => [
@@ -50,7 +50,7 @@ test('the sections are those of the module that was read last and is not passed'
     { ...module, id: '9.2', sections: [{ ...module.sections[0]!, id: 'elsewhere' }] },
   ]);
   const services = fakeServices({ ...content, track: async () => ({ ...track, modules }) });
-  const open = () => screen.getByRole('link', { name: /^1 section/ }).getAttribute('href');
+  const open = () => document.querySelector('[data-open] h2 a')?.getAttribute('href');
   await renderScreen(learnScreen, {}, services);
   expect(open()).toBe('/learn/9.1/');
   await append(services, { kind: 'sectionReached', section: 'elsewhere', module: '9.2', screen: 1 });
