@@ -7,7 +7,7 @@ import { SceneCanvas } from './scene.tsx';
 import { linesOf, most, UNIT_PX } from './sketch.ts';
 import { TablePicture } from './table-picture.tsx';
 import { CanvasTarget, needsRoom, type ShownTarget } from './targets.tsx';
-import { type Room, useRoom } from './use-room.ts';
+import { expectedRoom, type Room, useRoom } from './use-room.ts';
 
 interface PictureViewProps {
   readonly picture: StepPicture;
@@ -47,6 +47,22 @@ export function PictureView({ picture, states: given, targets = NO_TARGETS }: Pi
 const captionOf = ({ caption = '' }: StepPicture) =>
   typeof caption === 'string' ? { label: caption, tone: undefined } : caption;
 
+/** Finding the width means laying out every state, so it's remembered for a picture that was prepared. */
+const preparedWidths = new WeakMap<readonly StepPicture[], { readonly room: Room; readonly widthPx: number }>();
+
+/** Does the slow part of showing these states ahead of time, assuming they get as much room as the last picture. */
+export function preparePicture(states: readonly StepPicture[]): void {
+  const room = expectedRoom();
+  if (states.length > 0 && !states.some(isTable))
+    preparedWidths.set(states, { room, widthPx: widthFor(states as readonly Drawable[], [], room) });
+}
+
+function widthFor(states: readonly Drawable[], targets: readonly ShownTarget[], room: Room): number {
+  const prepared = preparedWidths.get(states);
+  if (prepared?.room === room && targets.length === 0) return prepared.widthPx;
+  return fittingWidthPx(states, targets, Math.floor(room.widthPx / room.scale));
+}
+
 interface DrawnPictureProps {
   readonly picture: Drawable;
   readonly states: readonly Drawable[];
@@ -55,8 +71,7 @@ interface DrawnPictureProps {
 }
 
 function DrawnPicture({ picture, states, targets, room }: DrawnPictureProps) {
-  const wantedPx = Math.floor(room.widthPx / room.scale);
-  const widthPx = useMemo(() => fittingWidthPx(states, targets.filter(needsRoom), wantedPx), [states, wantedPx]);
+  const widthPx = useMemo(() => widthFor(states, targets.filter(needsRoom), room), [states, room]);
   const opening = useMemo(() => layOut(states[0] ?? picture, states, targets, widthPx), [states, widthPx]);
   const shown = picture === states[0] ? opening : layOut(picture, states, targets, widthPx);
   const { reach } = shown;

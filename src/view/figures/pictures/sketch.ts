@@ -118,6 +118,7 @@ export const roomAt = (x: number, all: readonly number[], width: number): number
 
 export function amountWords(value: number, unit: string | undefined): string {
   // This rounds to three decimals. With any options, the browser would build a new formatter for each call.
-  const number = value.toLocaleString('en');
+  // The first use of a locale takes as long as the rest of a step, and small counts need none.
+  const number = Number.isInteger(value) && Math.abs(value) < 1000 ? String(value) : value.toLocaleString('en');
   return unit ? `${number} ${unit}` : number;
 }

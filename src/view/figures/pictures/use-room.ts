@@ -15,6 +15,8 @@ const USUAL: Room = { widthPx: USUAL_PX, scale: 1, isMeasured: false };
 /** The next picture most likely has the room of the last one of its kind, and is then laid out only once. */
 const lastRooms = { picture: USUAL, timeline: USUAL };
 
+export const expectedRoom = (): Room => lastRooms.picture;
+
 /** How much room an element has for a picture. It is measured between the browser's layout and its paint. */
 export function useRoom(element: RefObject<HTMLElement | null>, kind: keyof typeof lastRooms = 'picture'): Room {
   const [room, setRoom] = useState(lastRooms[kind]);

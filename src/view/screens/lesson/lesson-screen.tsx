@@ -185,7 +185,7 @@ function usePreparedSteps({ state }: LessonModel): void {
     if (!isLoaded) return;
     // If something cannot be loaded now, its step tries again when it is shown.
     if (typeof at === 'number')
-      for (const step of section.steps.slice(at, at + 2)) prepareStep(step).catch(() => {});
+      for (const step of section.steps.slice(at, at + 2)) prepareStep(section, step).catch(() => {});
     else if (hasQuestions) loadAhead(loadQuestions).catch(() => {});
   }, [at, isLoaded]);
 }

@@ -50,7 +50,7 @@ async function lessonWith(sample: Ask) {
   const section = content.sections[0]!;
   const step = { ...lastStepOf(section), screen: 3 };
   const { ask } = step;
-  await prepareStep(step);
+  await prepareStep(section, step);
   return {
     section,
     step,

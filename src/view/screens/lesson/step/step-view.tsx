@@ -5,8 +5,9 @@ import { changedPicture } from '#content/picture-changes.ts';
 import type { Lesson, LessonStep } from '#content/lesson.ts';
 import { openingPicture, statesOfPicture } from '#content/step-pictures.ts';
 import type { Ask, Step } from '#content/step.ts';
-import { PictureView } from '#figures/pictures/picture-view.tsx';
+import { PictureView, preparePicture } from '#figures/pictures/picture-view.tsx';
 import { LONGEST_NAME_CHARACTERS } from '#progress/limits.ts';
+import { whenIdle } from '#services/device/when-idle.ts';
 import { Banner } from '#ui/drawing/banner.tsx';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import type { LessonModel } from '../lesson-model.ts';
@@ -16,9 +17,20 @@ import type { Judged } from './verdicts.tsx';
 import type { Answering, StepPictures } from './widget.ts';
 import { widgetOf } from './widgets.ts';
 
-/** Fetches what the widget of a step needs, while the reader is still at the one before it. */
-export async function prepareStep({ ask }: Step): Promise<void> {
-  if (ask) await widgetOf(ask).prepare?.(ask);
+/** Fetches what the widget of a step needs and lays out its picture, while the reader is still at the step before it. */
+export async function prepareStep(section: Lesson, step: Step): Promise<void> {
+  whenIdle(() => preparePicture(statesOf(section, step)));
+  if (step.ask) await widgetOf(step.ask).prepare?.(step.ask);
+}
+
+const knownStates = new WeakMap<Step, StepPictures['states']>();
+
+/** Always the same list for one step, because that's how a prepared picture is recognised. */
+function statesOf({ steps }: Lesson, step: Step): StepPictures['states'] {
+  const first = openingPicture(steps, step);
+  const states = knownStates.get(step) ?? (first ? statesOfPicture(first, step) : []);
+  knownStates.set(step, states);
+  return states;
 }
 
 interface StepViewProps extends Pick<StepProps, 'exits'> {
@@ -87,11 +99,8 @@ function workOn({ ask }: Step, marking: Marking<Ask, unknown> | undefined, recor
   };
 }
 
-function usePictures({ steps }: Lesson, step: Step, { answer, mistake }: Work): StepPictures | undefined {
-  const states = useMemo(() => {
-    const first = openingPicture(steps, step);
-    return first ? statesOfPicture(first, step) : [];
-  }, [step]);
+function usePictures(section: Lesson, step: Step, { answer, mistake }: Work): StepPictures | undefined {
+  const states = useMemo(() => statesOf(section, step), [step]);
   const [opening] = states;
   if (!opening) return undefined;
   return { opening, states, shown: (answer && states.at(-1)) ?? changedPicture(opening, mistake?.change) };
