@@ -1,5 +1,4 @@
 import type { ComponentChildren, Ref, VNode } from 'preact';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 import { classNames } from '#ui/styles/class-names.ts';
 import type { Hue } from '#ui/styles/hue.ts';
 import css from './study-frame.module.css';
@@ -22,13 +21,7 @@ interface StudyFrameProps {
  */
 export function StudyFrame({ hue, header, progress, class: own, elementRef, children }: StudyFrameProps): VNode {
   return (
-    <div
-      class={classNames('page', css.frame, own)}
-      data-frame
-      data-hue={hue}
-      data-keys={shortcutsEnabled.value || undefined}
-      ref={elementRef ?? null}
-    >
+    <div class={classNames('page', css.frame, own)} data-frame data-hue={hue} ref={elementRef ?? null}>
       <div class={css.bar} data-bar>
         {header}
         {progress && <div data-progress>{progress}</div>}
