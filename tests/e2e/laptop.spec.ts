@@ -73,6 +73,18 @@ test('Enter doesn’t skip a question in the learner’s own words either', asyn
   await expect(primary(page)).toHaveAccessibleName('Next');
 });
 
+test('the primary button only shows Enter while shortcuts are on', async ({ page }) => {
+  const hint = () => primary(page).evaluate((each) => getComputedStyle(each, '::after').content);
+  await open(page, 'check/5.1/');
+  await expect.poll(hint).toContain('Enter');
+  await open(page, 'you/settings/');
+  await page.locator('summary', { hasText: 'Keyboard' }).click();
+  await page.getByRole('switch', { name: 'Single-key shortcuts' }).uncheck();
+  await expect(page.locator('html')).toHaveAttribute('data-shortcuts', 'false');
+  await open(page, 'check/5.1/');
+  expect(await hint()).toBe('none');
+});
+
 test('Enter leads from Today through the whole review, and undo is only offered once it works', async ({
   page,
   site,

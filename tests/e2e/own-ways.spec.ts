@@ -130,7 +130,7 @@ test('a dark contrast theme shows progress, arrows and the foot, even with the l
 
   await keepConcept(page);
   await openReview(page);
-  expect(await styleOf(page.getByText(/^Space: show answer/).locator('..'), 'background-color')).toBe(paper);
+  expect(await styleOf(page.locator('[data-foot]'), 'background-color')).toBe(paper);
   await gradeCard(page, 'Good');
   await expect(gradeButton(page, 'Good')).toBeHidden();
   await open(page, '');

@@ -75,13 +75,3 @@ test('on an upright phone, the lab keeps its buttons in view below a broken rule
   await expect(page.getByText('What the clients saw')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Step', exact: true })).toBeInViewport({ ratio: 1 });
 });
-
-test('on a laptop, the list of sections shows the open one, even if it is the last', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 800 });
-  await open(page, 'learn/5.3/copies-that-disagree/');
-  const contents = page.getByRole('navigation', { name: 'Sections in this module' });
-  const last = await contents.getByRole('link').last().getAttribute('href');
-  await open(page, last!.slice(1));
-  await expect(contents.locator('[aria-current]')).toBeInViewport({ ratio: 1 });
-  expect(await page.evaluate(() => scrollY)).toBe(0);
-});

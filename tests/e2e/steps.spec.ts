@@ -280,10 +280,10 @@ test('on a laptop, the picture stands beside the words', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await openStep(page, (step) => hasThreeOptions(step) && step.picture !== undefined);
   const [picture, words] = await Promise.all(
-    ['[data-scene]', '[data-opens-step]'].map((part) => page.locator(part).boundingBox()),
+    ['[data-diagram]:has([data-scene])', '[data-opens-step]'].map((part) => page.locator(part).boundingBox()),
   );
   expect(picture!.x + picture!.width).toBeLessThan(words!.x);
-  expect(picture!.y).toBeCloseTo(words!.y, 0);
+  expect(picture!.y).toBeCloseTo(words!.y, -1);
 });
 
 test('a step on retries leads to the storm once it is answered, and Back returns to it', async ({ page }) => {

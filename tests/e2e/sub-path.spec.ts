@@ -37,7 +37,7 @@ test('a learner gets from the first question to a review, and every request stay
   await readSection(page);
   await page.getByRole('link', { name: 'Done for today' }).click();
   await expect(page).toHaveURL(site.url);
-  await page.getByRole('link', { name: 'Review' }).click();
+  await page.getByRole('link', { name: 'Study more' }).click();
   await expect(page).toHaveURL(`${site.url}review/`);
   await expect(openCard(page)).toBeVisible();
   await gradeCard(page, 'Good');

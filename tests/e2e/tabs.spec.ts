@@ -18,7 +18,8 @@ async function wordsOn(page: Page): Promise<number> {
 }
 
 const budgets = [
-  { path: 'learn/', most: 200, ready: 'min left' },
+  // A laptop lists every section there.
+  { path: 'learn/', most: 200, onLaptop: 220, ready: 'min left' },
   { path: 'practise/', most: 90, ready: ' total' },
   { path: 'learn/5.1/', most: 400, ready: 'min left' },
   { path: 'learn/5.2/', most: 400, ready: 'Next · ' },
@@ -28,14 +29,14 @@ const budgets = [
 
 test('with folds closed, each tab stays within its words, on a phone and on a laptop', async ({ page, site }) => {
   await storeStudiedWeeks(page, site.url);
-  for (const { path, most, ready } of budgets) {
+  for (const { path, most, onLaptop = most, ready } of budgets) {
     await open(page, path);
     await expect(shown(page, ready)).toBeVisible();
     for (const width of [1280, 360]) {
       await page.setViewportSize({ width, height: 800 });
       const words = await wordsOn(page);
       test.info().annotations.push({ type: 'words', description: `${path} at ${width} px: ${words}` });
-      expect.soft(words, `${path} at ${width} px`).toBeLessThanOrEqual(most);
+      expect.soft(words, `${path} at ${width} px`).toBeLessThanOrEqual(width === 360 ? most : onLaptop);
     }
   }
 });
@@ -128,7 +129,7 @@ test('on the narrowest phone the nodes of the map are apart, become a list with 
     expect(overlapping).toEqual([]);
     expect(new Set(boxes.map(({ left }) => left)).size === 1).toBe(text === 'larger');
   }
-  await nodes.filter({ hasText: /^Latency \d+ (day|week|month)/ }).tap();
+  await nodes.filter({ hasText: /^Latency Lasts \d+ (day|week|month)/ }).tap();
   await expect(page.getByRole('heading', { level: 1, name: 'Latency' })).toBeVisible();
   // The app has followed the link itself, without loading a new document.
   await expect(page.locator('html')).toHaveAttribute('data-visit', 'same');

@@ -146,6 +146,6 @@ test(
     await finishCheck(page, '5.2');
     await expect(page.getByRole('heading', { name: 'Passed: 9 of 10' })).toBeVisible();
     await open(page, '');
-    await expect(page.getByRole('link', { name: /^The course .*check/ })).toBeVisible();
+    await expect(page.getByRole('link', { name: /^Check 5.2 Passed · 9 of 10/ })).toBeVisible();
   },
 );
