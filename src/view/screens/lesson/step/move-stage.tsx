@@ -31,7 +31,7 @@ export function MoveStage(props: MoveStageProps) {
     loadSetUp(props.ask).then(keepSetUp, () => {});
   }, []);
   const { picture, ...parts } = useMoves(props, setUp);
-  return <StepFrame {...props} {...parts} picture={<div class={css.stage}>{picture}</div>} />;
+  return <StepFrame {...props} {...parts} diagram="board" picture={<div class={css.stage}>{picture}</div>} />;
 }
 
 /** The board has the moves so far, or a lost attempt until the reader undoes a move, and in the end a way to the goal. */

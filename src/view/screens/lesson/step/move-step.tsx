@@ -15,7 +15,7 @@ export const moveWidget: ActionWidget<AskOf<'move'>, MadeMoves> = {
     const framed = { ...props, layout: 'picture' } as const;
     return (
       <Deferred load={loadStage} props={framed}>
-        <StepFrame {...framed} picture={<div class={css.stage} />} />
+        <StepFrame {...framed} diagram="board" picture={<div class={css.stage} />} />
       </Deferred>
     );
   },

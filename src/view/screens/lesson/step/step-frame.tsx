@@ -36,6 +36,8 @@ export interface StepFrameProps extends StepProps {
    */
   readonly layout: 'controls' | 'picture' | 'form';
   readonly controls?: ComponentChildren;
+  /** On a wide screen, a `board` fills its panel, and a `picture` is centred in it. */
+  readonly diagram?: 'picture' | 'board';
   /** Whether the widget puts the verdicts among its controls. Otherwise the frame gives them a box. */
   readonly placesVerdicts?: boolean;
   /** Says which part of a wrong answer its reason is about. */
@@ -51,19 +53,17 @@ export interface StepFrameProps extends StepProps {
 }
 
 export function StepFrame(props: StepFrameProps) {
-  const { step, answer, mistake, picture, controls, layout, placesVerdicts = false } = props;
+  const { step, answer, mistake, picture, controls, layout, placesVerdicts = false, diagram = 'picture' } = props;
   const ask = isJudged(step) ? step.ask : undefined;
   const hasVerdict = answer !== undefined || mistake !== undefined;
   const pinned = useRef<HTMLDivElement>(null);
   usePinnedPicture(pinned);
-  const kind = step.ask?.kind === 'move' ? 'board' : 'picture';
-  const diagram = picture ? kind : undefined;
   const state = answer && (answer.isRight === null ? 'shown' : 'answered');
   return (
     <>
       <article class={css.step} data-layout={layout} data-step={step.ask?.kind ?? 'read'} data-state={ask && state}>
         <Words {...props} hasVerdict={hasVerdict} />
-        <div class={css.picture} data-diagram={diagram} ref={pinned}>
+        <div class={css.picture} data-diagram={picture ? diagram : undefined} ref={pinned}>
           {picture}
         </div>
         {controls && <div class={css.controls}>{controls}</div>}
