@@ -82,7 +82,7 @@ test('the primary button only shows Enter while shortcuts are on', async ({ page
   await page.getByRole('switch', { name: 'Single-key shortcuts' }).uncheck();
   await expect(page.locator('html')).toHaveAttribute('data-shortcuts', 'false');
   await open(page, 'check/5.1/');
-  expect(await hint()).toBe('none');
+  await expect.poll(hint).toBe('none');
 });
 
 test('Enter leads from Today through the whole review, and undo is only offered once it works', async ({
