@@ -64,6 +64,7 @@ function keepClearOfButtons(line: HTMLElement | null): (() => void) | undefined 
       const box = button.getBoundingClientRect();
       return box.top + scrollY < bottom && box.bottom + scrollY > bottom - line.offsetHeight && !line.contains(button);
     };
+    // `Button` gives its links this attribute, which ordinary links don't have.
     line.toggleAttribute('data-in-flow', [...main.querySelectorAll('button, a[data-print=no]')].some(isCovered));
   };
   const stops = [observeSize(main, check), onWindowEvents({ resize: check })];
