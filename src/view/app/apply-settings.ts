@@ -8,7 +8,6 @@ export function applySettings({ progress, device }: Services): void {
   // Do this before the log has been read, because shortcuts that are switched off must not work in the first moments of
   // a page either.
   shortcutsEnabled.value = readFirstPaint().shortcuts ?? true;
-  document.documentElement.dataset['shortcuts'] = String(shortcutsEnabled.value);
   const apply = async () => {
     const row = await progress.row('settings', 'all');
     if (!row.ok) return;
