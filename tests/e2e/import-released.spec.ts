@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import { isPresent, textsOf } from '#progress/writing.ts';
 import {
   CONCEPT_CARDS_RELEASE,
+  DAY_LIST_RELEASE,
   EXTRA_STEPS_RELEASE,
   IMPORTS_RELEASE,
   LAST_RELEASE,
@@ -23,7 +24,7 @@ const cards = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRol
 /** Each release misreads the first cards of its file. `added` counts those that it takes for a part of another. */
 const files = [
   {
-    release: LAST_RELEASE,
+    release: DAY_LIST_RELEASE,
     name: 'folds.md',
     text: [
       ['Lease?', 'Lock'],

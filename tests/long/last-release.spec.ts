@@ -7,6 +7,7 @@ import { lacksHistory } from '#tests/support/other-commits.ts';
 import { expect, installed, open, test } from '../e2e/support/app-test.ts';
 import {
   conceptCardsRelease,
+  dayListRelease,
   extraStepsRelease,
   importsRelease,
   lastRelease,
@@ -31,7 +32,14 @@ const BEGUN = 'learn/5.3/copies-that-disagree/';
 let site: ReplaceableSite;
 test.use({ viewport: { width: 360, height: 740 } });
 
-for (const release of [lastRelease, conceptCardsRelease, extraStepsRelease, importsRelease, stepsRelease])
+for (const release of [
+  lastRelease,
+  dayListRelease,
+  conceptCardsRelease,
+  extraStepsRelease,
+  importsRelease,
+  stepsRelease,
+])
   test.describe(release.id, release === lastRelease ? {} : olderReleases, () => {
     test.skip(lacksHistory(release.id), 'The history does not have the release.');
     test.use({

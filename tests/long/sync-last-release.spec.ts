@@ -8,6 +8,7 @@ import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import {
   CONCEPT_CARDS_RELEASE,
+  DAY_LIST_RELEASE,
   EXTRA_STEPS_RELEASE,
   IMPORTS_RELEASE,
   lacksHistory,
@@ -42,6 +43,14 @@ import { olderReleases } from '../e2e/support/release-tags.ts';
 
 test.use({ serviceWorkers: 'block' });
 
+const releasesWithSteps = [
+  LAST_RELEASE,
+  DAY_LIST_RELEASE,
+  CONCEPT_CARDS_RELEASE,
+  EXTRA_STEPS_RELEASE,
+  IMPORTS_RELEASE,
+  STEPS_RELEASE,
+];
 const detailsFor = (release: string) => (release === LAST_RELEASE ? {} : olderReleases);
 
 for (const [release, name] of [
@@ -215,7 +224,7 @@ test(
   },
 );
 
-for (const release of [LAST_RELEASE, CONCEPT_CARDS_RELEASE, EXTRA_STEPS_RELEASE, IMPORTS_RELEASE, STEPS_RELEASE])
+for (const release of releasesWithSteps)
   test(
     `${release} exchanges pictures and all that its backup holds, and calls nothing damaged`,
     detailsFor(release),
@@ -244,7 +253,7 @@ for (const release of [LAST_RELEASE, CONCEPT_CARDS_RELEASE, EXTRA_STEPS_RELEASE,
     },
   );
 
-for (const release of [LAST_RELEASE, CONCEPT_CARDS_RELEASE, EXTRA_STEPS_RELEASE, IMPORTS_RELEASE, STEPS_RELEASE])
+for (const release of releasesWithSteps)
   test(
     `${release} follows a place at the cards, and passes on extra steps, places in a text and a finished first half`,
     detailsFor(release),
@@ -318,24 +327,25 @@ test(
   },
 );
 
-test('the last release and this version agree on what is done and passed', async ({
-  page: laptop,
-  newDevice,
-  code,
-}) => {
-  const phone = await newDevice(LAST_RELEASE);
-  for (const page of [laptop, phone]) await join(page, code);
-  await open(laptop, 'check/5.1/');
-  await takeCheckMissingOne(laptop, '5.1');
-  await exchange(laptop, phone);
-  await open(phone, 'learn/5.2/agreeing-on-one-value/');
-  await sectionIsOpen(phone);
-  await button(phone, 'Skip section').click();
-  await phone.getByText('1 of 9 sections done').waitFor();
-  await exchange(phone, laptop);
-  for (const page of [laptop, phone]) {
-    await open(page, 'you/');
-    const modules = page.getByRole('list', { name: 'Modules' }).getByRole('link');
-    await expect(modules).toContainText([/7 of 7.*passed/i, /1 of 9.*1 skipped/]);
-  }
-});
+for (const release of [LAST_RELEASE, DAY_LIST_RELEASE])
+  test(
+    `${release} and this version agree on what is done and passed`,
+    detailsFor(release),
+    async ({ page: laptop, newDevice, code }) => {
+      const phone = await newDevice(release);
+      for (const page of [laptop, phone]) await join(page, code);
+      await open(laptop, 'check/5.1/');
+      await takeCheckMissingOne(laptop, '5.1');
+      await exchange(laptop, phone);
+      await open(phone, 'learn/5.2/agreeing-on-one-value/');
+      await sectionIsOpen(phone);
+      await button(phone, 'Skip section').click();
+      await phone.getByText('1 of 9 sections done').waitFor();
+      await exchange(phone, laptop);
+      for (const page of [laptop, phone]) {
+        await open(page, 'you/');
+        const modules = page.getByRole('list', { name: 'Modules' }).getByRole('link');
+        await expect(modules).toContainText([/7 of 7.*passed/i, /1 of 9.*1 skipped/]);
+      }
+    },
+  );

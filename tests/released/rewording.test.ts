@@ -1,4 +1,4 @@
-/** Most of the course has been reworded since 5a639497, which must cost its learners nothing. */
+/** Rewording the course must cost the learners of earlier releases nothing. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { compile } from '#authoring/compile/compile.ts';
@@ -20,17 +20,19 @@ import { linesOf, sample } from './samples.ts';
 const files = compile(parsedCourse(join(import.meta.dirname, '../..')));
 const content = namedContent(new Set(files.keys()), async (name) => files.get(name));
 const now = { at: Date.UTC(2026, 11, 31, 12), offset: 0 };
-const rowsOf = (name: string) => linesOf(sample(`${name}-5a639497.txt`)).map((line) => line.split(' '));
+const releases = ['5a639497', '7d2b3e56'];
+const rowsOf = (name: string, release: string) =>
+  linesOf(sample(`${name}-${release}.txt`)).map((line) => line.split(' '));
 
 /** Somebody who has read every main section and passed every check of that release. */
-async function graduate() {
+async function graduate(release: string) {
   const learner = createLearner(content, now);
   learner.goTo(1);
-  for (const path of new Set(rowsOf('steps').map(([first = '']) => first))) {
+  for (const path of new Set(rowsOf('steps', release).map(([first = '']) => first))) {
     const [module = '', section = ''] = path.split('/');
     await learner.append({ kind: 'sectionRead', module, section });
   }
-  for (const module of new Set(rowsOf('questions').map(([first = '']) => first)))
+  for (const module of new Set(rowsOf('questions', release).map(([first = '']) => first)))
     await learner.append(
       { kind: 'checkStarted', attempt: module, module, items: [] },
       { kind: 'checkFinished', attempt: module, module, right: 8, of: 10, passed: true },
@@ -38,9 +40,9 @@ async function graduate() {
   return learner;
 }
 
-test('no card starts again', async () => {
-  const learner = await graduate();
-  const majors = new Map(rowsOf('cards').map(([card = '', major]) => [card, Number(major)]));
+test.each(releases)('no card of %s starts again', async (release) => {
+  const learner = await graduate(release);
+  const majors = new Map(rowsOf('cards', release).map(([card = '', major]) => [card, Number(major)]));
   for (const [card, major] of majors) await learner.grade(card, major, 'recall', 'easy');
   learner.goTo(0);
   const { entries, toStart, cards } = await valueOf(todaysQueue(learner.services));
@@ -48,8 +50,8 @@ test('no card starts again', async () => {
   expect([...toStart, ...entries.map(({ card }) => card)].filter((card) => majors.has(card))).toEqual([]);
 });
 
-test('no section or check reopens', async () => {
-  const { progress } = (await graduate()).services;
+test.each(releases)('no section or check of %s reopens', async (release) => {
+  const { progress } = (await graduate(release)).services;
   const { modules } = files.get('track') as TrackIndex;
   const [read, checks] = [await valueOf(progress.rows('section')), await valueOf(progress.rows('check'))];
   const sections = modules.flatMap((module) => module.sections);
@@ -58,14 +60,18 @@ test('no section or check reopens', async () => {
   expect(nextStep(modules, standingFrom(modules, read, checks))).toBeNull();
 });
 
-test('every question that an open check can hold is still in its bank', () => {
+test.each(releases)('every question that an open check of %s can hold is still in its bank', (release) => {
   const isInBank = ([module, id]: readonly string[]) =>
     (files.get(`check-${module}`) as CheckBank).items.some((item) => item.id === id);
-  expect(rowsOf('questions').filter((row) => !isInBank(row))).toEqual([]);
+  expect(rowsOf('questions', release).filter((row) => !isInBank(row))).toEqual([]);
 });
 
 test('a design review keeps the tick of every trap, under the same question', async () => {
-  const traps = rowsOf('traps').map(([question, id = '', ...words]) => ({ question, id, text: words.join(' ') }));
+  const traps = rowsOf('traps', '5a639497').map(([question, id = '', ...words]) => ({
+    question,
+    id,
+    text: words.join(' '),
+  }));
   const texts = Object.fromEntries(traps.map(({ id }) => [`trap:${id}`, TRAP_RULED_OUT]));
   const learner = createLearner(content, now);
   await learner.append(...textsWritten('designReview', [{ key: 'review', texts }], 'v1'));

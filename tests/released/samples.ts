@@ -11,6 +11,7 @@ export const releases = [
   '46c97dbb',
   'ca97bc10',
   '5a639497',
+  '7d2b3e56',
 ] as const;
 
 /** A file that a released version has made. `README.md` says how. */

@@ -21,7 +21,7 @@ interface TapTimes {
 
 /** How often each thing is tapped in one turn. */
 const TAPS = 3;
-/** The goals are far from 1, so they need fewer turns than a start. */
+/** The lab's goals are far from 1, so they need fewer turns than a start. */
 const MOST_TURNS = 9;
 
 const rows = [
@@ -37,7 +37,7 @@ export async function benchBoard(bench: Bench): Promise<readonly Measured[]> {
   try {
     const turns = Math.min(bench.patience.loads, MOST_TURNS);
     const series = await inTurns(sitesOf(bench, STEPS_RELEASE), turns, ({ root }) => timeTaps(browser, root));
-    const moves = await inTurns(sitesOf(bench), turns, ({ root }) => timeMoves(browser, root));
+    const moves = await inTurns(sitesOf(bench), bench.patience.loads, ({ root }) => timeMoves(browser, root));
     const inLab = rows.flatMap(({ tapped, what, goals }) => [
       tapRow(what, series[0]?.results.flatMap((times) => times[tapped]) ?? []),
       ...comparedRows(what, series, (times) => median(times[tapped]), goals).slice(1),
@@ -45,7 +45,7 @@ export async function benchBoard(bench: Bench): Promise<readonly Measured[]> {
     return [
       ...inLab,
       tapRow('a move in a puzzle', moves[0]?.results.flat() ?? []),
-      ...comparedRows('a move in a puzzle', moves, median, { [LAST_RELEASE]: 0.5 }).slice(1),
+      ...comparedRows('a move in a puzzle', moves, median, { [LAST_RELEASE]: 1 }).slice(1),
     ];
   } finally {
     await browser.close();

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
 import { openApp } from '#tests/support/browser.ts';
 import { dist } from '#tests/support/built-site.ts';
+import { LAST_RELEASE } from '#tests/support/other-commits.ts';
 import { type Bench, hosted, inChromium } from './bench-run.ts';
 import { sharedBank, timeAnswers } from './check-answers.ts';
 import { type Measured, median } from './measure.ts';
@@ -51,7 +52,10 @@ async function* compareVersions(bench: Bench, browser: Browser): AsyncIterable<M
 }
 
 function rowsOf(what: string, series: readonly Series<readonly number[]>[], goalMs: number): readonly Measured[] {
-  return [tapRow(what, series[0]?.results.flat() ?? [], goalMs), ...comparedRows(what, series, median).slice(1)];
+  return [
+    tapRow(what, series[0]?.results.flat() ?? [], goalMs),
+    ...comparedRows(what, series, median, { [LAST_RELEASE]: 1 }).slice(1),
+  ];
 }
 
 function isInSteps(site: string, section: string): boolean {

@@ -8,6 +8,7 @@ import { packagedSite, PLACEHOLDER_BASE } from '#build/hosting/packaged-site.mjs
 import { buildSite, dist, root, type BuildOptions } from '#tests/support/built-site.ts';
 import {
   CONCEPT_CARDS_RELEASE,
+  DAY_LIST_RELEASE,
   EXTRA_STEPS_RELEASE,
   IMPORTS_RELEASE,
   LAST_RELEASE,
@@ -54,6 +55,7 @@ const releaseOf = (commit: string): Build => ({
 });
 
 export const lastRelease: Build = releaseOf(LAST_RELEASE);
+export const dayListRelease: Build = releaseOf(DAY_LIST_RELEASE);
 export const conceptCardsRelease: Build = releaseOf(CONCEPT_CARDS_RELEASE);
 export const extraStepsRelease: Build = releaseOf(EXTRA_STEPS_RELEASE);
 export const importsRelease: Build = releaseOf(IMPORTS_RELEASE);
