@@ -6,11 +6,14 @@ import { tagOfDeck } from './anki/collection.ts';
 import { roleOf } from './column-names.ts';
 import { ALL_OTHERS, type Columns, fieldsOf, guidColumnOf, noteTypeOf } from './columns.ts';
 import type { FileCard, FileCards } from './file-card.ts';
+import { type FoldedQuestion, foldRemarks, readFoldedQuestion, withFoldsMoved } from './folded-question.ts';
+import { withRepeatsApart } from './former-reading.ts';
 import { columnOf, headerOf } from './headers.ts';
 import { withLoneTagsEscaped } from './html-tags.ts';
 import { readField } from './html-text.ts';
 import { MOST_CARDS, type Pause } from './limits.ts';
 import { markdownSide } from './markdown/side-markdown.ts';
+import { type QuizRow, quizRowsOf } from './quiz/quiz-rows.ts';
 import { condensed, mediaRemark, type Remark } from './remark.ts';
 import { filledCells, hasGap, type Row } from './rows.ts';
 import { isCustomSeparator } from './separator.ts';
@@ -46,32 +49,35 @@ export async function readCards(
   pause: Pause,
 ): Promise<FileCards | null> {
   const [cards, remarks]: [FileCard[], Remark[]] = [[], [...table.remarks]];
-  const reading = { table, findImage, fields: fieldsOf(table), guidColumn: guidColumnOf(table) };
+  const quizRows = quizRowsOf(table, columnsByType);
+  const reading = { table, findImage, quizRows, fields: fieldsOf(table), guidColumn: guidColumnOf(table) };
   let count = 0;
   for (const [index, row] of table.rows.entries()) {
     if (index % 50 === 0) await pause(index / table.rows.length);
     const type = noteTypeOf(table, row);
     const [columns, last] = [columnsByType.get(type), cards.at(-1)];
     if (last && continuesAnswer(table, row)) {
-      const { answer, markup } = last.text;
-      const line = (row.cells[0] ?? '').trimEnd();
-      const added = markup === '' ? line : markdownOfPlain(line);
-      cards[cards.length - 1] = {
-        ...last,
-        text: { ...last.text, answer: answer ? `${answer}\n${added}` : added.trim() },
-      };
+      cards[cards.length - 1] = { ...last, text: withLine(last.text, row.cells[0]) };
       remarks.push({ row, kind: 'continued' });
       continue;
     }
     if (!columns) continue;
+    // Releases up to 1.5.0 added such a line to the answer above it.
+    if (last && row.unsplit) cards[cards.length - 1] = { ...last, formerText: withLine(last.text, row.unsplit) };
     const { card, remarks: own } = await readRow(row, type, columns, reading);
     remarks.push(...own);
     if (!card) continue;
-    cards.push(card);
+    if (row.unsplit) remarks.push({ row, kind: 'otherSeparator' });
+    cards.push(row.unsplit ? { ...card, formerIdentities: [`${type}\n${row.unsplit.trim()}`] } : card);
     count += partsOfText(card.text).length;
     if (count > MOST_CARDS) return null;
   }
-  return { cards, remarks: condensed(remarks) };
+  return { cards: withRepeatsApart(cards), remarks: condensed(remarks) };
+}
+
+function withLine(text: CardText, line = ''): CardText {
+  const added = text.markup === '' ? line.trimEnd() : markdownOfPlain(line.trimEnd());
+  return { ...text, answer: text.answer ? `${text.answer}\n${added}` : added.trim() };
 }
 
 /** Quizlet does not quote an answer of several lines. Spreadsheets and Anki put a tab into every row. */
@@ -87,6 +93,7 @@ interface Reading {
   readonly findImage: FindImage;
   readonly fields: readonly number[];
   readonly guidColumn: number;
+  readonly quizRows: ReadonlyMap<Row, QuizRow>;
 }
 
 /** The card of a row, if it gives one, and what the learner should know about the row. */
@@ -103,8 +110,13 @@ async function readRow(row: Row, type: string, columns: Columns, reading: Readin
   const unread = reasonNotToRead(row, table, isOwn);
   if (unread) return { remarks: [{ row, kind: unread }] };
   const { cells, surplus } = withSurplus(table, row, columns);
-  const sides = await sidesOfRow(cells, columns, isOwn, reading);
-  const words = wordsOfSides(sides, isOwn, table.isHtml);
+  const quiz = reading.quizRows.get(row);
+  const shown = quiz ? withSurplus(table, { ...row, cells: quiz.cells }, columns).cells : cells;
+  const sides = await sidesOfRow(shown, columns, isOwn, reading);
+  const whole = wordsOfSides(sides, isOwn, table.isHtml);
+  const cellOf = (side: keyof Columns): string => shown[columns[side]] ?? '';
+  const folds = isOwn ? null : await foldsOf(cellOf('question'), reading);
+  const words = withFoldsMoved(whole, folds);
   const { prompt, answer } = words;
   const isCloze = partsOfPrompt(prompt)[0] !== 'front';
   const isUnanswered = answer === '' && !isCloze;
@@ -117,13 +129,29 @@ async function readRow(row: Row, type: string, columns: Columns, reading: Readin
   const text = { ...emptyCardText, ...words, isReversed, ...tags };
   const formerCells = row.formerCells ?? cells;
   const questions = [table.isMarkdown ? cells : formerCells, formerCells].map((each) => each[columns.question] ?? '');
-  const card = { ...identitiesOf(guid, type, questions, prompt, table), text };
+  const card = { ...identitiesOf(guid, type, questions, whole.prompt, table), text };
   if (isUnanswered) return { remarks: [{ row, kind: 'noAnswer', card }] };
-  const formerText = wasMisread(row, table) && (await formerTextOf(row, columns, reading));
+  const formerText = (await formerTextOf(row, columns, reading)) ?? (folds && whole);
   return {
     card: { row, ...card, ...(formerText && { formerText }) },
-    remarks: [...(surplus ? [surplus] : []), ...remarksOnCard(row, sides, text, isOwn)],
+    remarks: [
+      ...(surplus ? [surplus] : []),
+      ...(quiz?.remarks ?? []),
+      ...foldRemarks(row, folds, cellOf('answer'), whole, text),
+      ...remarksOnCard(row, sides, { ...text, ...whole }, isOwn),
+    ],
   };
+}
+
+/** Where nothing else is HTML, a fold that ends the question still is, but one within a sentence is its subject. */
+async function foldsOf(cell: string, { table, findImage }: Reading): Promise<FoldedQuestion | null> {
+  if (table.isHtml || table.isMarkdown)
+    return readFoldedQuestion(cell, (part) => sideOf(part, table, false, findImage));
+  if (table.isPlainText) return null;
+  const folds = await readFoldedQuestion(cell, (part) => guessedHtmlSide(part, findImage));
+  return !folds || /<\/details>(?:\s|<\/\w+>)*$/i.test(cell.slice(-200))
+    ? folds
+    : { ...folds, folded: [], hasFoldLeft: true };
 }
 
 function wasMisread({ cells, formerCells }: Row, { isMarkdown, isHtmlGuessed }: CardTable): boolean {
@@ -132,9 +160,12 @@ function wasMisread({ cells, formerCells }: Row, { isMarkdown, isHtmlGuessed }: 
 }
 
 async function formerTextOf(row: Row, columns: Columns, reading: Reading): Promise<FileCard['formerText']> {
-  const table = { ...reading.table, isHtmlGuessed: false };
-  const { cells } = withSurplus(table, { ...row, cells: row.formerCells ?? row.cells }, columns);
-  return wordsOfSides(await sidesOfRow(cells, columns, false, { ...reading, table }), false, table.isHtml);
+  const quiz = reading.quizRows.get(row);
+  if (!quiz && !wasMisread(row, reading.table)) return undefined;
+  const table = quiz ? reading.table : { ...reading.table, isHtmlGuessed: false };
+  const { cells } = withSurplus(table, quiz ? row : { ...row, cells: row.formerCells ?? row.cells }, columns);
+  const sides = await sidesOfRow(cells, quiz?.formerColumns ?? columns, false, { ...reading, table });
+  return wordsOfSides(sides, false, table.isHtml);
 }
 
 function reasonNotToRead({ cells }: Row, { hasNames, names }: CardTable, isOwn: boolean): Remark['kind'] | null {
@@ -152,7 +183,7 @@ async function sidesOfRow(
   const others = fields.filter((column) => cells[column]?.trim() && !Object.values(columns).includes(column));
   const below = columns.remark === ALL_OTHERS ? others : [columns.remark];
   const sides: Side[] = [];
-  for (const column of [columns.question, answerColumn(table, cells, columns), ...below])
+  for (const column of [columns.question, columns.answer, ...below])
     sides.push(await sideOf(cells[column] ?? '', table, isOwn, findImage));
   return sides;
 }
@@ -233,14 +264,6 @@ function withSurplus({ separator, usualWidth, headers }: CardTable, row: Row, co
     return { cells, surplus: { row, kind: 'cut', detail: rest.join(separator) } satisfies Remark };
   const joined = [...cells.slice(0, last), [cells[last], ...rest].join(separator)];
   return { cells: joined, surplus: { row, kind: 'joined' } satisfies Remark };
-}
-
-/** The sheet of a quiz answers with a letter, which names the column of the right option. */
-function answerColumn({ names }: CardTable, cells: readonly string[], { question, answer }: Columns): number {
-  const letter = cells[answer]?.trim().toLowerCase() ?? '';
-  if (!/^[a-f]$/.test(letter)) return answer;
-  const option = names.findIndex((name) => name.toLowerCase().replace(/^(?:option|choice)[ _]?/, '') === letter);
-  return option >= 0 && option !== question ? option : answer;
 }
 
 /** An answer has no gaps. The back of an exported card may repeat its front, which our cards show by themselves. */

@@ -1,6 +1,7 @@
 /** Guesses which columns hold the sides of a card. Each of Anki's note types has fields of its own. */
 import { isAsking, type Role, roleOf } from './column-names.ts';
 import { columnOf, headerOf } from './headers.ts';
+import { answerKeysAmong, holdsOptions } from './quiz/quiz-names.ts';
 import { filledCells, type Row, fractionWhere } from './rows.ts';
 import type { CardTable } from './table.ts';
 
@@ -56,7 +57,17 @@ interface Clues {
   readonly isFull: (column: number) => boolean;
 }
 
+/** A multiple-choice question is answered by its key or, if the options themselves are flagged, by those. */
 export function guessColumns(table: CardTable, sample: readonly Row[]): Columns {
+  const columns = guessPlainColumns(table, sample);
+  if (!sample.some(({ quiz }) => quiz)) return columns;
+  const answer = answerKeysAmong(table.names)[0] ?? table.names.findIndex(holdsOptions);
+  if (answer < 0 || answer === columns.question) return columns;
+  return { ...columns, answer, remark: table.names.findIndex((name) => roleOf(name) === 'remark') };
+}
+
+/** The guess for a table without multiple-choice questions. */
+export function guessPlainColumns(table: CardTable, sample: readonly Row[]): Columns {
   const fields = fieldsOf(table);
   const cellsOf = (column: number) => filledCells(sample.map(({ cells }) => cells[column]?.slice(-500) ?? ''));
   // Beside a column called "Answer", one called "A" holds the first option of a quiz.
@@ -115,7 +126,9 @@ function guessTags(table: CardTable, { fields, namedTags, cellsOf }: Clues, last
 
 /** The fields that have text in some row whose note type does not use them. */
 export function unusedColumns(table: CardTable, columnsByType: ReadonlyMap<string, Columns>): readonly number[] {
+  const areOptions = table.names.map(holdsOptions);
   const isUsed = (row: Row, column: number) =>
+    (row.quiz !== undefined && areOptions[column] === true) ||
     Object.values(columnsByType.get(noteTypeOf(table, row)) ?? {}).some(
       (used) => used === column || used === ALL_OTHERS,
     );

@@ -1,3 +1,4 @@
+import { groupedBy } from '#base/grouped-by.ts';
 import type { CardText } from '#content/own-card.ts';
 import type { Row } from './rows.ts';
 
@@ -43,6 +44,14 @@ export type ChangeKind =
   | 'formula'
   | 'readAsQuestion'
   | 'readAsAnswer'
+  | 'movedFold'
+  | 'openFold'
+  | 'options'
+  | 'ambiguousOption'
+  | 'unknownOption'
+  | 'noCorrectOption'
+  | 'around'
+  | 'otherSeparator'
   | 'continued'
   | 'joined'
   | 'cut';
@@ -77,18 +86,21 @@ export function mediaRemark(row: Row, kind: 'media' | 'onlyMedia', lost: readonl
 export const undrawnRemarks = (row: Row, undrawn: readonly string[]): readonly Remark[] =>
   undrawn.length > 0 ? [{ row, kind: 'undrawn', detail: [...new Set(undrawn)].join('; ').slice(0, 300) }] : [];
 
-/** Names a field only once. If all sides that have one colour have the same one, it is the deck's look and means nothing. */
+/** These tend to apply to a whole deck, so they're only listed for its first row. */
+const SAID_ONCE: ReadonlySet<Remark['kind']> = new Set(['field', 'options']);
+
+/** If all sides that have one colour have the same one, it is the deck's look and means nothing. */
 export function condensed(remarks: readonly Remark[]): readonly Remark[] {
-  const details = (wanted: Remark['kind']): readonly string[] =>
-    remarks.flatMap(({ kind, detail = '' }) => (kind === wanted ? detail : []));
-  const counts = new Map<string, number>();
-  for (const field of details('field')) counts.set(field, (counts.get(field) ?? 0) + 1);
-  const areColoursAlike = new Set(details('oneColour')).size < 2;
+  const subjectOf = ({ kind, detail = '' }: Remark): string => `${kind} ${detail}`;
+  const alike = groupedBy(
+    remarks.filter(({ kind }) => SAID_ONCE.has(kind)),
+    subjectOf,
+  );
+  const areColoursAlike = new Set(remarks.filter(({ kind }) => kind === 'oneColour').map(subjectOf)).size < 2;
   return remarks.flatMap((remark) => {
-    const { kind, detail = '' } = remark;
-    if (kind === 'oneColour' && areColoursAlike) return [];
-    if (kind !== 'field') return remark;
-    const count = counts.get(detail) ?? 0;
-    return counts.delete(detail) ? { ...remark, others: count - 1 } : [];
+    if (remark.kind === 'oneColour' && areColoursAlike) return [];
+    const group = alike.get(subjectOf(remark));
+    if (!group) return remark;
+    return group[0] === remark ? { ...remark, others: group.length - 1 } : [];
   });
 }

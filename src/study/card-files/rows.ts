@@ -1,5 +1,6 @@
 /** Splits lines into rows of cells, in one pass. */
 import { cellsOfWideRow, isBelowHead, widthOf } from './markdown/row-cells.ts';
+import type { QuizItem } from './quiz/quiz-item.ts';
 import { type QuotedRow, quotedRow } from './quoted-row.ts';
 
 export interface Row {
@@ -14,6 +15,10 @@ export interface Row {
   readonly formerCells?: readonly string[];
   /** Whether it has more cells than the head of such a table, so that the last ones were joined. */
   readonly isJoined?: boolean;
+  /** Its line, if that lacks the file's separator and was split at a similar one. */
+  readonly unsplit?: string;
+  /** Its options, if it's a multiple-choice question. */
+  readonly quiz?: QuizItem | undefined;
 }
 
 /** Starts at the line `from`. With `hasComments`, a line that starts with `#` is never unquoted. */

@@ -53,6 +53,12 @@ export function plainSide(cell: string, isHtml: boolean): Side {
   return { plain, lost: plain.media, words: isHtml ? wordsOfHtml(cell) : withoutSounds(cell, []) };
 }
 
+/** A side whose text is final. */
+export function writtenSide(text: string, markup: CardText['markup']): Side {
+  const written = { text, unescaped: text };
+  return { plain: { ...written, media: [] }, lost: [], ...(markup === 'markdown' && { markdown: written }) };
+}
+
 /** Anki reads such text aloud, and does not show it. */
 const SPOKEN = /\[anki:tts\b[^[\]]*\]((?:(?!\[\/?anki:tts)[^]){0,40000})\[\/anki:tts\]/g;
 

@@ -8,6 +8,10 @@ import { fittingSeparators } from './custom-separator.ts';
 import { columnOf, headerOf, type Headers, readHeaders, separatorOf } from './headers.ts';
 import { looksLikeHtml } from './html-text.ts';
 import { LONGEST_HEADER_CHARACTERS, MOST_COLUMNS, MOST_ROWS, type Pause } from './limits.ts';
+import { withSimilarSeparators } from './mixed-separators.ts';
+import type { Notation } from './quiz/correct-options.ts';
+import { quizItemParser } from './quiz/quiz-parser.ts';
+import { namesQuiz } from './quiz/quiz-names.ts';
 import type { Remark } from './remark.ts';
 import { commonest, filledCells, hasGap, markdownRowsIn, type Row, rowsIn, fractionWhere } from './rows.ts';
 import { guessSeparator } from './separator.ts';
@@ -17,9 +21,11 @@ export interface TableChoices {
   readonly separator?: string;
   readonly hasNames?: boolean;
   readonly isHtml?: boolean;
+  /** How to read an answer key that could mean several options. */
+  readonly notation?: Notation | undefined;
 }
 
-export interface CardTable extends Required<TableChoices> {
+export interface CardTable extends Required<Omit<TableChoices, 'notation'>>, Pick<TableChoices, 'notation'> {
   readonly headers: Headers;
   /** The separators that fit the file, whichever the learner has chosen. JSON has none, and its `separator` is empty. */
   readonly separators: readonly string[];
@@ -29,6 +35,8 @@ export interface CardTable extends Required<TableChoices> {
   readonly isMarkdown: boolean;
   /** Whether it looks like HTML without declaring it, whatever the learner has chosen. */
   readonly isHtmlGuessed: boolean;
+  /** Whether the file or the learner says that it has no HTML. */
+  readonly isPlainText: boolean;
   /** Its first row, if that may be a card just as well as the names of the columns. */
   readonly doubtfulRow: readonly string[] | undefined;
   /** One for each column, and empty where a column has no name. */
@@ -65,7 +73,8 @@ export async function readTable(
   const isMarkdown = isMarkdownTable(lines, separator, headers);
   const found = await filledRows(lines, separator, headers, pause);
   if (found === null) return failed('tooManyRows');
-  return ok(tableOf({ ...found, headers, separator, separators, isMarkdown }, choices));
+  const all = !isDeclared && separator === separators[0] ? withSimilarSeparators(found.all, separator) : found.all;
+  return ok(tableOf({ ...found, all, headers, separator, separators, isMarkdown }, choices));
 }
 
 /** The separator at which releases up to 1.4.0 split this text. */
@@ -87,8 +96,8 @@ export function tableOf(file: FileRows, choices: TableChoices): CardTable {
   const { first, hasNames } = keys ? { first: 0, hasNames: true } : startOf(all, headers, choices.hasNames);
   const nameRow = hasNames && !keys ? all[first] : undefined;
   const remarks = [...file.remarks, ...all.slice(0, first).map((row): Remark => ({ row, kind: 'title' }))];
-  const rows = all.slice(nameRow ? first + 1 : first);
   const named = nameRow?.cells ?? declared ?? [];
+  const rows = keys ? all : withOptions(all.slice(nameRow ? first + 1 : first), named);
   const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), named.length);
   const widths = rows.map(({ cells }) => cells.length).filter((length) => length > 1);
   const html = headerOf(headers, 'html').toLowerCase();
@@ -104,12 +113,22 @@ export function tableOf(file: FileRows, choices: TableChoices): CardTable {
     hasNames,
     isHtml: choices.isHtml ?? (html === 'true' || isHtmlGuessed),
     isHtmlGuessed: isHtmlGuessed && !isMarkdown,
+    isPlainText: !(choices.isHtml ?? html !== 'false'),
+    notation: choices.notation,
     names: Array.from({ length: Math.min(width, MOST_COLUMNS) }, (_, index) => named[index]?.trim() ?? ''),
     usualWidth: named.length || (commonest(widths) ?? 1),
     rows,
     remarks,
     hasMoreColumns: width > MOST_COLUMNS && rows.some(({ cells }) => filledCells(cells.slice(MOST_COLUMNS)).length > 0),
   };
+}
+
+function withOptions(rows: readonly Row[], names: readonly string[]): readonly Row[] {
+  const parse = quizItemParser(names.slice(0, MOST_COLUMNS));
+  return rows.map((row) => {
+    const quiz = parse(row.cells);
+    return quiz ? { ...row, quiz } : row;
+  });
 }
 
 /** The rows that hold something, and a remark on each comment that looks like one. `null` if there are too many. */
@@ -172,7 +191,7 @@ function startOf(rows: readonly Row[], headers: Headers, chosen: boolean | undef
   const taken = (['notetype', 'deck', 'tags'] as const).map((role) => columnOf(headers, role));
   const fields = top[0]?.filter((_, column) => !taken.includes(column)) ?? [];
   if (headers.isAnki) return { first: 0, hasNames: chosen ?? (!hasGuid && namesBothSides(fields)) };
-  const named = top.findIndex((cells) => namesBothSides(cells));
+  const named = top.findIndex((cells) => namesBothSides(cells) || namesQuiz(cells));
   const isCard = (cells: readonly string[]) =>
     filledCells(cells).length > 1 && cells.some((cell) => /[?？]/.test(cell));
   if (named >= 0 && chosen !== false && !top.slice(0, named).some(isCard)) return { first: named, hasNames: true };

@@ -49,3 +49,31 @@ test('a separator that the learner types is taken literally', async () => {
   const { cards } = await summaryOf('"Once means (*) no retries', '', { separator: '(*)' });
   expect(cards).toEqual(['"Once means → no retries']);
 });
+
+test.each([
+  ...[' — ', '—', ' – ', ' - ', ' --- ', '---', ' --', '-- '].map((other) => [' -- ', other]),
+  [' - ', ' – '],
+  [' — ', ' -- '],
+  [' -> ', ' → '],
+])('among lines with %j, one with %j is its own card', async (usual, other) => {
+  const sides = [
+    ['Quorum', 'Most'],
+    ['Leader', 'Writes, then copies'],
+    ['Read-only', 'No writes'],
+    ['Lease', 'A lock'],
+  ];
+  for (const odd of sides) {
+    const text = sides.map((row) => row.join(row === odd ? other : usual)).join('\n');
+    expect((await summaryOf(text)).cards).toEqual(sides.map((row) => row.join(' → ')));
+  }
+});
+
+test.each([
+  ['Lease — A lock', 'otherSeparator 3'],
+  ...['Use push --force', 'Takes 1–3 read-only steps', '- Raft — one', 'and then — maybe', 'So 5 - 3'].map((line) => [
+    line,
+    'continued 3',
+  ]),
+])('the preview says how the line %j was read', async (line, remark) => {
+  expect((await summaryOf(`Quorum -- Most\nLeader -- Writes\n${line}\nLog -- Entries`)).remarks).toEqual([remark]);
+});

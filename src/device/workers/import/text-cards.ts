@@ -2,14 +2,16 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import { readCards } from '#card-files/cards.ts';
 import { type Columns, guessColumns, samplesOf, unusedColumns } from '#card-files/columns.ts';
+import { fencedCardsIn } from '#card-files/fenced-cards.ts';
 import type { FileCards } from '#card-files/file-card.ts';
-import { withFormerCards } from '#card-files/former-reading.ts';
+import { type KeptKeys, withFormerCards } from '#card-files/former-reading.ts';
 import { type JsonError, readJsonTable } from '#card-files/json/json-table.ts';
 import type { Pause } from '#card-files/limits.ts';
 import { isOnlyPlainQuiz, type TextFile } from '#card-files/markdown/is-markdown.ts';
 import { readMarkdown, type StyleGuess } from '#card-files/markdown/markdown-cards.ts';
 import type { DoubtfulLines } from '#card-files/markdown/plain-cards.ts';
 import type { MarkdownStyle } from '#card-files/markdown/styles.ts';
+import type { Remark } from '#card-files/remark.ts';
 import type { Row } from '#card-files/rows.ts';
 import { isCustomSeparator } from '#card-files/separator.ts';
 import type { FindImage } from '#card-files/sides.ts';
@@ -70,16 +72,32 @@ export async function readTextCards(
   const { find, found, tooLarge } = imageFinder(medium, knownImages);
   const { style, doubtfulLines } = choices;
   const text = files[0]?.text ?? '';
+  const fenced = files.length === 1 ? fencedCardsIn(text) : null;
+  const inner = fenced ? files.map((file) => ({ ...file, text: fenced.text })) : files;
   const read: Awaited<Read> = await (kind === 'markdown'
-    ? readMarkdown(files, { style, doubtfulLines, findImage: find, now, pause })
-    : tableCards(kind === 'json' ? readJsonTable : readTable, text, choices, find, pause));
+    ? readMarkdown(inner, { style, doubtfulLines, findImage: find, now, pause })
+    : tableCards(kind === 'json' ? readJsonTable : readTable, fenced?.text ?? text, choices, find, pause));
   if (!read.ok) return read;
   let { cards } = read.value;
-  if (wasSplitWrongly(reading, read.value.guesses)) {
+  const around = fenced?.remarks ?? [];
+  if (fenced || wasSplitWrongly(reading, read.value.guesses)) {
     const former = await tableCards(readTable, text, { separator: standardSeparatorOf(text) }, find, () => pause(1));
-    if (former.ok) cards = withFormerCards(cards, former.value, kind === 'table' && !choices.columns?.size);
+    if (former.ok) cards = withFormerCards(cards, former.value, keptKeysOf(reading, read.value.guesses, around));
   }
-  return ok({ ...read.value, cards, images: found(), largeImages: tooLarge() });
+  return ok({
+    ...read.value,
+    cards,
+    remarks: [...around, ...read.value.remarks],
+    images: found(),
+    largeImages: tooLarge(),
+  });
+}
+
+/** `around` has the text outside a chat reply's fences, without which 1.5.0 read its cards correctly. */
+function keptKeysOf({ choices }: TextReading, guesses: TableGuesses | undefined, around: readonly Remark[]): KeptKeys {
+  if (choices.columns?.size) return 'never';
+  if (isCustomSeparator(guesses?.table.separator ?? '')) return 'always';
+  return around.length > 0 ? 'ifAsking' : 'never';
 }
 
 /** Whether releases up to 1.4.0 split this text at a standard separator that isn't its own. */

@@ -3,6 +3,7 @@ import { type ClozeNode, parseClozes } from '#content/clozes.ts';
 import { type CardText, emptyCardText, partsOfText } from '#content/own-card.ts';
 import type { Instant } from '#scheduling/study-day.ts';
 import type { FileCard, FileCards, IncomingCard, PartSchedule } from '../file-card.ts';
+import { type FoldedQuestion, foldRemarks, readFoldedQuestion, withFoldsMoved } from '../folded-question.ts';
 import { readField } from '../html-text.ts';
 import { lostWords, wordsOfHtml } from '../lost-words.ts';
 import { mediaRemark, type Remark } from '../remark.ts';
@@ -26,6 +27,8 @@ export interface NoteReading {
 interface ReadText extends Omit<NoteText, 'front' | 'back'> {
   readonly front: Side;
   readonly back: Side;
+  readonly folds: FoldedQuestion | null;
+  readonly backHtml: string;
   /** The question as a text export would have it, by which such an import is recognised. */
   readonly exported: string;
 }
@@ -45,6 +48,7 @@ export async function cardsOfNote(note: Note, number: number, reading: NoteReadi
     if (![...text.cards.values()].some(({ deck }) => reading.decks.has(deck))) continue;
     const own = { ...row };
     const cardText = cardTextOf(text, note, type, reading);
+    const whole = text.folds ? cardTextOf({ ...text, folds: null }, note, type, reading) : cardText;
     const reason = reasonToLeaveOut(text, cardText, type);
     const card = {
       identity: text.identity,
@@ -54,12 +58,15 @@ export async function cardsOfNote(note: Note, number: number, reading: NoteReadi
       ...(text.cards.get('front')?.ord === 1 && { backOf: note.guid }),
       ...(cardText.isReversed && { backIdentity: `${note.guid}\n1` }),
       text: cardText,
+      ...(text.folds && { formerText: whole }),
       schedules: schedulesOf(text, cardText, reading),
     };
     if (reason === 'noAnswer') remarks.push({ row: own, kind: reason, card });
     // Several templates of a note often fail for the same reason.
-    else if (!remarks.some(({ kind }) => kind === reason)) remarks.push(...remarksOn(text, cardText, own, reason));
-    if (reason === null) cards.push({ ...card, row: own });
+    else if (!remarks.some(({ kind }) => kind === reason)) remarks.push(...remarksOn(text, whole, own, reason));
+    if (reason !== null) continue;
+    cards.push({ ...card, row: own });
+    remarks.push(...foldRemarks(own, text.folds, text.backHtml, whole, cardText));
   }
   const [first] = cards;
   if (first)
@@ -120,6 +127,8 @@ async function readText(text: NoteText, note: Note, type: NoteType, { findImage 
     fields: html.fields,
     front: await side(html.front),
     back: await side(html.back),
+    folds: await readFoldedQuestion(html.front.html, (part) => side({ ...html.front, html: part })),
+    backHtml: html.back.html,
     exported: readField(html.front.html, true).unescaped,
   });
   const shown = await read(text);
@@ -139,13 +148,14 @@ function withMirrorsJoined(texts: readonly ReadText[]): readonly ReadText[] {
 }
 
 function cardTextOf(
-  { front, back, cards, onlyGaps }: ReadText,
+  { front, back, folds, cards, onlyGaps }: ReadText,
   note: Note,
   type: NoteType,
   { collection }: NoteReading,
 ): CardText {
-  const { markup, texts } = inOneMarkup([front, back]);
-  const [prompt = '', answer = ''] = [texts[0]?.text, texts[1]?.unescaped];
+  const sides = inOneMarkup([front, back]);
+  const whole = { markup: sides.markup, prompt: sides.texts[0]?.text ?? '', answer: sides.texts[1]?.unescaped ?? '' };
+  const { markup, prompt, answer } = withFoldsMoved(whole, folds);
   const decks = Array.from(cards.values(), ({ deck }) => tagOfDeck(collection.deckNames.get(deck) ?? ''));
   const tags = new Set([...(note.tags.match(/[^\s,]+/g) ?? []), ...decks.filter(Boolean)]);
   return {

@@ -1,6 +1,7 @@
 /** Reads one side of a template as a browser would, to learn which of its fields are shown, and writes it again in part. */
 import { isInvisible } from '../css-declarations.ts';
 import { keysOf, styleOf, type Styling } from '../css-rules.ts';
+import { isClosedFold } from '../folds.ts';
 import { OF_TEMPLATE, withOwnSheet } from '../html-shown.ts';
 import { type HtmlElement, type HtmlNode, parseHtml, textIn } from '../html-tree.ts';
 import type { Piece, Replacement } from './template.ts';
@@ -51,7 +52,7 @@ export function templateParts(pieces: readonly Piece[], outer: Styling): Templat
     if (/^(?:script|style|head|title|rp)$/.test(node.name) || (node.name === 'button' && !hasField())) return [];
     path.push(keysOf(node));
     const isCovered = node.name === 'template' || isInvisible(styleOf(node, path, styling.sheets));
-    const isFold = node.name === 'details' && !('open' in node.attributes);
+    const isFold = isClosedFold(node);
     // A summary with a field asks something, and any other only labels its fold.
     const isAsking = node.name === 'summary' && around?.isFold === true && hasField();
     const cover = isAsking ? undefined : (around ?? (isCovered || isFold ? { isFold: !isCovered } : undefined));

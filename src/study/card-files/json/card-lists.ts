@@ -1,6 +1,7 @@
 /** Finds the lists of cards in a JSON file, which may be wrapped in other objects or divided into decks. */
 import { groupedBy } from '#base/grouped-by.ts';
 import { namesBothSides, roleOf } from '../column-names.ts';
+import { quizItemOf } from '#card-files/quiz/quiz-parser.ts';
 import { hasGap } from '../rows.ts';
 import { isContainer, type JsonContainer, type JsonValue, valueAt } from './json-values.ts';
 import { type Field, fieldsIn } from './json-fields.ts';
@@ -64,7 +65,8 @@ function* candidatesIn(container: JsonContainer, key: string, deck: string, dept
     const names = [
       ...new Set(records.flatMap((record) => (record.keys ? fieldsIn(record).map(([name]) => name) : []))),
     ];
-    const isStrong = names.some((name) => roleOf(name) === 'question') && namesBothSides(names);
+    const isStrong =
+      names.some((name) => roleOf(name) === 'question') && (namesBothSides(names) || records.some(quizItemOf));
     // The root has no key to vouch for it, because it may just as well list decks.
     const score = (isStrong ? STRONG : 2 * Number(namesBothSides(names))) + Number(depth > 0 && CARD_KEY.test(key));
     yield { name: CARD_KEY.test(key) ? deck : key, items, line: container.line, depth, names, score };
@@ -85,6 +87,7 @@ function itemsOf(container: JsonContainer, key: string): readonly JsonValue[] {
   const holdsLists = (value: JsonValue): boolean => isContainer(value) && !value.keys && value.values.some(isContainer);
   if (keys === null) return values.some(holdsLists) ? [] : values;
   if (!CARD_KEY.test(key)) return [];
+  if (keys.some((each) => roleOf(each) === 'question') && quizItemOf(container)) return [container];
   if (values.every((value) => isContainer(value) && value.keys)) return values;
   if (values.some(holdsLists)) return [];
   if (namesBothSides(keys) && keys.filter((each) => roleOf(each)).length >= keys.length / 2) return [container];

@@ -1,5 +1,6 @@
 /** Tells JSON from the rows of a table, whose first question may itself be a piece of JSON. */
 import type { TextFile } from '#card-files/markdown/is-markdown.ts';
+import { fencedCardsIn } from '../fenced-cards.ts';
 
 const SAMPLE_CHARACTERS = 5000;
 const COMMENTS = /^(?:\s|\/\/.*\n|\/\*[^]*?\*\/)*/;
@@ -7,7 +8,7 @@ const START = /^(?:\{\s*"|\[\s*(?:\{(?!\{)|\[\s*(?:"|-?\d+\s*,)|"|\/\/))/;
 const CELL_BEFORE_TAB = /^[^\t\r\n]{0,80}[^\s:,[{]\t+ *[^\s\]}]/;
 
 export function isJson({ name, text }: TextFile): boolean {
-  const start = withoutFence(text.slice(0, SAMPLE_CHARACTERS)).replace(COMMENTS, '');
+  const start = withoutFence((fencedCardsIn(text)?.text ?? text).slice(0, SAMPLE_CHARACTERS)).replace(COMMENTS, '');
   if (/\.(?:json[cl]?|ndjson)$/i.test(name) && /^(?:\[|\{(?!\{))/.test(start)) return true;
   return START.test(start) && !CELL_BEFORE_TAB.test(start) && !hasTextAfterValue(start);
 }

@@ -1,5 +1,6 @@
 /** Flattens one card of a JSON file into named cells. */
 import { roleOf } from '../column-names.ts';
+import { isOptionList } from '#card-files/quiz/quiz-names.ts';
 import { filledCells } from '../rows.ts';
 import { isContainer, type JsonContainer, type JsonValue, textsIn } from './json-values.ts';
 
@@ -14,7 +15,8 @@ export function fieldsIn({ keys, values }: JsonContainer): readonly Field[] {
     const isNested = own && isContainer(value) && (value.keys !== null || name === 'fields');
     if (!isNested) return [[name, textOf(value, name)]];
     return fieldsIn(value).map(([inner, text]) => {
-      const namesSide = !roleOf(name) && roleOf(inner) && !own.includes(inner);
+      const namesSide =
+        !roleOf(name) && roleOf(inner) && !own.includes(inner) && !(isOptionList(name) && inner === 'label');
       return [namesSide ? inner : `${name} ${inner}`, text];
     });
   });

@@ -3,6 +3,7 @@ import { failed, ok, type Result } from '#base/result.ts';
 import { roleOf } from '../column-names.ts';
 import { readHeaders } from '../headers.ts';
 import { MOST_COLUMNS, MOST_ROWS, type Pause } from '../limits.ts';
+import { quizItemOf } from '#card-files/quiz/quiz-parser.ts';
 import type { Remark } from '../remark.ts';
 import { filledCells, type Row } from '../rows.ts';
 import { type CardTable, type TableChoices, tableOf } from '../table.ts';
@@ -37,7 +38,8 @@ export async function readJsonTable(
     if (filledCells(texts).length === 0) continue;
     if (!isContainer(item) || hasKeys !== (item.keys !== null))
       remarks.push({ row: { ...row, cells: texts }, kind: 'notCard' });
-    else all.push({ ...row, cells: cellsOf(hasDecks ? withDeck(fields, list) : fields, names) });
+    else
+      all.push({ ...row, cells: cellsOf(hasDecks ? withDeck(fields, list) : fields, names), quiz: quizItemOf(item) });
   }
   const source = { all, remarks, headers: readHeaders([]), separator: '', separators: [], isMarkdown: false };
   if (!hasKeys) return ok(tableOf({ ...source, all: all.map((row) => padded(row, names.length)) }, choices));

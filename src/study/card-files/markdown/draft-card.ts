@@ -2,10 +2,11 @@
 import { type CardText, emptyCardText, partsOfPrompt, partsOfText } from '#content/own-card.ts';
 import type { Instant } from '#scheduling/study-day.ts';
 import type { FileCard, PartSchedule } from '../file-card.ts';
+import { foldRemarks, readFoldedQuestion, withFoldsMoved } from '../folded-question.ts';
 import { lostWords, wordsOfHtml } from '../lost-words.ts';
 import { mediaRemark, type Remark, undrawnRemarks } from '../remark.ts';
 import type { Row } from '../rows.ts';
-import type { FindImage } from '../sides.ts';
+import { type FindImage, writtenSide } from '../sides.ts';
 import { type Draft, isTagLine } from './block.ts';
 import type { OpenFile } from './open-file.ts';
 import { memoriesInComment, memoryInProperties } from './schedules.ts';
@@ -36,24 +37,32 @@ export async function cardOfDraft(given: Draft, row: Row, reading: DraftReading)
     const typed = beginsWithinLine(side, draft) ? withFirstMarkEscaped(side) : side;
     return sideMarkdown(withReferredItems(typed, items), { findImage, isVault, lost, undrawn }, below);
   };
-  const [prompt, answer] = [await sideOf(draft.question, draft.answer), await sideOf(draft.answer)];
+  const markup = 'markdown';
+  const whole = {
+    markup,
+    prompt: await sideOf(draft.question, draft.answer),
+    answer: await sideOf(draft.answer),
+  } as const;
+  const folds = await readFoldedQuestion(draft.question, async (part) => writtenSide(await sideOf(part), markup));
+  const { prompt, answer } = withFoldsMoved(whole, folds);
   const isCloze = partsOfPrompt(prompt)[0] !== 'front';
   const isUnanswered = answer === '' && !isCloze;
   if ((prompt === '' || isUnanswered) && lost.length > 0) return { remarks: [mediaRemark(row, 'onlyMedia', lost)] };
   if (prompt === '') return { remarks: [{ row, kind: 'noQuestion' }] };
   const tags = [...new Set([...tagsIn(tagsText(reading.file.frontMatter)), ...(draft.tags ?? [])])];
   const isReversed = draft.isReversed === true && !isCloze && !isUnanswered;
-  const text: CardText = { ...emptyCardText, markup: 'markdown', prompt, answer, isReversed, tags };
+  const text: CardText = { ...emptyCardText, markup, prompt, answer, isReversed, tags };
   const identities = identitiesOf(draft);
   if (isUnanswered) return { remarks: [{ row, kind: 'noAnswer', card: { ...identities, text } }] };
   const { schedules, unread } = schedulesOf(draft, text, reading);
-  const missing = missingWords(draft, text);
-  const formerText = await formerTextOf(draft, reading);
+  const missing = missingWords(draft, { ...text, ...whole });
+  const formerText = folds ? whole : await formerTextOf(draft, reading);
   return {
     card: { row, ...identities, text, ...(formerText && { formerText }), ...(schedules.length > 0 && { schedules }) },
     remarks: [
       ...(lost.length > 0 ? [mediaRemark(row, 'media', lost)] : []),
       ...undrawnRemarks(row, undrawn),
+      ...foldRemarks(row, folds, draft.answer, whole, text),
       ...(draft.isJoined ? [{ row, kind: 'joined' } as const] : []),
       ...(missing.length > 0 ? [{ row, kind: 'missing', detail: missing.join(' ') } as const] : []),
       ...(`${prompt} ${answer}`.search(REFERENCE) >= 0 ? [{ row, kind: 'reference' } as const] : []),

@@ -1,4 +1,5 @@
 /** Tells Markdown from the rows of a table, which is not plain from the name of a file and even less for pasted text. */
+import { fencedCardsIn } from '../fenced-cards.ts';
 import { readHeaders } from '../headers.ts';
 import { fractionWhere, hasGap } from '../rows.ts';
 import type { Block, Draft } from './block.ts';
@@ -19,7 +20,10 @@ const SAMPLE_CHARACTERS = 50_000;
 export const hasMarkdownName = (name: string): boolean => /\.(?:md|markdown|mdx)$/i.test(name);
 
 /** Whether a text is Markdown and not rows. A single table in Markdown is rows, and so is a block of them from a chat. */
-export const isMarkdown = (file: TextFile): boolean => kindOf(file) !== 'rows';
+export function isMarkdown(file: TextFile): boolean {
+  const fenced = fencedCardsIn(file.text);
+  return kindOf(fenced ? { name: '', text: fenced.text } : file) !== 'rows';
+}
 
 /** Whether only its layout tells a text from rows, which is why releases up to 1.4.0 read it as a table. */
 export const isOnlyPlainQuiz = (file: TextFile): boolean => !hasMarkdownName(file.name) && kindOf(file) === 'plainQuiz';

@@ -1,4 +1,5 @@
 /** Reads Markdown files in the style that the learner has chosen, or else in the one that fits each of them. */
+import { groupedBy } from '#base/grouped-by.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { Instant } from '#scheduling/study-day.ts';
 import type { FileCard, FileCards } from '../file-card.ts';
@@ -23,7 +24,7 @@ import {
   readers,
 } from './styles.ts';
 import { referredItems } from './tagged-cards.ts';
-import { headingsAbove, tagOfHeadings } from './topics.ts';
+import { headingsAbove, tagOfHeadings, withoutCardNumbers } from './topics.ts';
 
 export interface MarkdownReading {
   readonly style?: MarkdownStyle | undefined;
@@ -137,8 +138,11 @@ async function cardsOf(files: readonly ScannedFile[], { findImage, now, pause }:
 function withTopics(drafts: readonly Draft[], blocks: readonly Block[]): readonly Draft[] {
   const inCards = new Set(drafts.flatMap((draft) => draft.blocks));
   const above = headingsAbove(blocks, (heading) => !inCards.has(heading) && !isQuestion(heading.words));
+  const topicOf = (draft: Draft): string => draft.topic ?? tagOfHeadings(above.get(draft.blocks[0] as Block));
+  const byTopic = groupedBy(drafts, topicOf);
   return drafts.map((draft) => {
-    const tag = draft.topic ?? tagOfHeadings(above.get(draft.blocks[0] as Block));
+    const topic = topicOf(draft);
+    const tag = withoutCardNumbers(topic, byTopic.get(topic)?.length !== 1);
     return tag === '' ? draft : { ...draft, tags: [tag, ...(draft.tags ?? [])] };
   });
 }

@@ -49,7 +49,9 @@ export async function markdownSide(cell: string, findImage: FindImage): Promise<
     plain: { text, unescaped: text, media: [] },
     lost,
     undrawn,
-    words: wordsOfHtml(cell.replaceAll(/!?\[\[[^[\]]*\]\]|!\[[^[\]]*\]\([^()]*\)/g, ' ')),
+    words: wordsOfHtml(
+      cell.replaceAll(/!?\[\[[^[\]]*\]\]|!\[[^[\]]*\]\([^()]*\)|<summary>(?:answer|solution)<\/summary>/gi, ' '),
+    ),
     ...(!isPlain && { markdown: { text, unescaped: text } }),
   };
 }

@@ -1,6 +1,7 @@
 /** Finds the cards of a file in which each row of a table is one. The heading above a table becomes its tag. */
 import { namesBothSides, type Role, roleOf } from '../column-names.ts';
 import { MOST_COLUMNS } from '../limits.ts';
+import { answerKeysAmong, optionLabelOf } from '#card-files/quiz/quiz-names.ts';
 import type { Block, Draft } from './block.ts';
 import { cellsOfWideRow } from './row-cells.ts';
 import { tagOfHeading } from './topics.ts';
@@ -27,17 +28,23 @@ function rowReader(names: readonly string[], topic: string): (row: Block) => Dra
   const told = named('answer', 'meaning');
   const asked = named('question', 'term') ?? Number(told === 0 || (names.length > 2 && roles[0] === 'other'));
   const [answerAt, tagsAt] = [told ?? asked + 1, named('tags')];
+  // In a quiz, column "A" is the first option, which releases up to 1.5.0 took for the answer.
+  const keyAt = optionLabelOf(names[answerAt] ?? '') ? answerKeysAmong(names)[0] : undefined;
   return (row) => {
     const wide = cellsOfWideRow(row.words, row.cells.length);
     const cells = (wide ?? row).cells.slice(0, MOST_COLUMNS);
-    const further = cells.flatMap((cell, at) =>
-      cell === '' || [asked, answerAt, tagsAt].includes(at) ? [] : `${names[at]?.slice(0, 60) || at + 1}: ${cell}`,
-    );
+    const answerFrom = (column: number): string => {
+      const further = cells.flatMap((cell, at) =>
+        cell === '' || [asked, column, tagsAt].includes(at) ? [] : `${names[at]?.slice(0, 60) || at + 1}: ${cell}`,
+      );
+      return [cells[column] ?? '', ...further].join('\n').trim();
+    };
     return {
       blocks: [row],
       question: cells[asked] ?? '',
       ...(wide && { formerQuestion: row.cells[asked] ?? '', isJoined: wide.isJoined }),
-      answer: [cells[answerAt] ?? '', ...further].join('\n').trim(),
+      answer: answerFrom(keyAt ?? answerAt),
+      ...(keyAt !== undefined && { formerAnswer: answerFrom(answerAt) }),
       tags: cells[tagsAt ?? -1]?.match(/[^\s,#]+/g) ?? [],
       topic,
     };

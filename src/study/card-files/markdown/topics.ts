@@ -23,3 +23,17 @@ export function headingsAbove(
 
 export const tagOfHeadings = (headings: readonly Block[] = []): string =>
   headings.map(tagOfHeading).filter(Boolean).join('::');
+
+const CARD_NUMBER =
+  /^(?:(?:flash-?)?card|question|item|exercise|problem|no|nr|(?:kartei)?karte|frage|carte|tarjeta|pregunta)\.?-?#?\d+(?:\.\d+)*\.?(?:-of-\d+|-\d+$)?(?:-|$)/i;
+
+/**
+ * Removes what only numbers a card, as in "Card 3" or "Card 3: Leases". A bare "3" or "Q3" may also be a chapter or a
+ * quarter, so it stays if several cards share the tag.
+ */
+export const withoutCardNumbers = (tag: string, isShared: boolean): string =>
+  (isShared ? tag : tag.replace(/(?:^|::)(?:Q-?|#)?\d{1,3}\.?$/i, ''))
+    .split('::')
+    .map((heading) => heading.replace(CARD_NUMBER, ''))
+    .filter(Boolean)
+    .join('::');

@@ -113,6 +113,14 @@ const changes: Readonly<Record<ChangeKind, string>> = {
   formula: 'has a formula, which is shown as it was typed',
   readAsQuestion: 'has no question mark, but was read as a question',
   readAsAnswer: 'could be a question, but was read as part of the answer above it',
+  movedFold: 'has collapsed text in its question, which is shown with the answer instead',
+  openFold: 'has collapsed text that stays visible in a question, so it may give the answer away',
+  options: 'is multiple choice, so its answer is the correct option, without the wrong ones',
+  ambiguousOption: 'has an answer that could mean more than one option, so its card shows each possibility',
+  unknownOption: 'has an answer that matches none of its options, so it’s imported as written',
+  noCorrectOption: 'doesn’t say which option is correct, so its answer lists them all',
+  around: 'is outside the block of cards, so it’s left out',
+  otherSeparator: 'has a different separator from the other rows, and was read as its own card',
   continued: 'has no separator, so it continues the answer above it',
   joined: 'has more cells than the other rows, so its last cells were joined',
   cut: 'has more cells than the other rows, and is imported without the rest',
@@ -144,12 +152,17 @@ function lossOf(name: string, large: ReadonlySet<string>): keyof typeof lossWord
 const ranks: Partial<Record<Remark['kind'], number>> = {
   openCode: 0,
   field: 0,
+  ambiguousOption: 0,
+  unknownOption: 0,
+  noCorrectOption: 0,
+  openFold: 0,
   media: 1,
   sameName: 1,
   readAsAnswer: 1,
   missing: 2,
   cut: 2,
   hidden: 5,
+  movedFold: 5,
   colours: 6,
   oneColour: 6,
   script: 7,
@@ -170,6 +183,7 @@ export function remarkWords(
   const file = source.kind !== 'package' && source.files.length > 1 ? ` of ${row.file}` : '';
   if (kind === 'otherList')
     return `${detail ? `The list “${shortened(detail, 60)}”` : 'Another list'} ${leftOut[kind]}.`;
+  if (kind === 'around') return `Line ${row.number} ${changes[kind]}.`;
   const unit = units[source.kind];
   const place = kind === 'unknownFile' ? row.file || 'The text' : `${places[source.kind]} ${row.number}${file}`;
   const words = { ...leftOut, ...changes }[kind].replace(/ row$/, ` ${unit}`);
@@ -197,6 +211,11 @@ export function lossWords(
   const open = remarks.find(({ kind }) => kind === 'openCode');
   const sentences = [
     open && remarkWords(open, source, large),
+    have(count('ambiguousOption'), 'an answer that could mean more than one option'),
+    have(count('unknownOption', 'noCorrectOption'), 'no option that’s marked as correct'),
+    have(count('openFold'), 'collapsed text that stays visible in a question'),
+    have(count('movedFold'), 'collapsed text in the question, which is shown with the answer instead'),
+    count('around') > 0 && 'The text around the block of cards is left out.',
     have(losing('missing'), lossWordsByKind.missing),
     losing('missing') > 0 && source.kind !== 'package' && 'To import images, choose them together with the file.',
     have(count('webPicture'), 'images on a website, which Quorum never fetches and only links to'),

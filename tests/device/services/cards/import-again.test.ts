@@ -1,11 +1,14 @@
-/** Files that release 5a639497 misread are imported again. `stored` has the cards that its parsers made of each. */
+/** Files that 5a639497 or 7d2b3e56 misread are imported again. `stored` has the cards that its parsers made of each. */
 import { describe, expect, test } from 'vitest';
 import type { IncomingCard } from '#card-files/file-card.ts';
 import { ownCardId } from '#content/own-card-id.ts';
 import type { CardText } from '#content/own-card.ts';
+import { textOf } from '#progress/writing.ts';
+import { ankiPackage, cloze, reversed } from '#tests/support/anki-packages.ts';
 import { readChosen } from '#tests/support/card-files.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { cardLines, editCard, importCards, incoming } from '#tests/support/own-cards.ts';
+import { readBytes } from '#tests/support/read-package.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { grade } from '#tests/support/studying.ts';
 
@@ -79,6 +82,119 @@ const withSameKeys: readonly Misread[] = [
     ],
     cards: ['Lease? → A lock', 'Quorum? → Most'],
   },
+  // The rest are from 7d2b3e56.
+  {
+    name: 'folds in the questions of a text export',
+    text: '#html:true\n<details><summary>Name one</summary>Raft</details>\tRaft\n<details><summary>Name one</summary>Paxos</details>\tPaxos',
+    markup: '',
+    stored: [
+      ['Name one\nRaft', 'Name one\nRaft', 'Raft', 0],
+      ['Name one\nPaxos', 'Name one\nPaxos', 'Paxos', 1],
+    ],
+    cards: ['Name one → Raft', 'Name one → Paxos'],
+  },
+  {
+    name: 'folds in the questions of a sheet',
+    text: 'Question,Answer\n"<details><summary>Lease?</summary>A lock</details>",A lock\n"<details><summary>Quorum?</summary>Most</details>",Most',
+    markup: '',
+    stored: [
+      [
+        '<details><summary>Lease?</summary>A lock</details>',
+        '<details><summary>Lease?</summary>A lock</details>',
+        'A lock',
+        0,
+      ],
+      [
+        '<details><summary>Quorum?</summary>Most</details>',
+        '<details><summary>Quorum?</summary>Most</details>',
+        'Most',
+        1,
+      ],
+    ],
+    cards: ['Lease? → A lock', 'Quorum? → Most'],
+  },
+  {
+    name: 'folds in Markdown questions',
+    text: 'Q: Lease? <details><summary>Answer</summary>Timed</details>\nA: A lock\n\nQ: Quorum? <details><summary>Answer</summary>Most</details>\nA: Most',
+    markup: 'markdown',
+    stored: [
+      ['Lease? <details><summary>Answer</summary>Timed</details>', 'Lease? Timed', 'A lock', 0],
+      ['Quorum? <details><summary>Answer</summary>Most</details>', 'Quorum? Most', 'Most', 1],
+    ],
+    cards: ['Lease? → A lock\n\nTimed', 'Quorum? → Most'],
+  },
+  {
+    name: 'the indexes of options',
+    text: '[\n{"question": "Name one", "options": ["Raft", "DNS"], "answer": 0},\n{"question": "Name one", "options": ["Zab", "NTP"], "answer": 0},\n{"question": "Name one", "options": ["TCP", "Paxos"], "answer": 1}\n]',
+    markup: '',
+    stored: [
+      ['Name one', 'Name one', '0', 0],
+      ['Name one', 'Name one', '1', 2],
+    ],
+    cards: ['Name one → Raft', 'Name one → Zab', 'Name one → Paxos'],
+  },
+  {
+    name: 'flagged options',
+    text: '[\n{"question": "Name one", "answers": [{"text": "Raft", "correct": true}, {"text": "DNS", "correct": false}]},\n{"question": "Name one", "answers": [{"text": "Paxos", "correct": true}, {"text": "DNS", "correct": false}]}\n]',
+    markup: '',
+    stored: [
+      ['Name one', 'Name one', 'Raft, true\nDNS, false', 0],
+      ['Name one', 'Name one', 'Paxos, true\nDNS, false', 1],
+    ],
+    cards: ['Name one → Raft', 'Name one → Paxos'],
+  },
+  {
+    name: 'lettered options',
+    text: '[\n{"question": "Name one", "options": {"A": "Raft", "B": "Paxos"}, "answer": "B"},\n{"question": "Name one", "options": {"A": "Raft", "B": "Paxos"}, "answer": "A"}\n]',
+    markup: '',
+    stored: [
+      ['Name one', 'Name one', 'B', 0],
+      ['Name one', 'Name one', 'Raft', 1],
+    ],
+    cards: ['Name one → Paxos', 'Name one → Raft'],
+  },
+  {
+    name: 'both options and a correct answer',
+    text: '[\n{"question": "Name one", "answers": ["DNS", "Raft"], "correctAnswer": "Raft"},\n{"question": "Name one", "answers": ["DNS", "Paxos"], "correctAnswer": "Paxos"}\n]',
+    markup: '',
+    stored: [
+      ['Name one', 'Name one', 'DNS\nRaft', 0],
+      ['Name one', 'Name one', 'DNS\nPaxos', 1],
+    ],
+    cards: ['Name one → Raft', 'Name one → Paxos'],
+  },
+  {
+    name: 'mixed dashes',
+    text: 'Name one -- Raft\nLease — A lock\nName one -- Paxos\nLog --- Entries',
+    markup: '',
+    stored: [
+      ['Name one', 'Name one', 'Raft\nLease — A lock', 0],
+      ['Name one', 'Name one', 'Paxos\nLog --- Entries', 2],
+    ],
+    cards: ['Name one → Raft', 'Lease → A lock', 'Name one → Paxos', 'Log → Entries'],
+  },
+  {
+    name: 'text around fenced rows',
+    text: 'Your cards:\n```tsv\nLease?\tA lock\nQuorum?\tMost\n```\nEnjoy!',
+    markup: '',
+    stored: [
+      ['Lease?', 'Lease?', 'A lock', 0],
+      ['Quorum?', 'Quorum?', 'Most\n```\nEnjoy!', 1],
+    ],
+    cards: ['Lease? → A lock', 'Quorum? → Most'],
+  },
+  {
+    name: 'text before fenced JSON',
+    text: 'Your cards:\n\n```json\n[\n{"q": "Lease?", "a": "A lock", "n": 1},\n{"q": "Quorum?", "a": "Most", "n": 2},\n{"q": "Who leads?", "a": "One", "n": 3},\n{"q": "Who votes?", "a": "All", "n": 4}\n]\n```',
+    markup: '',
+    stored: [
+      ['{"q": "Lease?"', '{"q": "Lease?"', '"a": "A lock"', 0],
+      ['{"q": "Quorum?"', '{"q": "Quorum?"', '"a": "Most"', 1],
+      ['{"q": "Who leads?"', '{"q": "Who leads?"', '"a": "One"', 2],
+      ['{"q": "Who votes?"', '{"q": "Who votes?"', '"a": "All"', 3],
+    ],
+    cards: ['Lease? → A lock', 'Quorum? → Most', 'Who leads? → One', 'Who votes? → All'],
+  },
 ];
 
 const withOtherKeys: readonly Misread[] = [
@@ -112,6 +228,16 @@ const withOtherKeys: readonly Misread[] = [
     ],
     cards: ['Lease → A lock, which ends', 'Quorum → Most servers, always'],
   },
+  {
+    name: 'fenced JSON that 7d2b3e56 split at its colons',
+    text: 'Your cards:\n\n```json\n[\n{"question": "Lease?", "answer": "A lock"},\n{"question": "In Raft, who leads?", "answer": "One server"}\n]\n```\nEnjoy!',
+    markup: '',
+    stored: [
+      ['{"question"', '{"question"', '"Lease?", "answer"', 0],
+      ['{"question"', '{"question"', '"In Raft, who leads?", "answer"', 1],
+    ],
+    cards: ['Lease? → A lock', 'In Raft, who leads? → One server'],
+  },
 ];
 
 const storedCardsOf = ({ stored, markup }: Misread): readonly IncomingCard[] =>
@@ -131,8 +257,11 @@ describe.each([...withSameKeys, ...withOtherKeys])('a file with $name', (file) =
     const services = fakeServices();
     const first = await importCards(services, storedCardsOf(file));
     for (const { key } of first.texts) await grade(services, ownCardId(key, 'front'));
-    const [, prompt = '', , edited = -1] = file.stored.at(-1) ?? [];
+    const [, prompt = ''] = file.stored.at(-1) ?? [];
     await editCard(services, prompt, { answer: 'My words', tags: 'mine' });
+    const mine = (await valueOf(services.progress.rows('ownCard'))).find((row) => textOf(row, 'tags') === 'mine');
+    const edited = file.stored[first.texts.findIndex(({ key }) => key === mine?.key)]?.[3];
+    expect(edited).toBeDefined();
     const schedules = await valueOf(services.progress.rows('card'));
     const expected = file.cards.map((card, at) => (at === edited ? card.replace(/ → .*/s, ' → My words #mine') : card));
 
@@ -159,7 +288,7 @@ describe.each([...withSameKeys, ...withOtherKeys])('a file with $name', (file) =
   });
 });
 
-test.each(withSameKeys)('a file with $name gets the same keys on a device that still runs 5a639497', async (file) => {
+test.each(withSameKeys)('a file with $name gets the same keys on a device that was not updated', async (file) => {
   const keys = await keysOf(await cardsOf(file.text));
   expect(file.stored.map(([, , , becomes]) => keys[becomes])).toEqual(await keysOf(storedCardsOf(file)));
 });
@@ -176,4 +305,45 @@ test('a row with a custom separator keeps its card when its answer changes', asy
   const newer = await cardsOf('Lease---a grant, timed\nQuorum---a majority');
   await importCards(services, newer, 'mine', 'team.csv', first.import.id);
   expect(await cardLines(services)).toEqual(['Lease → a grant, timed', 'Quorum → a majority']);
+});
+
+test('a package whose folds 7d2b3e56 left open keeps its keys, schedules and edits', async () => {
+  const stored = [
+    incoming({ prompt: 'Lease?\nA lock', answer: 'A lock', isReversed: true }, 'a'),
+    incoming({ prompt: '{{c1::Raft}} elects\nSee Raft' }, 'b'),
+  ];
+  const notes = [
+    { guid: 'a', type: reversed, fields: [fold('Lease?', 'A lock'), 'A lock'], cards: [{}, {}] },
+    { guid: 'b', type: cloze, fields: [fold('{{c1::Raft}} elects', 'See Raft'), ''] },
+  ];
+  const { cards } = await valueOf(readBytes(ankiPackage(notes)));
+  const services = fakeServices();
+  const first = await importCards(services, stored);
+  const [lease = '', raft = ''] = first.texts.map(({ key }) => key);
+  for (const card of [ownCardId(lease, 'back'), ownCardId(raft, 1)]) await grade(services, card);
+  await editCard(services, 'Lease?\nA lock', { answer: 'My words' });
+  const schedules = await valueOf(services.progress.rows('card'));
+
+  expect(await importCards(services, cards, 'mine', 'team.csv', first.import.id)).toMatchObject({
+    added: 0,
+    updated: 3,
+  });
+  expect(await cardLines(services)).toEqual(['Lease? → My words', '{{c1::Raft}} elects → See Raft']);
+  expect(await valueOf(services.progress.rows('card'))).toEqual(schedules);
+  expect(await keysOf(cards)).toEqual([lease, raft]);
+});
+
+test('a card below a numbered heading keeps its key from 7d2b3e56, and loses the number in its tag', async () => {
+  const services = fakeServices();
+  const text = { markup: 'markdown', prompt: 'Who leads?', answer: 'One', tags: ['Raft::Card-1'] } as const;
+  const first = await importCards(services, [incoming(text, 'Raft::Card-1\nWho leads?')]);
+  const cards = await cardsOf('# Raft\n## Card 1\n### Who leads?\nOne');
+  await importCards(services, cards, 'mine', 'team.csv', first.import.id);
+  expect(await cardLines(services)).toEqual(['Who leads? → One #Raft']);
+  expect(await keysOf(cards)).toEqual(first.texts.map(({ key }) => key));
+});
+
+test('unrelated chat replies share no key, although 7d2b3e56 read the same question in both', async () => {
+  const reply = (q: string): string => `Cards:\n\`\`\`json\n[\n{"id": 1, "q": "${q}", "a": "So"}\n]\n\`\`\``;
+  expect(await keysOf(await cardsOf(reply('Why?')))).not.toEqual(await keysOf(await cardsOf(reply('How?'))));
 });

@@ -1,0 +1,46 @@
+/** In a list that was typed by hand, some lines have another dash or arrow than the rest, often because of autocorrect. */
+import { fractionWhere, hasGap, type Row } from './rows.ts';
+
+/** Neither "read-only", "1–3", "5 - 3" nor the option in "push --force" has a separator. */
+const DASH = / (?:-{2,}|[–—]+) | - (?!\d)|(?<!\d) - |—+|-{3,}|(?<! )--(?![;)])| --(?![a-z])| –|– | -(?=\p{Lu}\p{Ll})/u;
+const ARROW = / [-=]{1,3}> |[→⇒⟶]/;
+
+/** Splits the rows that lack the file's separator at a similar one. */
+export function withSimilarSeparators(rows: readonly Row[], separator: string): readonly Row[] {
+  const similar = similarTo(separator);
+  if (!similar) return rows;
+  const twoSided = rows.filter(({ cells }) => cells.length > 1);
+  const areSpaced = fractionWhere(twoSided, isSpaced) > 0.5;
+  let [above] = twoSided;
+  return rows.map((row) => {
+    const line = row.cells.join(separator);
+    if (row.cells.length === 1) {
+      const cells = !continuesText(line, above?.cells[0] ?? '') && splitAt(similar, line);
+      return cells ? { ...row, cells, unsplit: line } : row;
+    }
+    above = row;
+    // A separator without its usual spaces may be a hyphen in a word, or the start of a longer dash.
+    const cells = areSpaced && !isSpaced(row) && splitAt(similar, line);
+    return cells ? { ...row, cells, formerCells: row.formerCells ?? row.cells } : row;
+  });
+}
+
+const isSpaced = ({ cells: [question = '', answer = ''] }: Row): boolean =>
+  question.endsWith(' ') && answer.startsWith(' ');
+
+function splitAt(similar: RegExp, line: string): readonly string[] | undefined {
+  const found = similar.exec(line.replaceAll(/`[^`]*`|:\/\/\S*/g, ({ length }) => 'x'.repeat(length)));
+  if (!found || hasGap(line)) return undefined;
+  const cells = [line.slice(0, found.index), line.slice(found.index + found[0].length)];
+  return cells.every((cell) => cell.trim() !== '') ? cells : undefined;
+}
+
+function similarTo(separator: string): RegExp | undefined {
+  if (/^ ?[-–—]+ ?$/.test(separator)) return DASH;
+  return /^ ?(?:[-=]+>|[→⇒⟶]) ?$/.test(separator) ? ARROW : undefined;
+}
+
+/** Unlike the question above it, the line is indented, is a list item or starts in the middle of a sentence. */
+const continuesText = (line: string, question: string): boolean =>
+  [/^\s/, /^[-*•#]/, /^\d+[.)] /, /^\p{Ll}+,? \p{L}/u].some((start) => start.test(line) && !start.test(question)) &&
+  !(/^\p{Ll}/u.test(line) && /^\p{Ll}/u.test(question));

@@ -1,0 +1,85 @@
+/** Reads the options and the answer key of a multiple-choice question, from a JSON object or a row of a sheet. */
+import { roleOf } from '../column-names.ts';
+import { isContainer, type JsonContainer, type JsonValue, textsIn, valueAt } from '#card-files/json/json-values.ts';
+import type { Option, QuizItem } from './quiz-item.ts';
+import { answerKeysAmong, compactName, isOptionList, optionLabelOf } from './quiz-names.ts';
+
+const MOST_OPTIONS = 26;
+const TRUE = /^(?:true|1|yes|y|x)$/i;
+
+/** Returns the parser for the values that go with these names, which returns nothing for an ordinary card. */
+export function quizItemParser(names: readonly string[]): (values: readonly JsonValue[]) => QuizItem | undefined {
+  const keys = answerKeysAmong(names);
+  const list = names.findIndex((name, at) => isOptionList(name) && !keys.includes(at));
+  const labelled = names.flatMap((name, at) => (optionLabelOf(name) ? { label: optionLabelOf(name), at } : []));
+  if (list < 0 && labelled.length < 2) return () => undefined;
+  // Without a key, "answers" are all correct, and the "options" beside a description are those of a command.
+  const needsKey =
+    names.some((name) => roleOf(name) === 'meaning') ||
+    !(names.some((name) => /^(?:answer)?(?:option|choice)/.test(compactName(name))) || names.join('').includes('ABC'));
+  return (values) => {
+    const listed = isAnswerText(names[list], values[list]) ? [] : optionsIn(values[list] ?? '');
+    const options = listed.length > 1 ? listed : labelled.map(({ label, at }) => optionOf(values[at] ?? '', label));
+    if (options.filter(({ text }) => text !== '').length < 2 || options.length > MOST_OPTIONS) return undefined;
+    const keyAt = keys.find((at) => keyIn(values[at] ?? '', options).length > 0) ?? -1;
+    if (keyAt < 0 && needsKey && options.every(({ isCorrect }) => isCorrect === undefined)) return undefined;
+    return { options, key: keyIn(values[keyAt] ?? '', options), isIndex: /ind[ei]|idx/i.test(names[keyAt] ?? '') };
+  };
+}
+
+export const quizItemOf = ({ keys, values }: JsonContainer): QuizItem | undefined =>
+  keys && keys.length <= 100 && keys.some((key) => isOptionList(key) || /^[b2]$/.test(optionLabelOf(key) ?? ''))
+    ? quizItemParser(keys)(values)
+    : undefined;
+
+/** A sentence under "Answers" has commas and semicolons too. */
+const isAnswerText = (name = '', value: JsonValue = ''): boolean =>
+  !isContainer(value) && !/option|choice/i.test(name) && !value.includes('|');
+
+const isBoolean = (value: JsonValue | undefined): boolean => value === 'true' || value === 'false';
+
+function optionsIn(list: JsonValue): readonly Option[] {
+  if (!isContainer(list)) {
+    const separator = ['\n', '|', ';'].find((each) => list.includes(each)) ?? ',';
+    return list.split(separator, MOST_OPTIONS + 1).map((text) => optionOf(text));
+  }
+  const { keys, values } = list;
+  const [texts, labels] = [valueAt(list, 'text'), textsIn(valueAt(list, 'label') ?? '')];
+  if (isContainer(texts)) return texts.values.map((text, at) => optionOf(text, labels[at] || undefined));
+  if (keys && values.every(isBoolean) && !keys.every(optionLabelOf))
+    return keys.map((text, at) => ({ text, isCorrect: values[at] === 'true' }));
+  return values.map((value, at) => optionOf(value, keys?.[at]));
+}
+
+function optionOf(value: JsonValue, label?: string): Option {
+  if (!isContainer(value)) return { text: value.replaceAll(/\r\n?/g, '\n').replaceAll('\0', '').trim(), label };
+  const names = value.keys?.map(compactName) ?? [];
+  const texts = value.values.map((each) => optionOf(textsIn(each).join(', ')).text);
+  if (!value.keys)
+    return isBoolean(texts[1])
+      ? { text: texts[0] ?? '', label, isCorrect: texts[1] === 'true' }
+      : { text: texts.join(', '), label };
+  const named = (pattern: RegExp, but = -1): number => names.findIndex((name, at) => at !== but && pattern.test(name));
+  const flag = named(/^(?:is)?(?:correct[ao]?|right|true|richtig)(?:answer|option|choice)?$|^isanswer$/);
+  const textNames = [/text$|^(?:content|body|title)$/, /^(?:answer|option|choice)$/, /^(?:value|label)$/, /^(?!id$)/];
+  const fitting = textNames.map((pattern) => named(pattern, flag)).find((at) => at >= 0) ?? -1;
+  const other = named(/^(?:id|key|letter|label|value|option|(?:option|answer|choice)id)$/, fitting);
+  // Either of "label" and "value" may be the text, and then the other one is a short ID.
+  const isSwapped =
+    [fitting, other].every((at) => /^(?:label|value)$/.test(names[at] ?? '')) &&
+    (texts[fitting] ?? '').length < (texts[other] ?? '').length;
+  return {
+    text: texts[isSwapped ? other : fitting] ?? '',
+    label: label ?? texts[isSwapped ? fitting : other],
+    explanation: texts[named(/^(?:explanation|rationale|feedback)$/)],
+    ...(flag >= 0 && { isCorrect: TRUE.test(texts[flag] ?? '') }),
+  };
+}
+
+/** A key may also be one flag for each option, or a copy of the correct option. */
+function keyIn(value: JsonValue, options: readonly Option[]): readonly string[] {
+  if (isContainer(value) && value.values.length > 1 && value.values.every(isBoolean))
+    return value.values.flatMap((flag, at) => (flag === 'true' ? (value.keys?.[at] ?? options[at]?.text ?? []) : []));
+  const parts = isContainer(value) && !value.keys ? value.values : [value];
+  return parts.map((part) => optionOf(part).text).filter(Boolean);
+}
