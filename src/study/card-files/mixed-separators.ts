@@ -1,8 +1,9 @@
 /** In a list that was typed by hand, some lines have another dash or arrow than the rest, often because of autocorrect. */
 import { fractionWhere, hasGap, type Row } from './rows.ts';
 
-/** Neither "read-only", "1–3", "5 - 3" nor the option in "push --force" has a separator. */
-const DASH = / (?:-{2,}|[–—]+) | - (?!\d)|(?<!\d) - |—+|-{3,}|(?<! )--(?![;)])| --(?![a-z])| –|– | -(?=\p{Lu}\p{Ll})/u;
+/** Code, URLs, "5 - 3" and the option in "push --force" have no separator. */
+const NO_SEPARATOR = /`[^`]*`|:\/\/\S*|\d - \d| --[a-z]|--[;)]/g;
+const DASH = / [-–—]+ |—+|-{2,}| –|– | -(?=\p{Lu}\p{Ll})/u;
 const ARROW = / [-=]{1,3}> |[→⇒⟶]/;
 
 /** Splits the rows that lack the file's separator at a similar one. */
@@ -29,7 +30,7 @@ const isSpaced = ({ cells: [question = '', answer = ''] }: Row): boolean =>
   question.endsWith(' ') && answer.startsWith(' ');
 
 function splitAt(similar: RegExp, line: string): readonly string[] | undefined {
-  const found = similar.exec(line.replaceAll(/`[^`]*`|:\/\/\S*/g, ({ length }) => 'x'.repeat(length)));
+  const found = similar.exec(line.replaceAll(NO_SEPARATOR, ({ length }) => 'x'.repeat(length)));
   if (!found || hasGap(line)) return undefined;
   const cells = [line.slice(0, found.index), line.slice(found.index + found[0].length)];
   return cells.every((cell) => cell.trim() !== '') ? cells : undefined;
