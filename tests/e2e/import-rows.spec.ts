@@ -54,7 +54,7 @@ test('a deck is reviewed, updated with a reworded card that keeps its schedule, 
   await page.getByRole('link', { name: /^Update from a file locks.md/ }).tap();
   await choose(page, 'locks-2.md', locks('lock'));
   await expect(headline(page)).toHaveText('Found 2 cards: 1 changed and 1 unchanged.');
-  await expect(page.getByText('This updates your import “locks.md”.')).toBeVisible();
+  await expect(page.getByText('This updates your deck “Locks”.')).toBeVisible();
   await expect(page.getByRole('list', { name: 'Reworded cards' }).locator('mark')).toHaveText(['lok', 'lock']);
   expect(await overflow(page)).toEqual([]);
   await page.getByLabel('This is the same card').uncheck();
@@ -69,10 +69,10 @@ test('a deck is reviewed, updated with a reworded card that keeps its schedule, 
   await button(page, 'Remove deck').tap();
   await expect(page.getByRole('dialog')).toContainText('deletes 2 cards, of which you’ve reviewed 1 and edited none');
   await page.getByRole('dialog').getByRole('button', { name: 'Remove', exact: true }).tap();
-  await expect(page.getByText('Removed “Locks 2” and 2 cards.')).toBeFocused();
+  await expect(page.getByText('Removed “Locks” and 2 cards.')).toBeFocused();
   await expect(decks(page)).toHaveCount(0);
   await button(page, 'Undo').tap();
-  await expect(decks(page)).toContainText(['Locks 2 Imported · 2 cards']);
+  await expect(decks(page)).toContainText(['Locks Imported · 2 cards']);
 });
 
 test('Update asks again about another deck with the same questions, which then gets a deck of its own', async ({
@@ -83,7 +83,7 @@ test('Update asks again about another deck with the same questions, which then g
   await page.getByRole('link', { name: 'Update from a file' }).tap();
   await page.getByText('Choose the newer version').waitFor();
   await choose(page, 'german.csv', 'Question,Answer\ndog,der Hund\ncat,die Katze');
-  await expect(page.getByRole('group', { name: /No card matches.*“french.csv”/ })).toBeVisible();
+  await expect(page.getByRole('group', { name: /No card matches.*“French”/ })).toBeVisible();
   await expect(button(page, 'Import 2 cards')).toBeDisabled();
   await page.getByRole('radio', { name: 'No, it’s a different deck' }).check();
   await apply(page);

@@ -74,7 +74,7 @@ test('somebody imports a team’s sheet, reviews it the next day and passes it o
     await expect(result(page)).toHaveText('Found 3 cards: 1 new or changed and 2 unchanged. 2 rows are skipped.');
     await expect(button(page, 'Import 1 card')).toBeDisabled();
     await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
-    await expect(page.getByText('This updates your import “on-call.csv”.')).toBeVisible();
+    await expect(page.getByText('This updates your deck “On call”.')).toBeVisible();
     await expect(rows(page, 'Changed cards').locator('mark')).toHaveText(['900', '1200']);
     expect(await overflow(page)).toEqual([]);
     await button(page, 'Import 1 card').tap();

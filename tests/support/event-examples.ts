@@ -51,6 +51,7 @@ export const eventExamples: { readonly [Kind in EventKind]: Omit<Extract<EventBo
     ],
   },
   importChanged: { version: 'third', import: 'locks', label: 'locks.md, 2026-03-01 09:30', holds: ['a'], releases: [] },
+  deckNamed: { version: 'third', import: 'locks', name: 'Locks and leases', replaces: ['second'] },
   cardsPaired: { version: 'third', pairs: [{ row: 'reworded', key: 'lease' }] },
   importUndone: { version: 'third' },
   designReviewSaved: { review: 'shop', system: 'Shop', answers: { failure: 'It retries.' } },

@@ -189,6 +189,7 @@ const schemas = acceptingEveryEvent({
     pairs: z.array(z.looseObject({ row: shortText, key: shortText })).check(z.maxLength(MOST_EDITS)),
   }),
   schedulesImported: event('schedulesImported', { cards: z.array(importedSchedule).check(z.maxLength(MOST_EDITS)) }),
+  deckNamed: event('deckNamed', { version: shortText, import: shortText, name: shortText, replaces: shortTexts }),
   importUndone: event('importUndone', { version: shortText }),
   designReviewSaved: event('designReviewSaved', {
     review: shortText,

@@ -210,7 +210,15 @@ export type EventBody =
       readonly releases: readonly string[];
     }
   | { readonly kind: 'cardsPaired'; readonly version: string; readonly pairs: readonly CardPair[] }
-  /** Cancels `rowsImported`, `importChanged` and `cardsPaired` of this version. */
+  /** Names the deck of an import. `replaces` has the versions of the names that the device knew for it. */
+  | {
+      readonly kind: 'deckNamed';
+      readonly version: string;
+      readonly import: string;
+      readonly name: string;
+      readonly replaces: readonly string[];
+    }
+  /** Cancels `rowsImported`, `importChanged`, `cardsPaired` and `deckNamed` of this version. */
   | { readonly kind: 'importUndone'; readonly version: string }
   /** Only older apps write this event and the next. */
   | {

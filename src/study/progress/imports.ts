@@ -7,12 +7,14 @@ import type { Instant } from '#scheduling/study-day.ts';
 import type { EventBody } from './event.ts';
 import type { ImportsRow } from './rows.ts';
 import { inBatches } from './writing-edits.ts';
-import { IMPORT_FIELD, type TextVersion, type WritingRow } from './writing.ts';
+import { IMPORT_FIELD, isPresent, type TextVersion, type WritingRow } from './writing.ts';
 
 export interface Import {
   readonly id: string;
-  /** Its name and the time of its latest file, as in "team.csv, 2026-03-01 09:30". */
+  /** The name and time of its latest file, as in "team.csv, 2026-03-01 09:30". */
   readonly label: string;
+  /** The stored names of its deck, oldest first. It has several if two devices named it before they synced. */
+  readonly names: ImportsRow['names'];
   /** The keys of its texts, including the deleted ones. */
   readonly keys: ReadonlySet<string>;
   /** Whether it is made of several unrecorded imports, which only have the name of their file in common. */
@@ -21,7 +23,7 @@ export interface Import {
   readonly order: number;
 }
 
-export const noImports: ImportsRow = { changes: [], pairings: [] };
+export const noImports: ImportsRow = { changes: [], pairings: [], names: [] };
 
 /** The name of an import that has no file. */
 export const PASTED = 'Pasted rows';
@@ -48,7 +50,8 @@ interface GrowingImport {
 }
 
 /** The import with the latest file comes first. */
-export function importsOf(writings: readonly WritingRow[], { changes }: ImportsRow): readonly Import[] {
+export function importsOf(writings: readonly WritingRow[], row: ImportsRow): readonly Import[] {
+  const { changes } = row;
   const found = new Map<string, GrowingImport>();
   const importWith = (id: string, label: string): GrowingImport => {
     const known = found.get(id) ?? { label, keys: new Set(), unrecordedVersions: new Set() };
@@ -73,6 +76,7 @@ export function importsOf(writings: readonly WritingRow[], { changes }: ImportsR
   return Array.from(found, ([id, { label, keys, unrecordedVersions }], order) => ({
     id,
     label,
+    names: currentNamesOf(id, row),
     keys,
     isJoined: unrecordedVersions.size > 1,
     order,
@@ -80,6 +84,19 @@ export function importsOf(writings: readonly WritingRow[], { changes }: ImportsR
     .filter(({ keys }) => keys.size > 0)
     .reverse()
     .sort((one, other) => timeInLabel(other.label).localeCompare(timeInLabel(one.label)));
+}
+
+/** The names of an import that no other name has replaced. */
+export function currentNamesOf(id: string, { names }: ImportsRow): Import['names'] {
+  const own = names.filter((each) => each.import === id);
+  const replaced = new Set(own.flatMap(({ replaces }) => replaces));
+  return own.filter(({ version }) => !replaced.has(version));
+}
+
+/** An import whose cards are all deleted has no deck. */
+export function importsWithCards(imports: readonly Import[], writings: readonly WritingRow[]): readonly Import[] {
+  const present = new Set(writings.filter(isPresent).map(({ key }) => key));
+  return imports.filter(({ keys }) => [...keys].some((key) => present.has(key)));
 }
 
 /** The keys of the texts that no other import holds. */

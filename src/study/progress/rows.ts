@@ -62,6 +62,7 @@ export interface OwnDeckRow {
 export interface ImportsRow {
   readonly changes: readonly Pick<EventOf<'importChanged'>, 'version' | 'import' | 'label' | 'holds' | 'releases'>[];
   readonly pairings: readonly Pick<EventOf<'cardsPaired'>, 'version' | 'pairs'>[];
+  readonly names: readonly Pick<EventOf<'deckNamed'>, 'version' | 'import' | 'name' | 'replaces'>[];
 }
 
 export interface SectionRow {

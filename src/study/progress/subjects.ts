@@ -47,6 +47,7 @@ const subjects: SubjectsOfKind = {
   rowsImported: () => [],
   importChanged: () => ['imports:all'],
   cardsPaired: () => ['imports:all'],
+  deckNamed: () => ['imports:all'],
   importUndone: () => ['imports:all'],
   designReviewSaved: ({ review }) => [`designReview:${review}`],
   designReviewDeleted: ({ review }) => [`designReview:${review}`],

@@ -1,13 +1,14 @@
 /** Writes a planned import to the log, whole or not at all, and takes it out again. */
 import { ok, type Result } from '#base/result.ts';
 import { markdownOfPlain } from '#content/markdown-escapes.ts';
+import { deckNamed } from '#progress/deck-naming.ts';
 import type { EventBody, ImportedSchedule, WritingEdit } from '#progress/event.ts';
 import { importChanged, undoVersionOf } from '#progress/imports.ts';
 import { deletionOf, editOf, inBatches, MOST_EDITS, textsWritten } from '#progress/writing-edits.ts';
 import { isPresent, MARKUP_FIELD, textOf, type Texts, type WritingRow } from '#progress/writing.ts';
 import type { Services } from '#services/services.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
-import { changesHoldings, type ImportPlan, type PlannedText, writtenSchedulesOf } from './import-plan.ts';
+import { changesHoldings, type ImportPlan, type PlannedText, renamesDeck, writtenSchedulesOf } from './import-plan.ts';
 import { mapInSlices } from './pauses.ts';
 
 type ImportServices = Pick<Services, 'progress' | 'clock'>;
@@ -37,10 +38,12 @@ export async function applyImport(
     ...inBatches(pairs).map((batch) => ({ kind: 'cardsPaired' as const, version, pairs: batch })),
     ...putsAway.map((card) => ({ kind: 'cardSuspended' as const, card })),
   ];
-  if (events.length === 0 && !changesHoldings(plan)) return ok(null);
+  if (events.length === 0 && !changesHoldings(plan) && !renamesDeck(plan)) return ok(null);
   const held = importChanged(plan.import, version, 'holds', plan.holds);
   const released = releases.length > 0 ? importChanged(plan.import, version, 'releases', releases) : [];
-  return progress.append([...events, ...held, ...released], clock.now(), undefined, onProgress);
+  // Storing a name that the deck has anyway could hide one that the learner has typed on another device.
+  const named = plan.deckName === plan.impliedName ? [] : [deckNamed(plan.import, plan.deckName, version)];
+  return progress.append([...events, ...held, ...released, ...named], clock.now(), undefined, onProgress);
 }
 
 /**

@@ -48,9 +48,3 @@ export function countDecks({ cards, imports, queue }: CardList): ReadonlyMap<str
   }
   return decks;
 }
-
-/** An import whose cards are all deleted has no deck. */
-export function importsWithCards({ imports, own }: CardList): readonly Import[] {
-  const present = new Set(own.filter(({ isDeleted }) => !isDeleted).map(({ card }) => keyOfOwnCard(card.id)));
-  return imports.filter(({ keys }) => [...keys].some((key) => present.has(key)));
-}

@@ -66,6 +66,9 @@ export const withUnmatchedAway = (plan: ImportPlan): ImportPlan => ({
 export const changesHoldings = ({ holds, releases = [], doubt }: ImportPlan): boolean =>
   holds.length + releases.length > 0 && doubt === undefined;
 
+export const renamesDeck = ({ continuedName, deckName }: ImportPlan): boolean =>
+  continuedName !== undefined && continuedName !== deckName;
+
 /** How many cards have each outcome. */
 export function countCards(texts: readonly PlannedText[]): Readonly<Record<Outcome['kind'], number>> {
   const counts = { added: 0, restored: 0, updated: 0, unchanged: 0, kept: 0, deleted: 0 };

@@ -5,7 +5,17 @@ import type { IncomingCard } from '#card-files/file-card.ts';
 import type { Pause } from '#card-files/limits.ts';
 import { ownCardId } from '#content/own-card-id.ts';
 import { type CardText, partsOfText } from '#content/own-card.ts';
-import { type Import, importLabel, importsOf, labelOn, nameInLabel, PASTED } from '#progress/imports.ts';
+import { deckNameOf, suggestedNameOf } from '#progress/deck-naming.ts';
+import {
+  currentNamesOf,
+  type Import,
+  importLabel,
+  importsOf,
+  importsWithCards,
+  labelOn,
+  nameInLabel,
+  PASTED,
+} from '#progress/imports.ts';
 import { cardTextOf } from '#progress/own-card-fields.ts';
 import { isPresent } from '#progress/writing.ts';
 import type { Instant } from '#scheduling/study-day.ts';
@@ -22,7 +32,7 @@ import { type Known, type PlannedText, planText, type UnmatchedText } from './pl
 import { lastTextOf } from './stored-texts.ts';
 
 export interface ImportStamp {
-  /** What the list of cards calls the import. */
+  /** The name of the file, or `PASTED`. */
   readonly name: string;
   readonly now: Instant;
   /** The version of every text that it writes. */
@@ -34,8 +44,8 @@ export interface ImportStamp {
 }
 
 /** An import that the file may continue, and what that would mean. */
-export interface Doubt
-  extends Pick<Import, 'id' | 'label'>, Pick<NewerVersion, 'changedById' | 'lacking' | 'hasMatch'> {
+export interface Doubt extends Pick<Import, 'id'>, Pick<NewerVersion, 'changedById' | 'lacking' | 'hasMatch'> {
+  readonly deckName: string;
   /** How many texts only the learner's word would change, because they have a row's identity or look reworded. */
   readonly changed: number;
   readonly reworded: number;
@@ -47,8 +57,12 @@ export interface Doubt
 export interface ImportPlan {
   readonly version: string;
   /** The import that the file continues or begins. */
-  readonly import: Pick<Import, 'id' | 'label'>;
-  /** The name that the import has so far, unless it is new. */
+  readonly import: Pick<Import, 'id' | 'label' | 'names'>;
+  /** What its deck will be called. The learner can change this in the preview. */
+  readonly deckName: string;
+  /** What its deck would be called if the import stored no name. */
+  readonly impliedName: string;
+  /** The name that its deck has so far, unless it is new. */
   readonly continuedName?: string;
   /** The keys of the planned texts that it does not hold yet. It never holds a text that was written by hand. */
   readonly holds: readonly string[];
@@ -76,22 +90,28 @@ export async function planImport(
   const read = await readKnown(log);
   if (!read.ok) return read;
   const known = read.value;
-  const imports = importsOf([...known.stored.values()], known.importsRow);
+  const writings = [...known.stored.values()];
+  const imports = importsOf(writings, known.importsRow);
+  const decks = importsWithCards(imports, writings);
   const file = rowsOfFile(incoming, known.stored);
   const matching = await matchCards(file, known, known.importsRow, stamp.continues === '', pause);
   const guess = guessOf(stamp, matching, imports);
   const newer = guess && (await asNewerVersion(matching, guess.earlier, imports, known, (part) => pause(part / 2)));
-  const { continued, confirmed, doubt } = guess && newer ? decide(stamp, guess, newer) : undecided;
+  const { continued, confirmed, doubt } = guess && newer ? decide(stamp, guess, newer, decks) : undecided;
 
   const { cards, backs } = withKnownBacks((confirmed ?? matching).cards, known.stored);
   const label = importLabel(stamp.name === PASTED && continued ? nameInLabel(continued.label) : stamp.name, stamp.now);
   const ofOthers = new Set(imports.filter((other) => other !== continued).flatMap(({ keys }) => [...keys]));
   const planning = { known, label, ofOthers };
   const { texts, tooLong } = await planTexts(cards, confirmed?.pairs ?? [], planning, (part) => pause((1 + part) / 2));
+  const id = continued?.id ?? idOfNewImport(stamp, cards, imports);
+  const planned = { id, label, names: currentNamesOf(id, known.importsRow) };
   return ok({
     version: stamp.version,
-    import: { id: continued?.id ?? idOfNewImport(stamp, cards, imports), label },
-    ...(continued && { continuedName: nameInLabel(continued.label) }),
+    import: planned,
+    deckName: suggestedNameOf(continued ?? planned, decks),
+    impliedName: deckNameOf(planned, decks),
+    ...(continued && { continuedName: deckNameOf(continued, decks) }),
     holds: texts.map(({ key }) => key).filter((key) => !continued?.keys.has(key) && !isWrittenByHand(key, known)),
     texts,
     repeated: file.repeated,
@@ -118,8 +138,13 @@ interface Decision {
 
 const undecided: Decision = {};
 
-function decide({ continues, updates }: ImportStamp, { earlier, isLikely }: Guess, newer: NewerVersion): Decision {
-  const { id, label } = earlier;
+function decide(
+  { continues, updates }: ImportStamp,
+  { earlier, isLikely }: Guess,
+  newer: NewerVersion,
+  decks: readonly Import[],
+): Decision {
+  const { id } = earlier;
   const { cards, pairs, hasMatch, lacking, changedById, replaced } = newer;
   if (continues === id || (updates === id && hasMatch)) return { continued: earlier, confirmed: newer };
   const changed = [
@@ -131,7 +156,18 @@ function decide({ continues, updates }: ImportStamp, { earlier, isLikely }: Gues
   const mayBeAnother = (changedById > 0 && !hasMatch) || (isLikely && lacking + replaced > 0);
   const needsAnswer = changed.length + reworded > 0 || updates === id || mayBeAnother;
   const hasIds = cards.some(({ card }) => card.hasId);
-  const doubt = { id, label, changed: changed.length, changedById, reworded, lacking, hasIds, hasMatch, needsAnswer };
+  const deckName = deckNameOf(earlier, decks);
+  const doubt = {
+    id,
+    deckName,
+    changed: changed.length,
+    changedById,
+    reworded,
+    lacking,
+    hasIds,
+    hasMatch,
+    needsAnswer,
+  };
   if (!isLikely || needsAnswer) return { doubt };
   return changedById > 0 ? { continued: earlier, doubt } : { continued: earlier };
 }

@@ -1,3 +1,4 @@
+import { type Signal, useSignal } from '@preact/signals';
 import { useMemo, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import { imagesOfPlan } from '#services/cards/import-images.ts';
@@ -13,6 +14,7 @@ import {
   withUnmatchedAway,
 } from '#services/cards/import-plan.ts';
 import { ChoiceField } from '#features/cards/choice-field.tsx';
+import { DeckNameField } from '#features/cards/deck-name-field.tsx';
 import { FoldRow, Rows } from '#features/page/fold-row.tsx';
 import { ColumnChoices, tableWords, Tick } from './column-choices.tsx';
 import { DeckChoices } from './deck-choices.tsx';
@@ -35,6 +37,8 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
   const [takesHistory, setTakesHistory] = useState(/\.colpkg$/i.test(source.name));
   const [ticks, setTicks] = useState<ReadonlyMap<string, boolean>>(new Map());
   const [putsAway, setPutsAway] = useState(false);
+  // This is a signal so that typing doesn't render the preview's cards again.
+  const typedName = useSignal<string | null>(null);
   const reworded = useMemo(() => rewordedOf(preview.plan), [preview]);
   const parted = useMemo(() => partedOf(preview.plan, ticks), [preview, ticks]);
   const plan = useMemo(() => withPairsParted(preview.plan, parted), [preview, parted]);
@@ -54,7 +58,7 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
       <div class="stack tight">
         <p class="kicker">{source.name}</p>
         <Spoken>{isTooMany ? TOO_MANY_IN_DECKS : found}</Spoken>
-        {plan.continuedName !== undefined && <p>This updates your import “{plan.continuedName}”.</p>}
+        {plan.continuedName !== undefined && <p>This updates your deck “{plan.continuedName}”.</p>}
         {updated > 0 && (
           <p>
             Changed cards keep their schedules and your edits
@@ -71,6 +75,7 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
         </p>
       </div>
       <ContinuedChoice model={model} plan={plan} />
+      {plan.texts.length > 0 && <NameField typed={typedName} suggested={plan.deckName} />}
       {unmatched > 0 && (
         <Tick
           label={`Suspend ${counted(unmatched, 'card')} no longer in this version`}
@@ -107,8 +112,14 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
       )}
       {!guesses && <FileChoices model={model} step={step} />}
       <PreviewCards step={step} />
-      <PreviewFoot model={model} step={step} plan={final} awaitsAnswer={awaitsAnswer} />
+      <PreviewFoot model={model} step={step} plan={final} typedName={typedName} awaitsAnswer={awaitsAnswer} />
     </>
+  );
+}
+
+function NameField({ typed, suggested }: { readonly typed: Signal<string | null>; readonly suggested: string }) {
+  return (
+    <DeckNameField value={typed.value ?? suggested} placeholder={suggested} onInput={(name) => (typed.value = name)} />
   );
 }
 

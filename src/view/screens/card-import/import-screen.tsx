@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { nounFor } from '#base/counted.ts';
 import { queryOfFilter } from '#services/cards/card-filter.ts';
 import { importDeck } from '#services/cards/decks.ts';
-import { countCards, schedulesOf } from '#services/cards/import-plan.ts';
+import { countCards, renamesDeck, schedulesOf } from '#services/cards/import-plan.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -85,6 +85,7 @@ function Imported({ model, step }: { readonly model: ImportModel; readonly step:
           isLighting
         />
         <Spoken>{importedWords(plan)}</Spoken>
+        {renamesDeck(plan) && <p class="read">The deck is now called “{plan.deckName}”.</p>}
         {added > schedulesOf(plan).length && (
           <p class="read">{step.pace} To go through all of them now, open your cards and choose Cram.</p>
         )}

@@ -1,6 +1,7 @@
-import { useComputed } from '@preact/signals';
+import { type ReadonlySignal, useComputed } from '@preact/signals';
 import { counted } from '#base/counted.ts';
-import { changesHoldings, countCards, type ImportPlan, schedulesOf } from '#services/cards/import-plan.ts';
+import { tidiedName } from '#progress/deck-naming.ts';
+import { changesHoldings, countCards, type ImportPlan, renamesDeck, schedulesOf } from '#services/cards/import-plan.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
 import type { ImportModel, PreviewStep } from './import-model.ts';
@@ -10,14 +11,16 @@ import { ImportStatus } from './import-status.tsx';
 interface PreviewFootProps {
   readonly model: ImportModel;
   readonly step: PreviewStep;
-  /** With all of the learner's choices. */
+  /** With all of the learner's choices, except for the deck's name. */
   readonly plan: ImportPlan;
+  readonly typedName: ReadonlySignal<string | null>;
   readonly awaitsAnswer: boolean;
 }
 
-export function PreviewFoot({ model, step, plan, awaitsAnswer }: PreviewFootProps) {
+export function PreviewFoot({ model, step, plan, typedName, awaitsAnswer }: PreviewFootProps) {
   const isBusy = useComputed(() => model.work.value !== null).value;
-  const label = labelOf(plan);
+  const named = { ...plan, deckName: tidiedName(typedName.value ?? '') || plan.deckName };
+  const label = labelOf(plan) ?? (renamesDeck(named) ? 'Rename deck' : null);
   return (
     <Foot>
       <ImportStatus model={model} />
@@ -27,7 +30,7 @@ export function PreviewFoot({ model, step, plan, awaitsAnswer }: PreviewFootProp
         <Button
           variant="go"
           isOff={label === null || isBusy || awaitsAnswer}
-          onClick={() => void model.apply(step, plan)}
+          onClick={() => void model.apply(step, named)}
         >
           {model.updates.value && plan.continuedName !== undefined ? 'Update' : (label ?? 'Import')}
         </Button>

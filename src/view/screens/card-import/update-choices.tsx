@@ -4,7 +4,6 @@ import { useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import { plainWordsOf } from '#content/card-words.ts';
 import { filledIn, parseClozes } from '#content/clozes.ts';
-import { nameInLabel } from '#progress/imports.ts';
 import type { Texts } from '#progress/writing.ts';
 import type { ImportPlan, PlannedText } from '#services/cards/import-plan.ts';
 import { OptionList } from '#ui/answers/option-list.tsx';
@@ -24,7 +23,7 @@ export function ContinuedChoice({ model, plan }: { readonly model: ImportModel; 
   if (!doubt) return null;
   return (
     <OptionList
-      legend={`${reasonsOf(doubt)}Is this a newer version of “${nameInLabel(doubt.label)}”?`}
+      legend={`${reasonsOf(doubt)}Is this a newer version of “${doubt.deckName}”?`}
       options={[
         { id: doubt.id, text: 'Yes, update those cards' },
         { id: '', text: 'No, it’s a different deck' },

@@ -1,13 +1,14 @@
 import { useMemo } from 'preact/hooks';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { importName } from '#features/cards/deck-names.ts';
 import { type CardFilter, type CardState, noFilter } from '#services/cards/card-filter.ts';
 import type { CardList } from '#services/cards/card-list.ts';
+import { importDeck } from '#services/cards/decks.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useMedia } from '#ui/layout/use-media.ts';
 import { Icon } from '#ui/styles/icon.tsx';
 import { ChoiceField, conceptOptions } from '#features/cards/choice-field.tsx';
 import styles from './cards-screen.module.css';
+import { importName, writtenDeck } from './named-decks.ts';
 
 const stateNames: Readonly<Record<CardState, string>> = {
   due: 'For today',
@@ -45,6 +46,7 @@ function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
   const tags = useMemo(() => mostUsedTags(list?.own ?? []), [list?.own]);
   const concepts = useMemo(() => conceptOptions(list?.queue.deck.concepts ?? []), [list?.queue.deck]);
   const hasOptionalCards = list?.queue.deck.cards.some(({ isDeeper }) => isDeeper);
+  const imported = list?.imports.find((each) => importDeck(each) === filter.from);
   const toggle = (name: keyof typeof filter, value: string, words: string, isFromMenu = false) => (
     <Button
       isPressed={filter[name] === value}
@@ -63,14 +65,13 @@ function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
         ['course', 'The course'],
         ...courseParts.filter(([from]) => hasOptionalCards || from === filter.from),
         ['mine', 'Mine'],
+        [writtenDeck.id, writtenDeck.name],
         ...modules
           .flatMap(({ sections, deeper }) => [...sections, ...deeper])
           .map(({ id, title }) => [`section:${id}`, title] as const)
           .filter(([from]) => from === filter.from),
         ...concepts.map(([id, name]) => [`concept:${id}`, name] as const).filter(([from]) => from === filter.from),
-        ...(list?.imports ?? [])
-          .map((each, _, all) => [`import:${each.id}`, importName(each, all)] as const)
-          .filter(([from]) => from === filter.from),
+        ...(list && imported ? [[filter.from, importName(imported, list)] as const] : []),
       ],
     },
     concept: { label: 'Concept', options: [['', 'Any concept'], ...concepts] },

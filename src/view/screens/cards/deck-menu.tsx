@@ -8,8 +8,9 @@ import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { ExportChosen } from './cards-foot.tsx';
 import type { CardsModel } from './cards-model.ts';
+import { RenameDialog } from './deck-renaming.tsx';
 import { RemoveDialog, SplitDialog } from './import-dialogs.tsx';
-import { deeperDeck, type NamedDeck, writtenDeck } from './named-decks.ts';
+import { deeperDeck, type NamedDeck } from './named-decks.ts';
 import { toggleSelecting } from './selection-bar.tsx';
 
 interface DeckMenuProps {
@@ -25,10 +26,11 @@ const importDialogs = { remove: RemoveDialog, split: SplitDialog };
 /** What else can be done with a deck. */
 export function DeckMenu({ model, list, deck, onNewCard, onClose }: DeckMenuProps): VNode {
   const { navigation } = useServices();
-  const [asked, ask] = useState<'export' | keyof typeof importDialogs>();
+  const [asked, ask] = useState<'export' | 'rename' | keyof typeof importDialogs>();
   const { imported } = deck;
   if (asked === 'export') return <ExportChosen {...{ model, onClose }} />;
   if (asked && imported) {
+    if (asked === 'rename') return <RenameDialog {...{ model, imported, onClose }} name={deck.name} />;
     const ImportDialog = importDialogs[asked];
     return (
       <ImportDialog
@@ -52,6 +54,7 @@ export function DeckMenu({ model, list, deck, onNewCard, onClose }: DeckMenuProp
       {!model.ticked.value && <Button onClick={closeAnd(() => toggleSelecting(model))}>Select cards</Button>}
       <Button href={href(`/cards/${queryOfFilter(browseFilterOf(deck))}`)}>Search and filter</Button>
       <Button onClick={() => ask('export')}>Export for Anki</Button>
+      {imported && <Button onClick={() => ask('rename')}>Rename deck</Button>}
       {imported?.isJoined && <Button onClick={() => ask('split')}>Split deck</Button>}
       {imported && <Button onClick={() => ask('remove')}>Remove deck</Button>}
     </Dialog>
@@ -60,5 +63,5 @@ export function DeckMenu({ model, list, deck, onNewCard, onClose }: DeckMenuProp
 
 /** The ids of the other decks are also values of the filter `from`. */
 function browseFilterOf({ id }: NamedDeck): Partial<CardFilter> {
-  return { from: { [deeperDeck.id]: 'optional', [writtenDeck.id]: 'mine' }[id] ?? id };
+  return { from: id === deeperDeck.id ? 'optional' : id };
 }

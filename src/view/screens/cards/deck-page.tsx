@@ -20,6 +20,7 @@ import { CardRows } from './card-rows.tsx';
 import { CardsFoot } from './cards-foot.tsx';
 import type { CardsModel } from './cards-model.ts';
 import { DeckMenu } from './deck-menu.tsx';
+import { NameChoice } from './deck-renaming.tsx';
 import css from './decks.module.css';
 import type { CardsData, NamedDeck } from './named-decks.ts';
 import { SelectionBar } from './selection-bar.tsx';
@@ -49,6 +50,7 @@ export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageP
         end={deck && <IconButton icon="more" label="Deck options" isOff={!list} onClick={() => setMenuOpen(true)} />}
       />
       <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />
+      {deck?.imported && <NameChoice model={model} imported={deck.imported} />}
       {!list && model.first.value && <p class="quiet">Loading this deck…</p>}
       {list && deck && found.length > 0 && (
         <div class={css.deck}>

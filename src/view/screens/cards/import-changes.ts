@@ -1,13 +1,14 @@
-/** What can be done to an import as a whole. Both changes can be undone. */
+/** What can be done to an import as a whole. Every change can be undone. */
 import { checksumOf } from '#base/checksum.ts';
 import { counted } from '#base/counted.ts';
 import { keyOfOwnCard } from '#content/own-card-id.ts';
-import { type Import, importChanged, keysOnlyOf, labelOn, nameInLabel } from '#progress/imports.ts';
+import { deckNamed, numberedName } from '#progress/deck-naming.ts';
+import { type Import, importChanged, keysOnlyOf, labelOn } from '#progress/imports.ts';
 import { deletionOf, textsWritten } from '#progress/writing-edits.ts';
 import type { WritingRow } from '#progress/writing.ts';
 import { type CardList, type ListedCard, writingsOf } from '#services/cards/card-list.ts';
-import { importName } from '#features/cards/deck-names.ts';
 import type { CardChange } from './card-changes.ts';
+import { importName } from './named-decks.ts';
 
 export const cardsOf = ({ keys }: Import, { own }: CardList): readonly ListedCard[] =>
   own.filter(({ card, isDeleted }) => !isDeleted && keys.has(keyOfOwnCard(card.id)));
@@ -28,7 +29,7 @@ export function removalOf(removed: Import, list: CardList): Removal {
     deleted,
     spared: cards.length - deleted.length,
     label: 'Remove',
-    done: `Removed “${importName(removed, list.imports)}”${withCards}.`,
+    done: `Removed “${importName(removed, list)}”${withCards}.`,
     events: (version) => [
       ...textsWritten('ownCard', writings.map(deletionOf), version),
       ...importChanged(removed, version, 'releases', [...removed.keys]),
@@ -52,6 +53,7 @@ export function importsByFile({ keys, order }: Import, { own }: CardList): reado
     const part = parts.get(version) ?? {
       id: checksumOf(`part ${version}`),
       label,
+      names: [],
       keys: new Set(),
       isJoined: false,
       order,
@@ -62,12 +64,25 @@ export function importsByFile({ keys, order }: Import, { own }: CardList): reado
   return [...parts.values()];
 }
 
-export const splitOf = (whole: Import, parts: readonly Import[]): CardChange => ({
-  label: 'Split',
-  done: `Split “${nameInLabel(whole.label)}” into ${parts.length} imports.`,
-  events: (version) => [
-    ...importChanged(whole, version, 'releases', [...whole.keys]),
-    ...parts.flatMap((part) => importChanged(part, version, 'holds', [...part.keys])),
-  ],
+/** If the deck has a stored name, its parts keep that name and are numbered. */
+export function splitOf(whole: Import, list: CardList): CardChange {
+  const [name, parts] = [importName(whole, list), importsByFile(whole, list)];
+  const named = whole.names.length > 0 ? parts : [];
+  return {
+    label: 'Split',
+    done: `Split “${name}” into ${parts.length} decks.`,
+    events: (version) => [
+      ...importChanged(whole, version, 'releases', [...whole.keys]),
+      ...parts.flatMap((part) => importChanged(part, version, 'holds', [...part.keys])),
+      ...named.map((part, index) => deckNamed(part, numberedName(name, index + 1), version)),
+    ],
+    undo: (version) => [{ kind: 'importUndone', version }],
+  };
+}
+
+export const renamingOf = (renamed: Import, name: string): CardChange => ({
+  label: 'Save',
+  done: `The deck is now called “${name}”.`,
+  events: (version) => [deckNamed(renamed, name, version)],
   undo: (version) => [{ kind: 'importUndone', version }],
 });

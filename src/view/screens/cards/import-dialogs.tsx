@@ -1,15 +1,15 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import { keyOfOwnCard } from '#content/own-card-id.ts';
-import { type Import, nameInLabel } from '#progress/imports.ts';
+import type { Import } from '#progress/imports.ts';
 import type { CardList } from '#services/cards/card-list.ts';
 import { readEditedKeys } from '#services/cards/edited-texts.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
-import { importName } from '#features/cards/deck-names.ts';
 import type { CardChange } from './card-changes.ts';
 import { cardsOf, importsByFile, removalOf, splitOf } from './import-changes.ts';
+import { importName } from './named-decks.ts';
 
 interface ImportDialogProps {
   readonly chosen: Import;
@@ -36,7 +36,7 @@ export function RemoveDialog({ chosen, list, onApply, onClose }: ImportDialogPro
   ];
   return (
     <Dialog
-      title={`Remove “${importName(chosen, list.imports)}”?`}
+      title={`Remove “${importName(chosen, list)}”?`}
       isOpen
       onClose={onClose}
       actions={<Actions change={removal} {...{ onApply, onClose }} />}
@@ -53,10 +53,10 @@ export function SplitDialog({ chosen, list, onApply, onClose }: ImportDialogProp
   const parts = useMemo(() => importsByFile(chosen, list), [chosen]);
   return (
     <Dialog
-      title={`Split “${nameInLabel(chosen.label)}”?`}
+      title={`Split “${importName(chosen, list)}”?`}
       isOpen
       onClose={onClose}
-      actions={<Actions change={splitOf(chosen, parts)} {...{ onApply, onClose }} />}
+      actions={<Actions change={splitOf(chosen, list)} {...{ onApply, onClose }} />}
     >
       <p>These files share a deck because they have the same name. Splitting gives each file its own deck.</p>
       <ul class="stack tight">

@@ -1,11 +1,12 @@
 /** The decks as Flashcards shows them, with their names and pictures. */
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/concept.ts';
-import { DEEPER_DECK_NAME, importName, WRITTEN_DECK_NAME } from '#features/cards/deck-names.ts';
-import type { Import } from '#progress/imports.ts';
+import { DEEPER_DECK_NAME, WRITTEN_DECK_NAME } from '#features/cards/deck-names.ts';
+import { deckNameOf } from '#progress/deck-naming.ts';
+import { type Import, importsWithCards } from '#progress/imports.ts';
 import { queryOfFilter } from '#services/cards/card-filter.ts';
-import type { CardList } from '#services/cards/card-list.ts';
-import { conceptDeck, DEEPER_DECK, importDeck, importsWithCards, WRITTEN_DECK } from '#services/cards/decks.ts';
+import { type CardList, writingsOf } from '#services/cards/card-list.ts';
+import { conceptDeck, DEEPER_DECK, importDeck, WRITTEN_DECK } from '#services/cards/decks.ts';
 import type { Hue } from '#ui/styles/hue.ts';
 
 export interface CardsData {
@@ -35,8 +36,12 @@ export const conceptDecks = ({ keyConcepts, modules }: CardsData): readonly Name
   }));
 
 export const importDecks = (list: CardList): readonly NamedDeck[] =>
-  importsWithCards(list).map((imported, _, all) => ({
+  listedImports(list).map((imported, _, all) => ({
     id: importDeck(imported),
-    name: importName(imported, all),
+    name: deckNameOf(imported, all),
     imported,
   }));
+
+export const importName = (imported: Import, list: CardList): string => deckNameOf(imported, listedImports(list));
+
+const listedImports = ({ imports, own }: CardList): readonly Import[] => importsWithCards(imports, writingsOf(own));

@@ -133,7 +133,7 @@ test.each([
   expect(asked.doubt).toMatchObject({ id: updates, hasMatch: false, needsAnswer: true });
   expect([asked.import.id === updates, countCards(asked.texts).updated]).toEqual([false, 0]);
   const taken = await plan(services, 'other.csv', cards(FRENCH[0]!, 'dog → un chien'), { updates });
-  expect([taken.doubt, taken.continuedName, countCards(taken.texts).updated]).toEqual([undefined, 'french.csv', 1]);
+  expect([taken.doubt, taken.continuedName, countCards(taken.texts).updated]).toEqual([undefined, 'French', 1]);
 });
 
 test('the same question with the same answer is one card, which no import strips of its tags or its reverse', async () => {
@@ -221,7 +221,7 @@ test('a file with the name and one card of an import only joins it unasked if it
   const other = await plan(services, 'french.csv', cards(FRENCH[0]!, ...DNS));
   expect(other).toMatchObject({ doubt: { lacking: 1, needsAnswer: true }, unmatched: [] });
   const grown = await plan(services, 'french.csv', cards(...FRENCH, ...DNS));
-  expect([other.continuedName, grown.continuedName, grown.doubt]).toEqual([undefined, 'french.csv', undefined]);
+  expect([other.continuedName, grown.continuedName, grown.doubt]).toEqual([undefined, 'French', undefined]);
 });
 
 test('the second template of a note is known by its id too', async () => {

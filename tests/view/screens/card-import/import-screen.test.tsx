@@ -3,6 +3,7 @@ import { cleanup, fireEvent, screen, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { failed } from '#base/result.ts';
 import { importScreen } from '#screens/card-import/import-screen.tsx';
+import { importDecks } from '#screens/cards/named-decks.ts';
 import { exportCards } from '#services/cards/card-export.ts';
 import { readCardList } from '#services/cards/card-list.ts';
 import { type FakeServices, fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
@@ -33,8 +34,41 @@ async function paste(value: string): Promise<void> {
 async function pasteNewer(value: string): Promise<void> {
   await paste(value);
   fireEvent.click(await screen.findByRole('radio', { name: 'Yes, update those cards' }));
-  await screen.findByText('This updates your import “Pasted rows”.');
+  await screen.findByText('This updates your deck “Pasted rows”.');
 }
+
+const typeName = async (value: string) =>
+  fireEvent.input(await screen.findByLabelText('Deck name'), { target: { value } });
+const deckNames = async () => importDecks(await list()).map(({ name }) => name);
+
+test('a deck is named in the preview, and importing the same rows again can rename it', async () => {
+  await paste('Term,Definition\nLease,A lock');
+  await typeName(' my_locks ');
+  fireEvent.click(screen.getByLabelText('First row contains column names'));
+  await press('Import 2 cards');
+  await screen.findByText('Added 2 cards to your reviews.');
+  expect(await deckNames()).toEqual(['my_locks']);
+
+  await paste('Question,Answer\nTerm,Definition\nLease,A lock');
+  await screen.findByRole('group', { name: 'Is this a newer version of “my_locks”?' });
+  fireEvent.click(screen.getByRole('radio', { name: 'Yes, update those cards' }));
+  await screen.findByText('This updates your deck “my_locks”.');
+  await typeName('Leases');
+  await press('Rename deck');
+  await screen.findByText('The deck is now called “Leases”.');
+  expect(await deckNames()).toEqual(['Leases']);
+  await press('Undo import');
+  await headline('Import undone. Your cards are back as they were.');
+  expect(await deckNames()).toEqual(['my_locks']);
+});
+
+test('a deck whose name is left empty gets the suggested one', async () => {
+  await paste('Lease?,A lock');
+  await typeName(' ');
+  await press('Import 1 card');
+  await screen.findByText('Added 1 card to your reviews.');
+  expect(await deckNames()).toEqual(['Pasted rows']);
+});
 
 test('the learner can swap the sides, and take a row of names for a card', async () => {
   await paste('Term\tDefinition\tOwner\nLease\tA timed lock\tAna');
@@ -175,9 +209,9 @@ test('a sheet with the same questions waits for the learner’s word, and then s
   await importCards(services, [incoming({ prompt: 'dog', answer: 'le chien' })], 'mine', 'french.csv');
   await paste('Question,Answer\ndog,der Hund');
   await screen.findByText('First say whether this is a newer version.');
-  screen.getByRole('group', { name: /1 card has the same question but a different answer.*“french.csv”/ });
+  screen.getByRole('group', { name: /1 card has the same question but a different answer.*“French”/ });
   fireEvent.click(screen.getByRole('radio', { name: 'Yes, update those cards' }));
-  await screen.findByText('This updates your import “french.csv”.');
+  await screen.findByText('This updates your deck “French”.');
   expect(screen.getByRole('list', { name: 'Changed cards' }).textContent).toMatch(/Before.*le chien.*Now.*der Hund/);
   fireEvent.click(screen.getByRole('radio', { name: 'No, it’s a different deck' }));
   await headline('Found 1 new card.');

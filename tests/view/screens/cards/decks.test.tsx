@@ -1,7 +1,8 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { importName } from '#features/cards/deck-names.ts';
+import { deckNamed } from '#progress/deck-naming.ts';
+import { textsWritten } from '#progress/writing-edits.ts';
 import { cardsScreen } from '#screens/cards/cards-screen.tsx';
 import { reviewScreen } from '#screens/review/review-screen.tsx';
 import { youScreen } from '#screens/you/you-screen.tsx';
@@ -11,7 +12,7 @@ import { readFilteredQueue } from '#services/cards/filtered-queue.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
-import { importCards, numberedCards } from '#tests/support/own-cards.ts';
+import { deleteCard, importCards, numberedCards } from '#tests/support/own-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append, grade } from '#tests/support/studying.ts';
 
@@ -159,25 +160,63 @@ test('a concept’s tile has the same label as the map', async () => {
   }
 });
 
-test.each([
-  ['on_call.txt', 'On call'],
-  ['k8s-cheat-sheet.md', 'K8s cheat sheet'],
-  ['notes-2026-03-01.csv', 'Notes 2026-03-01'],
-  ['On-call cards.apkg', 'On-call cards'],
-  ['Release 1.2', 'Release 1.2'],
-  ['日本語.colpkg', '日本語'],
-  ['.csv', '.csv'],
-  ['Pasted rows', 'Pasted rows'],
-])('the import of %s is called %s', (file, name) => {
-  expect(importName({ id: 'a', label: `${file}, 2026-03-01 09:30` }, [])).toBe(name);
+test('deleted cards don’t count in their deck, and a deck with no other cards isn’t listed', async () => {
+  const { import: made } = await importCards(services, numberedCards(2));
+  await review('');
+  await deleteCard(services, 'Mine 1?');
+  expect(countDecks(await valueOf(readCardList(services))).get(importDeck(made))).toMatchObject({
+    started: 1,
+    cards: 1,
+  });
+  await deleteCard(services, 'Mine 2?');
+  await open('/cards/');
+  expect((await decks()).join()).not.toContain('Team');
 });
 
-test('imports that would share a name show their file and time', () => {
-  const all = ['team.csv, 2026-03-01 09:30', 'team.md, 2026-03-01 09:30'].map((label, order) => ({
-    ...{ id: label, label, order },
-    ...{ keys: new Set<string>(), isJoined: false },
-  }));
-  expect(all.map((each) => importName(each, all))).toEqual(all.map(({ label }) => label));
+test.each([
+  ['Cards you wrote', '1 card'],
+  ['Queues', '2 cards'],
+  ['Crossing', '3 cards'],
+])('searching the deck “%s” finds only its %s', async (name, count) => {
+  await importCards(services, numberedCards(2), 'mine', 'queues.txt');
+  await importCards(services, numberedCards(7).slice(2), 'mine', 'caches.txt');
+  const texts = { prompt: 'Where?', answer: 'Here', concept: 'crossing' };
+  await append(services, ...textsWritten('ownCard', [{ key: 'where', texts }], 'typed'));
+  await open('/cards/');
+  await open(await pathOf(new RegExp(`^${name}`)));
+  await counts();
+  await press('Deck options');
+  await open(await pathOf('Search and filter'));
+  await screen.findByRole('heading', { name: count });
+  screen.getByRole('button', { name, pressed: true });
+});
+
+const heading = (name: string) => screen.findByRole('heading', { level: 1, name });
+const typeName = (value: string) => fireEvent.input(screen.getByLabelText('Deck name'), { target: { value } });
+
+test('a deck can be renamed, but not to nothing, and the rename can be undone', async () => {
+  const { import: made } = await importCards(services, numberedCards(2));
+  await open(`/cards/?deck=${importDeck(made)}`);
+  await counts();
+  for (const step of ['Deck options', 'Rename deck']) await press(step);
+  typeName('  ');
+  await press('Save');
+  within(screen.getByRole('dialog')).getByText('Enter a name for the deck.', { selector: 'p' });
+  typeName(' etcd_v3  <b>.md ');
+  await press('Save');
+  await heading('etcd_v3 <b>.md');
+  await press('Undo');
+  await heading('Team');
+});
+
+test('a deck that two devices named differently shows both names until the learner picks one', async () => {
+  const { import: made } = await importCards(services, numberedCards(2));
+  await append(services, ...['Locks', 'Leases'].map((name) => deckNamed({ id: made.id, names: [] }, name, name)));
+  await open(`/cards/?deck=${importDeck(made)}`);
+  await heading('Leases');
+  await press('Keep “Locks”');
+  await heading('Locks');
+  expect(screen.queryByRole('button', { name: /^Keep/ })).toBeNull();
 });
 
 test('the decks give way to a search and return when it is emptied, while the field keeps the focus', async () => {

@@ -1,7 +1,8 @@
 /** The rows of imports, also of those that older releases have only left a label of. */
 import { expect, test } from 'vitest';
 import { textsWritten } from '#progress/writing-edits.ts';
-import { cardsOf, importsByFile, removalOf, splitOf } from '#screens/cards/import-changes.ts';
+import { cardsOf, removalOf, renamingOf, splitOf } from '#screens/cards/import-changes.ts';
+import { importDecks } from '#screens/cards/named-decks.ts';
 import { readCardList } from '#services/cards/card-list.ts';
 import { readEditedKeys } from '#services/cards/edited-texts.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -38,7 +39,7 @@ test('old labels with one file name are one row that can be split, and each past
   expect(rows).toEqual(['README.md, 2026-03-04 09:30: 3', ...pastes]);
   expect(list.imports.map(({ isJoined }) => isJoined)).toEqual([true, false, false]);
 
-  const split = splitOf(list.imports[0]!, importsByFile(list.imports[0]!, list));
+  const split = splitOf(list.imports[0]!, list);
   await write(services, split.events('split'));
   expect((await rowsOf(services)).rows).toEqual([
     'README.md, 2026-03-04 09:30: 1',
@@ -47,6 +48,20 @@ test('old labels with one file name are one row that can be split, and each past
   ]);
   await write(services, split.undo!('split'));
   expect((await rowsOf(services)).rows).toEqual(rows);
+});
+
+test('the parts of a split deck keep its name', async () => {
+  const services = fakeServices();
+  await importAsReleased(services, 'README.md, 2026-03-01 09:30', 'a');
+  await importAsReleased(services, 'README.md, 2026-03-04 09:30', 'b');
+  await write(services, renamingOf((await rowsOf(services)).list.imports[0]!, 'Ops').events('named'));
+  const { list } = await rowsOf(services);
+  await write(services, splitOf(list.imports[0]!, list).events('split'));
+  expect(
+    importDecks((await rowsOf(services)).list)
+      .map(({ name }) => name)
+      .toSorted(),
+  ).toEqual(['Ops', 'Ops (2)']);
 });
 
 const deck = (...prompts: string[]) => prompts.map((prompt) => incoming({ prompt, answer: 'So' }));

@@ -1,0 +1,80 @@
+import type { VNode } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { DeckNameField } from '#features/cards/deck-name-field.tsx';
+import { tidiedName } from '#progress/deck-naming.ts';
+import type { Import } from '#progress/imports.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { Notice } from '#ui/layout/notice.tsx';
+import type { CardsModel } from './cards-model.ts';
+import { renamingOf } from './import-changes.ts';
+
+interface RenamingProps {
+  readonly model: CardsModel;
+  readonly imported: Import;
+}
+
+interface RenameDialogProps extends RenamingProps {
+  readonly name: string;
+  readonly onClose: () => void;
+}
+
+const NAME_MISSING = 'Enter a name for the deck.';
+
+export function RenameDialog({ model, imported, name, onClose }: RenameDialogProps): VNode {
+  // A name that sync brings in while the learner is typing hasn't been seen, so saving must not replace it.
+  const [seen] = useState({ imported, name });
+  const [typed, setTyped] = useState(name);
+  const [wasSubmitted, setSubmitted] = useState(false);
+  const field = useRef<HTMLInputElement>(null);
+  useLayoutEffect(() => {
+    field.current?.focus();
+    field.current?.select();
+  }, []);
+  const wanted = tidiedName(typed);
+  const change = renamingOf(seen.imported, wanted);
+  const save = (event: Event): void => {
+    event.preventDefault();
+    setSubmitted(true);
+    if (wanted === '') return announce(NAME_MISSING);
+    onClose();
+    if (wanted !== seen.name) void model.apply(change);
+  };
+  return (
+    <Dialog title="Rename deck" isOpen onClose={onClose}>
+      <form class="stack" onSubmit={save}>
+        <DeckNameField value={typed} onInput={setTyped} elementRef={field} />
+        {wasSubmitted && wanted === '' && (
+          <Notice tone="bad">
+            <p>{NAME_MISSING}</p>
+          </Notice>
+        )}
+        <div class="buttons even">
+          <Button onClick={onClose}>Cancel</Button>
+          <Button variant="go" type="submit">
+            {change.label}
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+/** Shown only if devices gave the deck different names before they synced. */
+export function NameChoice({ model, imported }: RenamingProps): VNode | null {
+  const names = [...new Set(imported.names.map(({ name }) => name).toReversed())];
+  if (names.length < 2) return null;
+  const buttons = names.map((name) => (
+    <Button
+      key={name}
+      isOff={model.isWriting.value}
+      onClick={() => void model.apply(renamingOf(imported, name))}
+    >{`Keep “${name}”`}</Button>
+  ));
+  return (
+    <Notice actions={buttons}>
+      <p>This deck was given different names on your devices. Which one do you want to keep?</p>
+    </Notice>
+  );
+}
