@@ -43,7 +43,7 @@ export function RenameDialog({ model, imported, name, onClose }: RenameDialogPro
   };
   return (
     <Dialog title="Rename deck" isOpen onClose={onClose}>
-      <form class="stack" onSubmit={save}>
+      <form class="stack loose" onSubmit={save}>
         <DeckNameField value={typed} onInput={setTyped} elementRef={field} />
         {wasSubmitted && wanted === '' && (
           <Notice tone="bad">
