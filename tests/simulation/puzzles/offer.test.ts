@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import type { ProvenRound } from '#content/compiled.ts';
+import { offerAt } from '#puzzles/guide/offer.ts';
+import { lastState } from '#simulator/replay.ts';
+import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
+import { gameOfShop, playSaid } from './game-of-shop.ts';
+
+const delivery = 'Customer’s request to pay 20 (try 1) reaches Shop';
+
+test.each([
+  [delivery, 1],
+  ['Customer’s request times out', 0],
+])('a hint brings “%s” out from under More, and nothing else', (sentence, messages) => {
+  const play = { game: gameOfShop(), round: fixturePuzzle.rounds[0] as ProvenRound, start: [] };
+  const state = lastState(playSaid(play.game, ['Customer pays 20']));
+  const guide = { actions: [], faults: [], more: [delivery] };
+  const plain = offerAt(play, guide, state);
+  expect(plain).toMatchObject({ moves: [], board: { messages: [] } });
+
+  const hinted = offerAt(play, guide, state, plain.allMoves.find((move) => move.sentence === sentence)!.index);
+  expect(hinted.moves).toMatchObject([{ sentence }]);
+  expect(hinted.board.messages).toHaveLength(messages);
+});
