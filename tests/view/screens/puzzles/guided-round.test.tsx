@@ -82,6 +82,16 @@ test('a mistake is explained aloud too, and one button goes back to before it', 
   expect(await screen.findByText('You solved it in 3 moves.')).toBeTruthy();
 });
 
+test.each([
+  ['straight away', [], 'You took 4 moves, the fewest possible.'],
+  ['after a dead end', [/^Shop’s answer/, 'Try another way'], 'You took 4 moves.'],
+  ['after being shown a move', ['Hint', 'Show me one move'], 'You took 4 moves.'],
+])('a shortest solution is only praised if it was found unaided: %s', async (_, detour, verdict) => {
+  await open({ ...twice, guide: { mistakes: twice.guide!.mistakes! } }, [0, 0]);
+  for (const name of [...detour, /^Customer’s request times out/, /\(try 2\) reaches Shop/]) await press(name);
+  expect(await screen.findByText(verdict)).toBeTruthy();
+});
+
 test('More has the single moves, which make no bundle', async () => {
   await open(twice);
   await press(/^More/);
