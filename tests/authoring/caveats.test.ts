@@ -76,7 +76,7 @@ test.each([
   ['no-clock-to-agree-on', 'Lamport, restart'],
   ['paxos-in-two-phases', 'disk, respond'],
   ['raft-copies-a-log', 'applies, committed'],
-  ['locks-that-expire', 'token, disk, same step'],
+  ['locks-that-expire', 'token, disk, atomically'],
   ['locks-that-expire', 'next holder, repeat, key, remembers'],
   ['when-agreement-is-worth-it', 'failover, acknowledged'],
   ['when-agreement-is-worth-it', 'each write, waits, replica'],

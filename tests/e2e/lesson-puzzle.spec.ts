@@ -42,7 +42,6 @@ test('a waiting message keeps its place while the past grows, and the won board 
   await expect(message('token 2')).toHaveCount(0);
   expect(await message('token 1').boundingBox()).toEqual(place);
   await message('token 1').click();
-  await message('rejected').click();
   await expect(verdictOf(page)).toBeInViewport({ ratio: 1 });
   await expect(page.locator('[data-board]')).toBeInViewport({ ratio: 0.99 });
   const gap = await page

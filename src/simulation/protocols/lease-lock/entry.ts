@@ -110,7 +110,9 @@ export const leaseLockEntry: CatalogEntry<LeaseLock> = {
     stored: ({ nodes }) => nodes[store]?.durable.written?.value ?? 'nothing',
     /** The token under which that value was written, or 0. */
     storedToken: ({ nodes }) => nodes[store]?.durable.written?.token ?? 0,
-    /** Writes that the store refused because their token was too old. */
+    /** Writes that the store has refused, although their clients don't know it yet. */
+    refusalsInFlight: ({ network }) => network.filter(({ message }) => message.kind === 'Refused').length,
+    /** Writes whose clients have learned that their token was too old. */
     writesRefused: ({ history }) =>
       history.filter((event) => event.kind === 'returned' && event.response === 'refused').length,
     /** Whether the last write at the store has an older token than an earlier write. */

@@ -89,6 +89,17 @@ test('once the newer token has reached the storage, no order of the other messag
   expect(new Set(standings)).toEqual(new Set(['open', 'won']));
 });
 
+test('the lock’s board is won at the rejection, and a stored answer that also delivered the response still wins', () => {
+  const play = playOf(boards.find(({ id }) => id === 'number-each-lock')!.ask);
+  const then = (made: MovePath, words: RegExp): MovePath => [
+    ...made,
+    stepBoard(play, made).moves.find(({ sentence }) => words.test(sentence))!.index,
+  ];
+  const rejected = then(then([], /token 2 reaches Storage/), /token 1 reaches Storage/);
+  expect(standingAfter(play, rejected)).toBe('won');
+  expect(standingAfter(play, then(rejected, /reaches Job 1/))).toBe('won');
+});
+
 test('the failover is told without terms, because its board shows none', () => {
   const words = allWordsOf(playOf(boards.find(({ id }) => id === 'two-hold-one-dies')!.ask));
   expect(words).not.toMatch(/term|epoch| {2}/);
