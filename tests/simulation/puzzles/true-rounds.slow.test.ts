@@ -1,11 +1,14 @@
 /** What the screen of a round says must agree with its game, whichever way the player takes. */
 import { describe, expect, test } from 'vitest';
+import { positionGraph } from '#authoring/prove/position-graph.ts';
+import type { ProvenRound } from '#content/compiled.ts';
 import type { Condition } from '#content/puzzle-system.ts';
 import type { Round } from '#content/puzzle.ts';
 import { boardMoves } from '#puzzles/board-moves.ts';
 import type { Game } from '#puzzles/game.ts';
 import { testOf } from '#puzzles/condition.ts';
 import { BEYOND_LIMITS, withRefusals } from '#puzzles/refusals.ts';
+import { startOf } from '#puzzles/start.ts';
 import { replayAll } from '#simulator/replay.ts';
 import { search } from '#simulator/search.ts';
 import { randomFrom } from '#base/random.ts';
@@ -73,6 +76,20 @@ describe.each(sampleUntilRelease(rounds, 16))('%s / %s', (_, _id, round) => {
     }
     expect([...errors]).toEqual([]);
   });
+});
+
+/** Walks can miss the few positions in which it matters that a condition of the goal isn't on the checklist. */
+const withUnlistedCondition = rounds.filter(([, , { goal, parts, truth }]) => {
+  const isListed = (condition: Condition) => JSON.stringify(parts).includes(JSON.stringify(condition));
+  return truth?.kind === 'possible' && parts.length > 0 && 'all' in goal && !goal.all.every(isListed);
+});
+
+test.each(withUnlistedCondition)('no position of %s / %s has a full checklist but no win', (_, _id, round) => {
+  const game = gameOf(round);
+  const play = { game, round: round as ProvenRound, start: startOf(game, round) };
+  const isTicked = testOf({ all: round.parts.map(({ when }) => when) }, game);
+  const { positions } = positionGraph(play, 100_000)!;
+  expect(positions.filter(({ state, distance }) => isTicked(state) && distance > 0).length).toBe(0);
 });
 
 const atLeast = (count: number, of: string): Condition => ({ atLeast: count, of });

@@ -1,0 +1,110 @@
+/** A round has to tell the player everything that it judges them by. */
+import { expect, test } from 'vitest';
+import { withSharedGuide } from '#authoring/shared-guide.ts';
+import type { ProvenRound } from '#content/compiled.ts';
+import { beginAttempt, lossIn } from '#puzzles/attempt.ts';
+import { testOf } from '#puzzles/condition.ts';
+import { goalParts } from '#puzzles/judge.ts';
+import { startOf } from '#puzzles/start.ts';
+import { lastState } from '#simulator/replay.ts';
+import { playSaid } from './game-of-shop.ts';
+import { gameOf, puzzles } from './written-truths.ts';
+
+const rounds = puzzles.flatMap((puzzle) => puzzle.rounds.map((round) => withSharedGuide(round, puzzle) as ProvenRound));
+
+function after(id: string, sentences: readonly string[]) {
+  const round = rounds.find((each) => each.id === id)!;
+  const game = gameOf(round);
+  const replay = playSaid(game, [...(round.start ?? []), ...sentences]);
+  const kept = { path: replay.indexes, hints: 0, wrongClaims: 0 };
+  return {
+    ask: round.ask,
+    isSolved: testOf(round.goal, game)(lastState(replay)),
+    isTicked: round.parts.length > 0 && goalParts(game, round, replay).every(({ isReached }) => isReached),
+    why: lossIn(beginAttempt({ round, game, start: startOf(game, round) }, kept))?.mistake?.why,
+  };
+}
+
+const leadersInTurn = [
+  'A’s request for a vote in term 1 reaches B',
+  'B’s vote in term 1 reaches A',
+  'C’s election timer runs out',
+  'A crashes',
+  'A restarts',
+  'C’s request for a vote in term 1 reaches A',
+  'A’s vote in term 1 reaches C',
+];
+const crashAfterDeciding = [
+  'Coordinator’s prepare request reaches Orders',
+  'Coordinator’s prepare request reaches Ledger',
+  'Coordinator stops waiting for votes',
+  'Coordinator crashes',
+];
+const renewedLease = [
+  'Client 1’s clock ticks',
+  'Client 1 looks at its clock',
+  'Client 1’s lock request from tick 1 reaches Lock service',
+  'Lock service’s lease with token 1 reaches Client 1',
+  'Lock service’s clock ticks',
+  'Client 2’s clock ticks',
+  'Client 2 asks for the lock to write y',
+  'Client 2’s lock request from tick 1 reaches Lock service',
+  'Lock service’s lease with token 2 reaches Client 2',
+];
+const lampInFlight = [
+  'A sends its copy to the others',
+  'A’s copy of book with timestamp 1 reaches C',
+  'B’s user writes lamp',
+  'B sends its copy to the others',
+  'A’s copy of book with timestamp 1 reaches B',
+];
+
+test.each([
+  ['a-vote-forgotten', /at the same time/, leadersInTurn],
+  ['nobody-can-tell', /message/, crashAfterDeciding],
+  ['two-believers', /overdue/, renewedLease],
+  ['hybrid-unseen', /in flight/, lampInFlight],
+])('%s rejects a run that comes close, and its goal says why: %s', (id, words, sentences) => {
+  expect(after(id, sentences)).toMatchObject({ isSolved: false, isTicked: false, ask: expect.stringMatching(words) });
+});
+
+test.each([
+  ['leadersInOneTerm', /at the same time/],
+  ['leaders', /at the same time/],
+  ['runningCopies', /at once/],
+  ['oldWriteAfterNew', /accept/],
+  ['oldResultAfterNew', /accept/],
+  ['changeMissed', /latest/],
+  ['watchesSet', /while/],
+  ['primaries', /one leader/],
+])('every goal that depends on %s says what counts: %s', (observation, words) => {
+  const asks = rounds.filter(({ goal }) => JSON.stringify(goal).includes(`"${observation}"`)).map(({ ask }) => ask);
+  expect(asks).not.toEqual([]);
+  expect(asks.filter((ask) => !words.test(ask))).toEqual([]);
+});
+
+test.each([
+  ['a-vote-forgotten', /A had won term 1/, leadersInTurn],
+  ['a-vote-forgotten', /A’s bid/, ['A crashes']],
+  ['nobody-can-tell', /can’t lose messages/, crashAfterDeciding],
+  ['two-believers', /neither is overdue/, renewedLease],
+  ['no-token', /four checks or writes/, ['Client 2’s clock ticks']],
+  ['with-a-token', /four checks or writes/, ['Client 1’s clock ticks']],
+  ['promises-forgotten', /after its only crash/, ['B crashes']],
+])('a dead end in %s names its real cause: %s', (id, words, sentences) => {
+  expect(after(id, sentences).why).toMatch(words);
+});
+
+test('no dead end blames a limit on moves, because no round has one', () => {
+  const reasons = rounds.flatMap(({ guide }) => guide?.mistakes ?? []).map(({ why }) => why);
+  expect(reasons.filter((why) => /(few|enough) moves/.test(why))).toEqual([]);
+});
+
+test('wherever a shop recognises retries, the rules say so', () => {
+  const deduplicating = rounds.filter(
+    ({ system: { protocol, broken, options } }) =>
+      protocol === 'request-response' && broken !== 'noIdempotencyKey' && options?.['retries'] !== 0,
+  );
+  const texts = deduplicating.flatMap(({ rules, change }) => [rules, change]);
+  expect(texts.filter((text) => !/\bkey\b|recognises duplicates/.test(text ?? ''))).toEqual([]);
+});
