@@ -97,6 +97,8 @@ test('the lock’s board is won at the rejection, and a stored answer that also 
   ];
   const rejected = then(then([], /token 2 reaches Storage/), /token 1 reaches Storage/);
   expect(standingAfter(play, rejected)).toBe('won');
+  const { events } = stepStory({ ...play, setting: settingOfStep(play) }, rejected, stepBoard(play, rejected).state);
+  expect(events.map(({ label }) => label)).toContain('rejects token 1');
   expect(standingAfter(play, then(rejected, /reaches Job 1/))).toBe('won');
 });
 
