@@ -45,7 +45,7 @@ export const orderByLamport: Family<Chat> = {
       caption,
       rows: chat.counts.map((count, server) => ({
         name: serverName(server),
-        note: `from ${count}`,
+        note: `starts at ${count}`,
         cells: cellsOf(events.filter((event) => event.server === server).map(textOf)),
       })),
     });

@@ -1,5 +1,5 @@
 import { orderByLamport } from '#drills/families/order-by-lamport.ts';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { assert } from '#base/assert.ts';
 import { serverName } from '#drills/server-name.ts';
 import { clocks, type Clocks } from '#protocols/clocks/protocol.ts';
@@ -24,4 +24,10 @@ testFamily(orderByLamport, ({ counts, events }, offered) => {
   }
   expect(new Set(offered.map((text) => stamps.get(text))).size).toBe(offered.length);
   return offered.toSorted((one, other) => Number(stamps.get(one)) - Number(stamps.get(other)));
+});
+
+test('a clock’s first value is labelled so that it can’t be mistaken for a sender', () => {
+  expect(orderByLamport.ask({ counts: [4], events: [], asked: [] })).toMatchObject({
+    grid: { rows: [{ note: 'starts at 4' }] },
+  });
 });
