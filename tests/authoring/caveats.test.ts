@@ -14,6 +14,7 @@ const course = parsedCourse(join(import.meta.dirname, '../..'));
 
 test.each([
   ['saved-without-a-reply', 'silence, whether or not, saved', 'this database, flushes, durable'],
+  ['two-in-one-role', 'act as, writes accepted, split brain'],
   ['make-the-error-harmless', 'logical operation, same ID, whoever'],
   ['stored-by-a-majority', 'own copy, replica, majority'],
   ['worth-its-price', 'always, coordinate', 'coordinate, wait for each other', 'consensus, one way'],
@@ -57,13 +58,13 @@ test.each([
   ['why-they-meet', 'R + W > N, N replicas, write, finished before, at least one replica', 'timestamp, clock'],
   ['scanner-is-writing', 'linearizable', 'R + W > N', 'wait for all, write back'],
   ['price-of-linearizable', 'region, causal consistency', 'writes, data'],
-  ['compare-the-version', 'UPDATE, edit', 'timeout, your own, key'],
+  ['compare-the-version', 'UPDATE, edit', 'retry, timeout, own first attempt', 'commit, key, before redoing'],
   ['four-features', 'key, retry'],
   ['blue-loses-to-red', 'clocks, conflict'],
   ['question-for-a-crdt', 'merge, invariant', 'withdrawals, account'],
   ['a-number-each', 'entry, restart'],
   ['tags-for-additions', 'marks, tags, seen, removed'],
-  ['keep-siblings', 'save, Ben’s read, reject, again'],
+  ['keep-siblings', 'save, Ben’s read, keep both, reject, again'],
 ])('the main step %s tells its conditions to a reader who answers rightly', (id, ...caveats) => {
   const steps = course.modules.flatMap(({ sections }) => sections).flatMap(({ value }) => mainStepsOf(value));
   const step = stepNamed(steps, id);
@@ -74,23 +75,26 @@ test.each([
   ['doing-it-twice-safely', 'service, call, key, final'],
   ['slow-or-dead', 'ID, receiver, remember'],
   ['no-clock-to-agree-on', 'Lamport, restart'],
-  ['paxos-in-two-phases', 'disk, respond'],
+  ['paxos-in-two-phases', 'promises, values, disk, respond'],
+  ['paxos-in-two-phases', 'majority, adopt, highest ballot'],
+  ['paxos-in-two-phases', 'your own, only if'],
   ['raft-copies-a-log', 'applies, committed'],
   ['locks-that-expire', 'token, disk, atomically'],
   ['locks-that-expire', 'next holder, repeat, key, remembers'],
   ['when-agreement-is-worth-it', 'failover, acknowledged'],
   ['when-agreement-is-worth-it', 'each write, waits, replica'],
-  ['when-agreement-is-worth-it', 'retry, your own'],
+  ['when-agreement-is-worth-it', 'retried, rejected, your own'],
   ['when-writes-collide', 'retry, first attempt'],
   ['leaders-and-their-followers', 'follower, timeout, wait'],
   ['leaders-and-their-followers', 'all followers, logs, furthest ahead'],
-  ['counting-instead-of-clocks', 'save, read, reject, again'],
+  ['counting-instead-of-clocks', 'save, read, keep both, reject, again'],
   ['data-that-merges', 'own, restart'],
   ['data-that-merges', 'same state, as soon as, same changes'],
   ['six-questions-for-a-checkout', 'key, never changes, decline, closes'],
   ['leaders-and-leases', 'old leader, check'],
   ['locks-that-expire', 'lock, read, transaction'],
   ['quorums-that-overlap', 'read, write back'],
+  ['quorums-that-overlap', 'R + W > N, shares a replica, finished'],
 ])('the summary of %s keeps the condition of its recipe, because it is read alone', (id, condition) => {
   const section = allSections(course).find(({ value }) => value.id === id);
   expectCaveats(section?.value.summary?.points.join(' ') ?? '', [condition]);
@@ -108,7 +112,7 @@ test.each([
     'next holder, repeat, key',
   ],
   ['eventual-consistency', 'one rule, order of arrival', 'writes stop'],
-  ['version-vectors', 'ahead, combine', 'two saves, conflict, reject, read'],
+  ['version-vectors', 'ahead, combine', 'two saves, conflict, keep both, reject, read'],
   ['crdts', 'states, order, twice'],
 ])('the concept card %s keeps the conditions of its recipe', (id, ...conditions) => {
   const summary = course.concepts.find(({ value }) => value.id === id)?.value.summary;
@@ -128,7 +132,7 @@ test.each([
     'token, same step',
     'token, next holder, key',
   ],
-  ['how-do-we-handle-conflicts', 'retry, earlier attempt'],
+  ['how-do-we-handle-conflicts', 'retry, earlier attempt', 'marker, tombstone'],
 ])('the row %s of the table of questions keeps the conditions of its advice', (id, ...conditions) => {
   const { examples = [], traps = [] } = course.questions.find(({ value }) => value.id === id)?.value ?? {};
   expectCaveats([...examples, ...traps.map((trap) => trapWithId(trap).text)].join(' '), conditions);
@@ -145,8 +149,7 @@ test.each([
 test.each([
   ['no-clock-to-agree-on', 'wall-clock, effect, cause'],
   ['when-the-network-splits', 'cut off, reject, stale'],
-  ['paxos-in-two-phases', 'majority, any of them, highest ballot'],
-  ['quorums-that-overlap', 'same N, shares a replica, finished'],
+  ['quorums-that-overlap', 'R + W > N, same N, quorums'],
 ])('the takeaway of %s keeps its condition', (id, condition) => {
   expectCaveats(allSections(course).find(({ value }) => value.id === id)?.value.takeaway ?? '', [condition]);
 });
@@ -182,7 +185,7 @@ test.each([
   ['ask-if-consensus-is-needed', 'only, coordination, merge, rule'],
   ['ask-if-consensus-is-needed', 'one database, unique constraint'],
   ['two-attempts-find-no-key', 'stored key'],
-  ['vector-of-the-settling-write', 'other save'],
+  ['vector-of-the-settling-write', 'other save, keep both, reject'],
 ])('the back of the card %s keeps the condition of its recipe', (id, condition) => {
   const card = allCards(course).find(({ value }) => value.id === id)?.value;
   expectCaveats(`${card?.answer} ${card?.note}`, [condition]);

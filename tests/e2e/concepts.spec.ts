@@ -71,7 +71,7 @@ test('a section, a review and a cram that the main button opens all lead back to
 });
 
 test('each question is in view at the ending of its section, and leads to its row', async ({ page }) => {
-  for (const { id, text } of conceptPages().questions) {
+  for (const { id, text } of conceptPages().questions.filter(({ section }) => section)) {
     await open(page, `questions/#${id}`);
     await page
       .locator('details', { hasText: text })
@@ -98,11 +98,11 @@ test('after the last check, the main button leads once to the closing section, w
 }) => {
   await restoreFinished(page, site.url, passedAll);
   await open(page, 'you/finished/');
-  await expect(mainButton(page)).toContainText('Six questions for a checkout');
+  await expect(mainButton(page)).toContainText('Questions for a checkout');
   await mainButton(page).tap();
   await expect(question(page)).toContainText('What if this call fails?');
   await page.getByRole('button', { name: 'Skip section' }).click();
-  await expect(page.getByRole('rowheader', { name: /\?$/ })).toHaveCount(6);
+  await expect(page.getByRole('rowheader', { name: /\?$/ })).toHaveCount(conceptPages().questions.length);
   await open(page, 'you/finished/');
   await expect(page.getByRole('heading', { name: 'You’ve finished the course' })).toBeVisible();
   await expect(mainButton(page)).toHaveText('Done');
