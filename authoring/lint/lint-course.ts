@@ -35,7 +35,7 @@ import { summariesStandAlone } from './summary-rules.ts';
 import { tablesAreFull } from './table-rules.ts';
 import { askedTextIsUnfolded, coreNamesItsSteps, mainStepsStandAlone } from './teaching-steps.ts';
 import { markupIsBalanced, wordingIsPlain } from './wording.ts';
-import { examplesAnswerEveryQuestion } from './worked-example-rules.ts';
+import { examplesAreSound } from './worked-example-rules.ts';
 
 /**
  * Each rule with what it reads, which decides whether its issues count while a file has gaps, and with its severity.
@@ -78,7 +78,7 @@ const rules: readonly (readonly [Rule, Reach, Severity])[] = [
   [banksAreFair, 'course', 'style'],
   [keysFollowChance, 'course', 'style'],
   [drillsFitTheCourse, 'entry and names', 'broken'],
-  [examplesAnswerEveryQuestion, 'entry and names', 'broken'],
+  [examplesAreSound, 'entry and names', 'broken'],
   [referencePagesFitTheLab, 'entry and names', 'broken'],
   [designsNameSources, 'entry and names', 'broken'],
   [adviceFitsItsModel, 'entry and names', 'broken'],

@@ -50,12 +50,6 @@ const ofConcept: Parts = {
   aliases: ['a list of other names that search should find, or []'],
   sources: ['a list of ids from sources/, or []'],
 };
-const ofQuestion: Parts = {
-  examples: ['a list of cases in which the question matters', { least: 2 }],
-  traps: ['a list of answers that sound good but aren’t', filled],
-  links: ['a list of the places that teach it, each as { "to": a section id, "text" }', filled],
-  concepts: ['a list of the ids of the concepts that it is about', filled],
-};
 const ofCard: Parts = {
   sources: ['a list of ids from sources/, or [] for common knowledge'],
   angle: ['"definition", "case", "contrast" or "why"'],
@@ -81,7 +75,6 @@ export const strictCourseHasEveryPart: Rule = (course) => {
       }),
     ),
     ...course.concepts.flatMap((concept) => lacking(concept, ofConcept)),
-    ...course.questions.flatMap((question) => lacking(question, ofQuestion)),
     ...allCards(course).flatMap((card) => lacking(card, ofCard)),
     ...allItems(course).flatMap((item) => lacking(item, partsOfItem(item))),
   ];

@@ -7,16 +7,16 @@ import type { Rule } from './known.ts';
 import { unresolvedIn } from './references.ts';
 
 /**
- * A worked example should answer every question that learners are asked, at about the length that a learner would write.
- * The app skips a question that has no answer.
+ * A worked example answers the questions in order, at about the length that a learner would write. It may skip some, so
+ * that adding a question doesn't mean extending every example.
  */
-export const examplesAnswerEveryQuestion: Rule = ({ workedExamples }, { questions }) =>
+export const examplesAreSound: Rule = ({ workedExamples }, { questions }) =>
   workedExamples.flatMap((example) => {
     const { system, answers } = example.value;
     const answered = answers.map(({ question }) => question);
     return [
       ...unresolvedIn(example, 'answers[].question', answered, questions, 'question'),
-      ...asFlaw(coverageIssues(example, [...questions], answered)),
+      ...asFlaw(orderIssues(example, [...questions], answered)),
       ...answers.flatMap(({ text }, index) => {
         const words = countWords(text);
         const isLengthWrong = !isWithin(words, wordsOfAnswer);
@@ -29,22 +29,12 @@ export const examplesAnswerEveryQuestion: Rule = ({ workedExamples }, { question
     ];
   });
 
-function coverageIssues(
+function orderIssues(
   example: Located<WorkedExample>,
   asked: readonly string[],
   answered: readonly string[],
 ): readonly ContentIssue[] {
   const written = answered.filter((id) => asked.includes(id)).join(', ');
   const wanted = asked.filter((id) => answered.includes(id)).join(', ');
-  return [
-    ...asked.flatMap((id) =>
-      issueIf(
-        !answered.includes(id),
-        example,
-        'answers',
-        `an answer is missing; add { "question": "${id}", "text": "…" }`,
-      ),
-    ),
-    ...issueIf(written !== wanted, example, 'answers', `answer each question once, in this order: ${wanted}`),
-  ];
+  return issueIf(written !== wanted, example, 'answers', `answer each question once, in this order: ${wanted}`);
 }

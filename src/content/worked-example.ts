@@ -13,7 +13,7 @@ export const workedExample = z.strictObject({
     .array(z.strictObject({ question: slug.describe('The id of a question in questions.json.'), text: shared.text }))
     .min(1)
     .describe(
-      'One answer to each of the questions to ask, in their order and with 40 to 70 words. Each mentions something concrete, such as a key, a timeout or a limit. The app skips a question that has no answer.',
+      'At most one answer to each of the questions to ask, in their order and with 40 to 70 words. Each mentions something concrete, such as a key, a timeout or a limit. The app skips a question that has no answer.',
     ),
 });
 export const workedExamplesFile = z.strictObject({

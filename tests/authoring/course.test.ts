@@ -194,10 +194,34 @@ describe('the course contains everything that was fixed in advance', () => {
     );
   });
 
+  const questions = course.questions
+    .map((each) => each.value)
+    .filter((each) => brief.questions.some(([text]) => spoken(text) === spoken(each.text)));
+
   test('the six questions, each with the reason to ask it', () => {
-    const questions = course.questions.map((each) => each.value);
     expect(questions.map((each) => spoken(each.text))).toEqual(brief.questions.map(([text]) => spoken(text)));
     brief.questions.forEach(([, why], index) => expectWords(questions[index]?.why ?? '', [why]));
+  });
+
+  test.each(questions)('“$text” has examples, traps, links and an answer in every worked example', (question) => {
+    expect(question.examples.length).toBeGreaterThanOrEqual(2);
+    for (const list of [question.traps, question.links, question.concepts]) expect(list).not.toEqual([]);
+    for (const { value } of course.workedExamples)
+      expect(
+        value.answers.map((each) => each.question),
+        value.id,
+      ).toContain(question.id);
+  });
+
+  test.each(questions)('“$text” is quoted in the prompt or the answer of a card', ({ text }) => {
+    const sides = allCards(course).map(({ value }) => spoken(`${value.prompt} ${value.answer}`));
+    expect(sides.some((side) => side.includes(spoken(text.replace('?', ''))))).toBe(true);
+  });
+
+  test('no count of the questions is shown beside their table, so that an author can add one', () => {
+    const closing = allSections(course).find(({ value }) => value.id === track.closingSection)?.value;
+    for (const text of [track.questionsIntro, closing?.title, closing?.takeaway])
+      expect(text).not.toMatch(/\b(six|6)\b/i);
   });
 
   test('the books and papers, by title and author', () => {

@@ -2,9 +2,13 @@ import { expect, test } from 'vitest';
 import { conceptMemory } from '#scheduling/concept-memory.ts';
 import { root } from '#tests/support/built-site.ts';
 import { readCourse } from '#tools/screenshots/studied-weeks.ts';
+import { brief } from './brief.ts';
 
 const { content } = await readCourse(root);
 const { keyConcepts, modules } = await content.track();
+const questions = (await content.questions()).questions.filter(({ text }) =>
+  brief.questions.some(([asked]) => asked === text.replace("'", '’')),
+);
 const main = (await content.deck()).cards.filter(({ isDeeper }) => !isDeeper);
 
 test('the ten key concepts come in their order, each with a whole card', async () => {
@@ -22,8 +26,7 @@ test('every main card counts towards a key concept of its module, except that th
   );
 });
 
-test('each question to ask is handed over by another section of the core', async () => {
-  const { questions } = await content.questions();
+test('each question to ask is handed over by another section of the core', () => {
   const core = modules.flatMap(({ sections }) => sections);
   expect(core.filter(({ id }) => questions.some(({ section }) => section === id))).toHaveLength(6);
 });
@@ -82,7 +85,7 @@ test.each(keyConcepts)('whoever knew every card of $name in 1.4.0 is not set bac
 
 test('the checkout says what a decline does, needs consensus for its failover, and has two unsafe calls', async () => {
   const { steps } = (await content.deeper('5.3'))!.sections.find(({ id }) => id === 'six-questions-for-a-checkout')!;
-  expect(steps.map(({ question }) => question)).toEqual((await content.questions()).questions.map(({ id }) => id));
+  expect(steps.map(({ question }) => question)).toEqual(questions.map(({ id }) => id));
   expect(steps[2]?.why).toMatch(/decline closes the order.*consensus.*leader/);
   expect(steps[5]?.why).toMatch(/failover.*fence.*consensus/);
   const { ask } = steps[0]!;

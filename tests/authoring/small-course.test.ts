@@ -40,16 +40,7 @@ test.each<Edit>([
 
 test('a strict course has to write what this one leaves out', () => {
   const { errors } = checked(strict);
-  for (const key of [
-    'hook',
-    'path.end',
-    'books',
-    'objectives',
-    'ask',
-    'cards[0].angle',
-    'items[0].options',
-    ...['examples', 'traps', 'links', 'concepts'].map((list) => `questions[0].${list}`),
-  ])
+  for (const key of ['hook', 'path.end', 'books', 'objectives', 'ask', 'cards[0].angle', 'items[0].options'])
     expect(errors).toContainEqual(expect.stringContaining(`.json: ${key}: `));
 });
 

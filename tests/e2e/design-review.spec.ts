@@ -1,18 +1,19 @@
 /** An engineer believes that retries are safe, and gets a list of open risks for the design document. */
 import { readFile } from 'node:fs/promises';
 import { expect, open, test } from './support/app-test.ts';
+import { conceptPages } from './support/course.ts';
 import { expectFocusOn } from './support/heard.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
 test('the six questions and their reasons fit on the first screen of a phone', async ({ page }) => {
   await open(page, 'questions/');
-  const rows = page.locator('#table summary');
-  const last = await rows.last().boundingBox();
+  const sixth = page.locator('#table summary').nth(5);
+  const last = await sixth.boundingBox();
   const tabs = await page.getByRole('navigation', { name: 'Main' }).boundingBox();
-  await expect(rows).toHaveCount(6);
+  await expect(page.locator('#table h2')).toHaveCount(conceptPages().questions.length);
   expect((last?.y ?? Infinity) + (last?.height ?? 0)).toBeLessThanOrEqual(tabs?.y ?? 0);
-  await rows.last().tap();
+  await sixth.tap();
   await expect(page.getByRole('heading', { name: 'For example' })).toBeInViewport();
 });
 
@@ -38,7 +39,9 @@ test('a review holds a set-up, files its finding, asks about traps, and exports 
     .getByRole('group', { name: /We retry, so it’s safe/ })
     .getByLabel('It applies to us')
     .tap();
-  await expect(page.getByText('3 open risks, 6 questions to finish · saved on this device')).toBeVisible();
+  await expect(
+    page.getByText(`3 open risks, ${conceptPages().questions.length} questions to finish · saved on this device`),
+  ).toBeVisible();
 
   await page.getByRole('link', { name: 'Watch it' }).last().tap();
   await expect(page).toHaveURL(/design\/retry\/run/);

@@ -167,10 +167,11 @@ test(
       .flatMap(({ sections, practice }) =>
         sections.filter(({ id }) => practice.some(({ kind, section }) => kind === 'puzzle' && section === id)),
       );
+    const handedOver = conceptPages().questions.filter(({ section }) => section).length;
     expect([new Set(met.puzzles).size, new Set(met.questions).size, met.questions.length]).toEqual([
       withPuzzle.length,
-      6,
-      6,
+      handedOver,
+      handedOver,
     ]);
     const sentences = conceptPages().concepts.flatMap(({ summary }) => Object.values(summary ?? {}).map(plainText));
     expect([sentences.length, met.concepts.toSorted()]).toEqual([30, sentences.toSorted()]);

@@ -1,6 +1,7 @@
 import { unsourced } from '#authoring/lint/measured.ts';
 import { expect, test } from 'vitest';
 import { lintCourse } from '#authoring/lint/lint-course.ts';
+import { warningsOf } from '#authoring/lint/warnings.ts';
 import { compile } from '#authoring/compile/compile.ts';
 import type { QuestionPages } from '#content/compiled.ts';
 import { issueLine } from '#authoring/issue.ts';
@@ -11,8 +12,6 @@ import { filesOf, filler, folder, noSimulator, soundFixture } from '../fixture.t
 const file = `${folder}worked-examples.json`;
 const first = `${file}: workedExamples[0]`;
 const questionIds = soundFixture().questions.map(({ id }) => id);
-const missing = (id: string | undefined): string =>
-  `${first}.answers: an answer is missing; add { "question": "${id}", "text": "…" }`;
 
 function soundExample(): WorkedExample {
   return {
@@ -48,8 +47,21 @@ test('a sound example has no issues, and a course needs none', () => {
   expect(parse(filesOf(soundFixture()), noSimulator).ok).toBe(true);
 });
 
-test('an example with an answer missing is rejected, and the message names the question', () => {
-  expect(issuesAfter(({ answers }) => void answers.pop())).toEqual([missing(questionIds.at(-1))]);
+test('a question to ask with only its required keys adds no issue or warning to a strict course', () => {
+  const reportWith = (...added: readonly object[]) => {
+    const fixture = soundFixture();
+    Object.assign(fixture, {
+      track: { ...fixture.track, isStrict: true },
+      questions: [...fixture.questions, ...added],
+    });
+    const examples = { path: file, text: JSON.stringify({ workedExamples: [soundExample()] }) };
+    const course = parse([...filesOf(fixture), examples], noSimulator);
+    if (!course.ok) throw new Error(course.error.map(issueLine).join('\n'));
+    return [...lintCourse(course.value), ...warningsOf(course.value)].map(issueLine);
+  };
+  expect(reportWith({ id: 'what-if-full', text: 'What if it’s full?', why: 'Every ferry has a limit.' })).toEqual(
+    reportWith(),
+  );
 });
 
 test('an answer to an unknown question is rejected', () => {
@@ -63,7 +75,6 @@ test('an example answers each question once, in the order of the questions', () 
     `${first}.answers: answer each question once, in this order: ${ids.join(', ')}`;
   expect(issuesAfter(({ answers }) => void answers.reverse())).toEqual([wrong(questionIds)]);
   expect(issuesAfter(({ answers }) => void (answers[0] = { ...answers[0], ...answers[1] } as never))).toEqual([
-    missing(questionIds[0]),
     wrong(questionIds.slice(1)),
   ]);
 });
