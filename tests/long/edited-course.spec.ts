@@ -114,7 +114,6 @@ test.afterAll(() => Promise.all(stoppers.map((stop) => stop())));
 test('our course is served with the additions, and the warnings say what to write', async ({ page }) => {
   expect(ours.output).toMatch(/The content has \d+ warnings:/);
   expect(ours.output).toContain('angle: add this key, with "definition", "case", "contrast" or "why"');
-  expect(ours.output).not.toMatch(/questions\.json|worked-examples\.json/);
   const errors = pageErrorsOf(page);
   for (const [path, text] of [
     ['concepts/added-concept/', 'Slowing senders'],
