@@ -10,9 +10,9 @@ import { newCardsToday } from '#scheduling/new-cards.ts';
 import { roomForOwnCards } from '#scheduling/own-cards-today.ts';
 import { correctedRetention } from '#scheduling/own-forgetting.ts';
 import { slotsOf } from '#scheduling/queue.ts';
-import { type NewCardSettings, newCardsOn } from '#scheduling/ready-by.ts';
 import { hasTimeForCard, SECONDS_PER_CARD } from '#scheduling/review-time.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
+import { type DeadlinePace, sharePerVisit, visitsLeft } from './deadline-pace.ts';
 import { lastReviewDay, nextReviewDay, reviewMinutesOn, type Rhythm, WEEK_DAYS } from './weekly-review.ts';
 
 export const OUTLOOK_DAYS = 90;
@@ -29,7 +29,7 @@ interface PlannedCard {
 }
 
 /** Where the learner stands today, and the pace that they have chosen. */
-export interface StudyPlan extends NewCardSettings, Rhythm {
+export interface StudyPlan extends DeadlinePace, Rhythm {
   readonly today: StudyDay;
   /** The cards that are in the reviews already. */
   readonly cards: readonly PlannedCard[];
@@ -43,6 +43,7 @@ export interface StudyPlan extends NewCardSettings, Rhythm {
   readonly leftMs: number;
   readonly forgetting: number;
   readonly retention: number;
+  readonly newCardsPerDay: number;
   readonly reviewMinutesPerDay: number;
 }
 
@@ -69,13 +70,14 @@ export function outlook(memory: Memory, plan: StudyPlan, days = OUTLOOK_DAYS): O
   let reviews = 0;
   let fullDays = 0;
   for (let day = plan.today; day < end; day++) {
+    if (day <= plan.readyBy && (day - plan.today) % plan.gapDays !== 0) continue;
     const dueBy = lastReviewDay(plan, day);
     const due = cards.filter(({ dueDay }) => dueDay <= dueBy).sort((one, other) => one.dueDay - other.dueDay);
     if (dueBy < day && due.length === 0) continue;
     const fresh = newOn(day, unseen, plan);
     let leftMs = day === plan.today ? plan.leftMs : reviewMinutesOn(plan, day) * 60_000;
     let asked = 0;
-    for (const next of inTurn(due, fresh, leftMs, day === plan.readyBy)) {
+    for (const next of inTurn(due, fresh, leftMs, visitsLeft(plan, day) === 1)) {
       if (!hasTimeForCard(leftMs)) break;
       const card = typeof next === 'string' ? newCard(next, day, cards.length) : next;
       if (typeof next === 'string') {
@@ -108,7 +110,7 @@ const newCard = (source: Source, day: StudyDay, seed: number): PlayedCard => ({
 /** The source of each new card of a day. Without a deadline, the planned cards are simply the first of the course. */
 function newOn(day: StudyDay, unseen: Unseen, plan: StudyPlan): readonly Source[] {
   const introducedToday = day === plan.today ? plan.introducedToday : 0;
-  const perDay = newCardsOn(day, unseen.planned + introducedToday, plan);
+  const perDay = sharePerVisit(plan, day, unseen.planned + introducedToday);
   const most = Math.max(perDay, plan.newCardsPerDay);
   const cardsOf = (source: Source): Source[] => Array<Source>(Math.min(unseen[source], most)).fill(source);
   const own = { cards: cardsOf('own'), introducedToday: 0 };
@@ -125,15 +127,15 @@ function newOn(day: StudyDay, unseen: Unseen, plan: StudyPlan): readonly Source[
 
 /**
  * The cards of a day, with a new one given as its source. The course keeps its half however many own cards wait, and on
- * the last day of a deadline its new cards come first.
+ * the last visit before a deadline its new cards come first.
  */
 function inTurn(
   due: readonly PlayedCard[],
   fresh: readonly Source[],
   leftMs: number,
-  isLastDay: boolean,
+  isLastVisit: boolean,
 ): readonly (PlayedCard | Source)[] {
-  const isFirst = (source: Source): boolean => isLastDay && source === 'planned';
+  const isFirst = (source: Source): boolean => isLastVisit && source === 'planned';
   const later = fresh.filter((source) => source !== 'own' && !isFirst(source));
   const ofCourse = [...fresh.filter(isFirst), ...due.filter(({ isOwn }) => !isOwn), ...later];
   const own = [...due.filter(({ isOwn }) => isOwn), ...fresh.filter((source) => source === 'own')];

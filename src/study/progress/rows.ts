@@ -159,7 +159,10 @@ export interface PuzzleRow {
   readonly lastAt: number;
 }
 
-export type SettingsRow = Settings;
+export interface SettingsRow extends Settings {
+  /** The study day on which the deadline was set. Postponing a running deadline doesn't change it. */
+  readonly deadlineSetOn?: StudyDay;
+}
 
 /**
  * The type of row for each kind of subject. A subject is `<kind>:<key>`. `ownDeck`, `imports`, `practice`,

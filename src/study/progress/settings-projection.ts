@@ -1,12 +1,19 @@
+import { studyDayOf } from '#scheduling/study-day.ts';
 import type { Projection } from './projection.ts';
-import { defaultSettings, type SettingName, settingRules, type Settings } from './settings.ts';
+import type { SettingsRow } from './rows.ts';
+import { defaultSettings, type SettingName, settingRules } from './settings.ts';
 
 export const settingsProjection: Projection<'settings'> = {
   initial: () => defaultSettings,
   on: {
     // If a newer version has chosen a value that this one does not support, the setting stays as it was.
-    settingChanged: (row, { name, value }): Settings =>
-      Object.hasOwn(settingRules, name) && accepts(name, value) ? { ...row, [name]: value } : row,
+    settingChanged: (row, { name, value, at, offset }): SettingsRow => {
+      if (!Object.hasOwn(settingRules, name) || !accepts(name, value)) return row;
+      const [next, day] = [{ ...row, [name]: value }, studyDayOf({ at, offset })];
+      const isPostponed = row.readyBy >= day && next.readyBy >= row.readyBy;
+      const isNewDeadline = name === 'readyByModule' || (name === 'readyBy' && !isPostponed);
+      return isNewDeadline ? { ...next, deadlineSetOn: day } : next;
+    },
   },
 };
 

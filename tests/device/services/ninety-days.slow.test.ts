@@ -35,7 +35,7 @@ test('a learner is ready on the chosen date, with about the work and the result 
   const learner = createLearner('typical', 1);
   const readyBy = FIRST_DAY + 60;
   const start = { today: FIRST_DAY, cards: [], toLearn: CARDS, introducedToday: 0, leftMs: 900_000, forgetting: 1 };
-  const estimate = outlook(fsrs, { ...defaultSettings, ...start, readyBy });
+  const estimate = outlook(fsrs, { ...defaultSettings, ...start, readyBy, gapDays: 1 });
   const figures = figuresOf(await studyWithQuorum(learner, { readyBy }), learner);
   expect(figures).toMatchObject({ introduced: CARDS, lastIntroducedDay: readyBy });
   expect(Math.abs(estimate.reviewsPerDay / figures.reviewsPerDay - 1)).toBeLessThan(0.15);

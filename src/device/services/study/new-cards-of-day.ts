@@ -1,13 +1,12 @@
 /** Works out which cards are still new, and which of them a day has room for. */
 import type { Deck, DeckCard } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
+import { deadlinePace, sharePerVisit, visitsLeft } from '#progress/deadline-pace.ts';
 import { isTaught } from '#progress/played-steps.ts';
-import { visitsUntil } from '#progress/recent-days.ts';
 import type { CardRow } from '#progress/rows.ts';
 import { reviewMinutesOn } from '#progress/weekly-review.ts';
 import { newCardsToday } from '#scheduling/new-cards.ts';
 import { isBuried } from '#scheduling/next-day.ts';
-import { newCardsOn } from '#scheduling/ready-by.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { cardsOfConcept } from '#services/cards/cards-of-concept.ts';
 import { newOwnCards } from './own-deck.ts';
@@ -71,11 +70,10 @@ export function newCardsOfDay(request: NewCardsRequest): NewCards {
   const idsOf = (inPlan: boolean): string[] =>
     [...available].filter((card) => (hasPlan && isPlanned(card)) === inPlan).map(({ id }) => id);
   const [planned, unplanned] = [idsOf(true), idsOf(false)];
-  // The cards are spread over the learner's expected visits, as if those were consecutive days.
-  const pace = { ...settings, readyBy: today + visitsUntil(settings.readyBy, days, today) - 1 };
+  const pace = deadlinePace(settings, days, today);
   const plannedPerDay = (isWanted: (card: string) => boolean): number => {
     const wanted = toStart.filter((card) => isPlanned(card) && (!card.isDeeper || isWanted(card.id)));
-    return newCardsOn(today, wanted.length + introducedToday, pace);
+    return sharePerVisit(pace, today, wanted.length + introducedToday);
   };
   const among: NewCards['among'] = (isWanted) =>
     newCardsToday(
@@ -100,7 +98,7 @@ export function newCardsOfDay(request: NewCardsRequest): NewCards {
     introducedToday,
     stillToTeach: hasPlan ? Math.max(0, plannedPerDay(() => true) - introducedToday - planned.length) : 0,
     // A deadline's last visit is the last chance to see a card, so all its new cards go first.
-    mostEarly: hasPlan && pace.readyBy === today ? planned.length : earlyCards(request, courseToday),
+    mostEarly: visitsLeft(pace, today) === 1 ? planned.length : earlyCards(request, courseToday),
     among,
   };
 }

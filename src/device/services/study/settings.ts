@@ -1,8 +1,9 @@
-import { defaultSettings, type Settings } from '#progress/settings.ts';
+import type { SettingsRow } from '#progress/rows.ts';
+import { defaultSettings } from '#progress/settings.ts';
 import type { ProgressStore } from './progress-service.ts';
 
 /** The learner's settings, with the default for each one that was never changed or cannot be read. */
-export async function readSettings(progress: ProgressStore): Promise<Settings> {
+export async function readSettings(progress: ProgressStore): Promise<SettingsRow> {
   const row = await progress.row('settings', 'all');
   return { ...defaultSettings, ...(row.ok ? row.value : undefined) };
 }

@@ -1,5 +1,6 @@
 import { isOwnCardId } from '#content/own-card-id.ts';
 import { askedOn } from '#scheduling/next-day.ts';
+import { deadlinePace } from '#progress/deadline-pace.ts';
 import type { StudyPlan } from '#progress/outlook.ts';
 import { isStarted } from '#services/cards/card-status.ts';
 import type { TodaysQueue } from './todays-queue.ts';
@@ -18,7 +19,8 @@ export function planOf(queue: TodaysQueue): StudyPlan {
     };
   });
   const unseen = { toLearn, unplanned: queue.toStart.length - toLearn, ownToLearn: queue.ownToStart().length };
-  const { retention, readyBy, reviewOn, newCardsPerDay, reviewMinutesPerDay } = settings;
-  const pace = { retention, readyBy, reviewOn, newCardsPerDay, reviewMinutesPerDay };
+  const { retention, reviewOn, newCardsPerDay, reviewMinutesPerDay } = settings;
+  const deadline = deadlinePace(queue.studyRows.settings, queue.studyRows.days, today);
+  const pace = { ...deadline, retention, reviewOn, newCardsPerDay, reviewMinutesPerDay };
   return { ...pace, ...unseen, cards, today, introducedToday, leftMs, forgetting };
 }

@@ -1,6 +1,5 @@
 import { ok, type Result } from '#base/result.ts';
 import type { Rows } from '#progress/rows.ts';
-import type { Settings } from '#progress/settings.ts';
 import type { Standing } from '#progress/standing.ts';
 import type { Services } from '../services.ts';
 import type { StorageError } from './progress-service.ts';
@@ -11,7 +10,7 @@ import { readSettings } from './settings.ts';
 export interface StudyRows extends Standing {
   /** The offset of the learner's time zone, which says on which study day a timestamp in these rows falls. */
   readonly offset: number;
-  readonly settings: Settings;
+  readonly settings: Rows['settings'];
   readonly ownDeck: Rows['ownDeck'] | undefined;
   readonly cardRows: readonly Rows['card'][];
   readonly concepts: readonly Rows['concept'][];

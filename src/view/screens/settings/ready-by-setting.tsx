@@ -1,10 +1,10 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
+import { sharePerVisit } from '#progress/deadline-pace.ts';
 import { LONGEST_PLAN_DAYS, reachableDay, shortfall, type StudyPlan } from '#progress/outlook.ts';
 import { isWeekly } from '#progress/weekly-review.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
-import { newCardsOn } from '#scheduling/ready-by.ts';
 import { DAY_MS, type StudyDay } from '#scheduling/study-day.ts';
 import { queryOfFilter } from '#services/cards/card-filter.ts';
 import { href } from '#services/device/navigation-service.ts';
@@ -12,6 +12,7 @@ import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { ChoiceField } from '#features/cards/choice-field.tsx';
 import { dateWords } from '#features/words/date-words.ts';
+import { gapWords } from '#features/words/gap-words.ts';
 import styles from './settings-screen.module.css';
 import { useDraft } from './use-draft.ts';
 
@@ -102,7 +103,7 @@ const dayOf = (text: string): StudyDay => (text === '' ? 0 : Date.parse(text) / 
 
 /** Says what the chosen date means. If it cannot be met, `laterDay` is one that can. `module` is empty for the whole course. */
 function readyByWords(plan: StudyPlan, module = ''): { readonly words: string; readonly laterDay?: StudyDay } {
-  const { readyBy, today, toLearn, introducedToday, newCardsPerDay, reviewMinutesPerDay } = plan;
+  const { readyBy, gapDays, today, toLearn, introducedToday, newCardsPerDay, reviewMinutesPerDay } = plan;
   const remaining = `the remaining ${counted(toLearn, 'card')}${module && ` of ${module}`}`;
   if (toLearn === 0)
     return { words: `You’ve started every card in ${module || 'the core course'}, so only reviews remain.` };
@@ -115,14 +116,15 @@ function readyByWords(plan: StudyPlan, module = ''): { readonly words: string; r
     return {
       words: `Your date was ${date}, so you’re back to ${counted(newCardsPerDay, 'new card')} a ${isWeekly(plan, today) ? 'week' : 'day'}. You can choose another date for ${remaining}.`,
     };
+  const rhythm = `The plan assumes that you study ${gapWords(gapDays)}${gapDays > 1 ? ', based on your latest visits' : ''}.`;
   const missing = shortfall(fsrs, plan);
   if (missing === 0) {
-    const daily = counted(newCardsOn(today, toLearn + introducedToday, plan), 'new card');
+    const share = counted(sharePerVisit(plan, today, toLearn + introducedToday), 'new card');
     return {
-      words: `To start ${remaining} by ${date}, you get ${daily} a day instead of the number above, which should fit your daily limit. Keep reading, because cards only come from sections you’ve read.`,
+      words: `${rhythm} To start ${remaining} by ${date}, you get ${share} ${gapDays > 1 ? 'per visit' : 'a day'} instead of the number above, which should fit your daily limit. Keep reading, because cards only come from sections you’ve read.`,
     };
   }
-  const words = `With ${counted(reviewMinutesPerDay, 'minute')} a day, you probably won’t be ready by ${date}: there’s time for about ${toLearn - missing} of ${remaining}. To get further, allow more minutes or lower the retention.`;
+  const words = `${rhythm} With ${counted(reviewMinutesPerDay, 'minute')} a day, you probably won’t be ready by ${date}: there’s time for about ${toLearn - missing} of ${remaining}. To get further, ${gapDays > 1 ? 'study more often, ' : ''}allow more minutes or lower the retention.`;
   const laterDay = reachableDay(fsrs, plan);
   return laterDay === null ? { words } : { words, laterDay };
 }

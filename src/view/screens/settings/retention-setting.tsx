@@ -54,7 +54,7 @@ export function RetentionSetting({ plan, value, onChange }: RetentionSettingProp
 /** The reviews that a retention takes, beside the cards that the learner would remember for it. */
 function Estimate({ plan, retention }: { readonly plan: StudyPlan; readonly retention: number }) {
   const { reviewsPerDay, remembered, started, fullDays } = useMemo(
-    () => outlook(fsrs, { ...plan, retention }),
+    () => outlook(fsrs, { ...plan, retention, gapDays: 1 }),
     [plan, retention],
   );
   const { cards, today } = plan;

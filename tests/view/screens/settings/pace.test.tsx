@@ -48,6 +48,22 @@ test('if a date does not fit the daily minutes, the page says so and offers one 
   await screen.findByText(/should fit your daily limit/);
 });
 
+test('a deadline says which rhythm it assumes, and forecasts with it', async () => {
+  const services = await open();
+  chooseDate('2026-12-20');
+  await screen.findByText(/you study every day\..*7 new cards a day/);
+  cleanup();
+  for (const section of ['one', 'two']) {
+    await services.progress.append([{ kind: 'sectionRead', module: '9.1', section }], services.clock.now());
+    services.pass({ days: 7 });
+  }
+  await open(services);
+  screen.getByText(/you study once a week.*won’t be ready by 20 December/);
+  fireEvent.change(screen.getByLabelText(/Daily review limit/), { target: { value: '60' } });
+  chooseDate('2027-04-18');
+  await screen.findByText(/you study once a week.*10 new cards per visit/);
+});
+
 test('a date in the past is rejected with an explanation', async () => {
   const { progress } = await open();
   chooseDate('2026-11-21');
