@@ -131,6 +131,7 @@ function summaryOf(module: CourseModule, course: Course, sectionOf: SectionOf): 
     cards: module.cards.filter(
       ({ value }) => sectionOf.get(value.id) === section.id && !isExtraIn(section, value.paragraph),
     ).length,
+    endCards: section.recall.length,
   });
   return {
     ...pick(module.module.value, 'id', 'title', 'hue', 'status', 'topics', 'cover'),

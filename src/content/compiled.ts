@@ -45,6 +45,8 @@ export interface SectionSummary {
   readonly isClosing?: true;
   /** How many cards become available when its main steps are finished. */
   readonly cards: number;
+  /** How many of those it asks at its end. */
+  readonly endCards: number;
 }
 
 export interface ModuleSummary extends Pick<Module, 'id' | 'title' | 'hue' | 'status' | 'topics' | 'cover'> {

@@ -23,6 +23,8 @@ export type DailyLearner = Awaited<ReturnType<typeof createDailyLearner>>;
 export type GradeOf = (row: CardRow | undefined, today: StudyDay) => Grade;
 
 const CARD_MS = SECONDS_PER_CARD * 1000;
+/** A test's timeout can't interrupt a loop that never waits for I/O, so a day that never ends has to fail by itself. */
+const MOST_TASKS = 100;
 
 /** The learner begins at noon on a Monday. */
 export async function createDailyLearner(content: ContentService, gradeOf: GradeOf = () => 'good') {
@@ -103,11 +105,16 @@ export async function createDailyLearner(content: ContentService, gradeOf: Grade
     step.kind === 'check' ? check(step.module.id, right) : read(step.module.id, step.section.id);
 
   /** Follows Today's main button for as long as there is one, and returns the tasks that it has led to. */
-  const finishDay = async (): Promise<readonly OpenTask[]> => {
-    const [task] = (await day()).plan.open;
-    if (!task) return [];
-    await (task.kind === 'review' ? review(task.cards) : take(task.step));
-    return [task, ...(await finishDay())];
+  const finishDay = async (afterTask?: () => Promise<unknown>): Promise<readonly OpenTask[]> => {
+    const taken: OpenTask[] = [];
+    while (taken.length < MOST_TASKS) {
+      const [task] = (await day()).plan.open;
+      if (!task) return taken;
+      await (task.kind === 'review' ? review(task.cards) : take(task.step));
+      await afterTask?.();
+      taken.push(task);
+    }
+    throw new Error(`The day still isn't done after ${MOST_TASKS} tasks.`);
   };
 
   const wait = (days: number): void => void (at += days * DAY_MS);

@@ -138,6 +138,8 @@ function graded(
     knownDay: isNewDay && isSuccess ? day : Math.min(before.knownDay, lastDay),
     reviewDay: isReview ? day : before.reviewDay,
     isToRetry: isReview ? !isSuccess : before.isToRetry,
+    firstReview:
+      isReview && before.reviewDay !== day ? { tick: event.tick, dueDay: before.dueDay } : before.firstReview,
     rememberedSpans: spansAfter(before.rememberedSpans, lastDay, after.stability),
     retention: outcome.retention,
     misses: missesAfter(before, day, isSuccess),

@@ -1,6 +1,7 @@
 import { PASS_RIGHT } from '#assessment/check-result.ts';
 import type { EventOf } from './event.ts';
 import { finishingAnswers } from './finishing-answers.ts';
+import { positionOf } from './log-position.ts';
 import type { Projection } from './projection.ts';
 import type { CheckRow, LoggedAnswer } from './rows.ts';
 
@@ -24,7 +25,12 @@ export const checkProjection: Projection<'check'> = {
       const passed = isPass(finish);
       if (row.result !== null && (row.result.passed || !passed)) return row;
       const { logged = [], ...rest } = row;
-      const finished = { ...rest, ...(!passed && { logged }), module, result: { right, of, passed, at } };
+      const finished = {
+        ...rest,
+        ...(passed ? { added: positionOf(finish) } : { logged }),
+        module,
+        result: { right, of, passed, at },
+      };
       return withAnswers(finished, finishingAnswers(logged, finish));
     },
   },

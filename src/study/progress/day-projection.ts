@@ -1,6 +1,6 @@
 import { memoryDigest } from '#scheduling/card-schedule.ts';
 import { countedMs } from '#scheduling/review-time.ts';
-import type { GradeOutcome } from './event.ts';
+import type { EventHead, GradeOutcome } from './event.ts';
 import type { Projection } from './projection.ts';
 import type { DayRow } from './rows.ts';
 
@@ -20,25 +20,28 @@ export const dayProjection: Projection<'day'> = {
     reviewMs: 0,
   }),
   on: {
-    cardGraded: (row, event) => withGrade(row, event, countedMs(event.elapsedMs)),
-    checkAnswered: (row, { outcome }) => (outcome === null ? row : withGrade(row, outcome, 0)),
-    puzzlePredicted: (row, { outcome }) => (outcome === null ? row : withGrade(row, outcome, 0)),
-    puzzleSolved: (row) => ({ ...row, puzzlesSolved: row.puzzlesSolved + 1 }),
-    questionAnswered: withQuestion,
-    drillAnswered: withQuestion,
-    sectionRead: (row) => ({ ...row, sectionsRead: row.sectionsRead + 1 }),
-    checkFinished: (row) => ({ ...row, checksFinished: row.checksFinished + 1 }),
+    cardGraded: (row, event) => withGrade(row, event, event.tick, countedMs(event.elapsedMs)),
+    checkAnswered: (row, { outcome, tick }) => (outcome === null ? row : withGrade(row, outcome, tick, 0)),
+    puzzlePredicted: (row, { outcome, tick }) => (outcome === null ? row : withGrade(row, outcome, tick, 0)),
+    puzzleSolved: counting('puzzlesSolved'),
+    questionAnswered: counting('questions'),
+    drillAnswered: counting('questions'),
+    sectionRead: counting('sectionsRead'),
+    checkFinished: counting('checksFinished'),
   },
 };
 
-function withQuestion(row: DayRow): DayRow {
-  return { ...row, questions: row.questions + 1 };
+type Count = 'puzzlesSolved' | 'questions' | 'sectionsRead' | 'checksFinished';
+
+function counting(count: Count): (row: DayRow, event: EventHead) => DayRow {
+  return (row, { tick }) => ({ ...row, firstTick: row.firstTick ?? tick, [count]: row[count] + 1 });
 }
 
 /** Every field is written out for speed, because a replay makes such a row for each grade. */
-function withGrade(row: DayRow, { memoryBefore }: GradeOutcome, spentMs: number): DayRow {
+function withGrade(row: DayRow, { memoryBefore }: GradeOutcome, tick: number, spentMs: number): DayRow {
   return {
     day: row.day,
+    firstTick: row.firstTick ?? tick,
     graded: row.graded + 1,
     introduced: row.introduced + (memoryBefore === newCard ? 1 : 0),
     sectionsRead: row.sectionsRead,

@@ -6,6 +6,7 @@ import { keyOfOwnCard, ownCardId } from '#content/own-card-id.ts';
 import { partsOfPrompt } from '#content/own-card.ts';
 import type { EventOf } from './event.ts';
 import { deckAfterSchedulesImported } from './imported-schedules.ts';
+import { positionOf } from './log-position.ts';
 import type { Projection } from './projection.ts';
 import type { OwnDeckRow } from './rows.ts';
 import type { Texts } from './writing.ts';
@@ -19,11 +20,21 @@ export const ownDeckProjection: Projection<'ownDeck'> = {
         if (deletes) deleted.add(key);
         else deleted.delete(key);
       }
-      return { ...row, groups: groupsAfter(row.groups, event), deleted: [...deleted] };
+      const groups = groupsAfter(row.groups, event);
+      return { ...withLastWritten(row, groups[0]?.cards ?? [], event), groups, deleted: [...deleted] };
     },
     schedulesImported: deckAfterSchedulesImported,
   },
 };
+
+function withLastWritten(row: OwnDeckRow, written: readonly string[], event: EventOf<'textsWritten'>): OwnDeckRow {
+  const before = row.groups[0]?.cards ?? [];
+  const added = positionOf(event);
+  const fresh = written.filter((card, index) => card !== before[index] && !before.includes(card));
+  if (fresh.length === 0) return row;
+  const earlier = row.lastWritten?.filter((each) => each.added?.day === added.day) ?? [];
+  return { ...row, lastWritten: [...earlier, ...fresh.map((card) => ({ card, added }))] };
+}
 
 function groupsAfter(before: OwnDeckRow['groups'], { edits, version }: EventOf<'textsWritten'>): OwnDeckRow['groups'] {
   const changed = new Map(

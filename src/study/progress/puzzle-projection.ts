@@ -1,4 +1,5 @@
 import type { PuzzleTry } from './event.ts';
+import { positionOf } from './log-position.ts';
 import type { Projection } from './projection.ts';
 import type { PuzzleRound, PuzzleRow } from './rows.ts';
 
@@ -26,7 +27,8 @@ export const puzzleProjection: Projection<'puzzle'> = {
         solves: [...round.solves, { rung, moves, isClean, at }].slice(-SOLVES_KEPT),
         isSolved: round.isSolved || rung === 'alone',
       }));
-      return { ...solved, cards: [...new Set([...row.cards, ...event.cards])] };
+      const cards = [...new Set([...row.cards, ...event.cards])];
+      return cards.length > row.cards.length ? { ...solved, cards, added: positionOf(event) } : solved;
     },
   },
 };

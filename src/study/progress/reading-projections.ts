@@ -1,4 +1,5 @@
 import { studyDayOf } from '#scheduling/study-day.ts';
+import { positionOf } from './log-position.ts';
 import type { Projection } from './projection.ts';
 
 export const sectionProjection: Projection<'section'> = {
@@ -16,25 +17,40 @@ export const sectionProjection: Projection<'section'> = {
       ...(!row.isRead && { firstDay: row.firstDay ?? studyDayOf({ at, offset }) }),
       lastAt: at,
     }),
-    sectionRead: ({ section, screen }, { module, at }) => ({ section, module, screen, isRead: true, lastAt: at }),
-    sectionMarked: (row, { module, isKnown, at }) => {
+    sectionRead: ({ section, screen, added }, event) => ({
+      section,
+      module: event.module,
+      screen,
+      isRead: true,
+      lastAt: event.at,
+      added: added ?? positionOf(event),
+    }),
+    sectionMarked: (row, event) => {
       if (row.isRead && !row.isSkipped) return row;
-      const { section, screen } = row;
-      return { section, module, screen, isRead: isKnown, ...(isKnown && { isSkipped: true }), lastAt: at };
+      const { section, screen, added = positionOf(event) } = row;
+      const { module, isKnown, at } = event;
+      return { section, module, screen, isRead: isKnown, ...(isKnown && { isSkipped: true, added }), lastAt: at };
     },
   },
 };
 
 export const promptProjection: Projection<'prompt'> = {
   initial: (prompt) => ({ prompt, choice: '', isRight: false }),
-  on: { promptAnswered: (row, { choice, isRight }) => ({ ...row, choice, isRight }) },
+  on: {
+    promptAnswered: (row, event) => ({
+      added: positionOf(event),
+      ...row,
+      choice: event.choice,
+      isRight: event.isRight,
+    }),
+  },
 };
 
 /** Whether the learner has asked for a concept's cards on the page of the concept. */
 export const conceptProjection: Projection<'concept'> = {
   initial: (concept) => ({ concept, isKept: false }),
   on: {
-    conceptKept: (row) => ({ ...row, isKept: true }),
+    conceptKept: (row, event) => (row.isKept ? row : { ...row, isKept: true, added: positionOf(event) }),
     conceptDropped: (row) => ({ ...row, isKept: false }),
   },
 };

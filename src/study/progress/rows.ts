@@ -12,6 +12,7 @@ import type { Misses } from '#scheduling/own-forgetting.ts';
 import type { ReviewCard } from '#scheduling/queue.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import type { EventOf } from './event.ts';
+import type { LogPosition } from './log-position.ts';
 import type { Settings } from './settings.ts';
 import type { WritingKind, WritingRow } from './writing.ts';
 
@@ -33,6 +34,8 @@ export interface CardRow extends CardMemory, ReviewCard, DurabilityCard, GrownCa
   /** The study day of the last grade in a review, and whether that grade was Again. */
   readonly reviewDay: StudyDay | null;
   readonly isToRetry: boolean;
+  /** The tick of the first review on `reviewDay`, and the day on which the card had been due, or `null` if it was new. */
+  readonly firstReview?: { readonly tick: number; readonly dueDay: StudyDay | null } | undefined;
   /** The learner's own wording, and the major revision that it was written for, which is 0 if that is not known. */
   readonly reworded: { readonly prompt: string; readonly answer: string; readonly major: number } | null;
   /** A copy of the card's row of the kind `wording`, so that a review needs to read only one row. */
@@ -50,6 +53,8 @@ export interface OwnDeckRow {
   readonly groups: readonly { readonly version: string; readonly cards: readonly string[] }[];
   /** The keys of deleted texts. Their cards keep their places, because a deletion can be undone. */
   readonly deleted: readonly string[];
+  /** The handwritten cards of the latest day that added any. */
+  readonly lastWritten?: readonly (CardSource & { readonly card: string })[];
   /** What imports have said about these cards. It holds for a card until the learner does something with it here. */
   readonly imported?: {
     /** The earliest day comes first. */
@@ -65,7 +70,13 @@ export interface ImportsRow {
   readonly names: readonly Pick<EventOf<'deckNamed'>, 'version' | 'import' | 'name' | 'replaces'>[];
 }
 
-export interface SectionRow {
+/** Something that can add new cards to the reviews. */
+export interface CardSource {
+  /** When it did so, which decides whether that day's review requires them. */
+  readonly added?: LogPosition;
+}
+
+export interface SectionRow extends CardSource {
   readonly section: string;
   readonly module: string;
   /** The screen that was open last, from 0. */
@@ -83,16 +94,16 @@ export interface SectionRow {
   readonly lastAt: number;
 }
 
-export type PromptRow = Pick<EventOf<'promptAnswered'>, 'prompt' | 'choice' | 'isRight'>;
+export type PromptRow = CardSource & Pick<EventOf<'promptAnswered'>, 'prompt' | 'choice' | 'isRight'>;
 
-export interface ConceptRow {
+export interface ConceptRow extends CardSource {
   readonly concept: string;
   readonly isKept: boolean;
 }
 
 export type LoggedAnswer = CheckAnswer & Pick<EventOf<'checkAnswered'>, 'device' | 'card'>;
 
-export interface CheckRow extends CheckAttempt {
+export interface CheckRow extends CheckAttempt, CardSource {
   /** Every answer in the log, for as long as a pass with other answers could still follow. */
   readonly logged?: readonly LoggedAnswer[];
   /** The cards that return because of wrong answers. Absent while there are none. */
@@ -109,6 +120,8 @@ export interface CourseOrderRow {
 
 export interface DayRow {
   readonly day: StudyDay;
+  /** The tick of the first thing that the learner studied. */
+  readonly firstTick?: number;
   readonly graded: number;
   readonly introduced: number;
   readonly sectionsRead: number;
@@ -149,7 +162,7 @@ export interface PuzzleRound {
   readonly isSolved: boolean;
 }
 
-export interface PuzzleRow {
+export interface PuzzleRow extends CardSource {
   readonly puzzle: string;
   /** The rounds that the learner has started, by id. */
   readonly rounds: Readonly<Record<string, PuzzleRound>>;

@@ -2,13 +2,12 @@
 import type { Deck, DeckCard } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
 import { deadlinePace, sharePerVisit, visitsLeft } from '#progress/deadline-pace.ts';
-import { isTaught } from '#progress/played-steps.ts';
 import type { CardRow } from '#progress/rows.ts';
 import { reviewMinutesOn } from '#progress/weekly-review.ts';
 import { newCardsToday } from '#scheduling/new-cards.ts';
 import { isBuried } from '#scheduling/next-day.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
-import { cardsOfConcept } from '#services/cards/cards-of-concept.ts';
+import { cardSources } from './card-sources.ts';
 import { newOwnCards } from './own-deck.ts';
 import type { StudyRows } from './study-rows.ts';
 
@@ -111,17 +110,12 @@ function earlyCards({ deck, rows, studyRows, today }: NewCardsRequest, courseTod
 
 /** The unseen cards that the learner has been taught, has asked for or has tested out of, in the order they're introduced. */
 function availableCards(unseen: readonly DeckCard[], { deck, studyRows, rows }: NewCardsRequest): Set<DeckCard> {
-  const { sections, played, concepts, puzzles, passed } = studyRows;
-  const read = new Set(sections.filter(({ isRead }) => isRead).map(({ section }) => section));
-  const kept = new Set(concepts.filter(({ isKept }) => isKept).flatMap(({ concept }) => cardsOfConcept(deck, concept)));
-  const fromPuzzles = new Set(puzzles.flatMap((puzzle) => puzzle.cards));
+  const { isFromLesson, isKept, isFromPuzzle, isTestedOut } = cardSources(deck, studyRows);
   const studied = unseen.filter(
-    (card) =>
-      isTaught(card, read, played) || kept.has(card) || fromPuzzles.has(card.id) || (rows.get(card.id)?.major ?? 0) > 0,
+    (card) => isFromLesson(card) || isKept(card) || isFromPuzzle(card) || (rows.get(card.id)?.major ?? 0) > 0,
   );
-  const isOnlyKept = (card: DeckCard): boolean =>
-    kept.has(card) && card.isDeeper === true && !isTaught(card, read, played);
-  const testedOut = unseen.filter((card) => card.section !== undefined && !card.isDeeper && passed.has(card.module));
+  const isOnlyKept = (card: DeckCard): boolean => isKept(card) && card.isDeeper === true && !isFromLesson(card);
+  const testedOut = unseen.filter(isTestedOut);
   // What the learner is reading now comes before what they knew already, and a kept concept begins with its main cards.
   return new Set([...studied.filter((card) => !isOnlyKept(card)), ...studied, ...testedOut]);
 }

@@ -1,39 +1,54 @@
 /**
- * Decides whether new cards keep the day's review open. Kept concepts, puzzles, extra steps and handwritten cards never
- * do, because their rows have no date, so one that was added today would reopen a finished day.
+ * Decides whether new cards keep the day's review open. They do if they were added before the day's first activity or
+ * while the review was open. Any others are optional until tomorrow, because they would reopen a finished day.
  */
-import type { DeckCard } from '#content/compiled.ts';
 import { deadlineOf } from '#progress/deadline.ts';
 import { stepsFinishedOn } from '#progress/finished-steps.ts';
-import { isTaught } from '#progress/played-steps.ts';
-import { studyDayOf, type Instant } from '#scheduling/study-day.ts';
+import type { CardSource } from '#progress/rows.ts';
+import type { Instant } from '#scheduling/study-day.ts';
+import { cardSources, type CardTest, isMainCard } from './card-sources.ts';
 import type { TodaysQueue } from './todays-queue.ts';
 
-type CardTest = (card: DeckCard) => boolean;
-
-const isMain: CardTest = ({ section, isDeeper }) => section !== undefined && !isDeeper;
-
-/** Whether the day has room for a new card from an import, from an earlier day, or from a step that a deadline required. */
+/** Whether the day has room for a new card that was added in time, or that comes from a step that a deadline required. */
 export function hasOwedNewCards(queue: TodaysQueue, now: Instant): boolean {
-  const written = new Set(queue.ownDeck?.groups[0]?.cards);
-  const tests = [fromEarlierDay(queue, now), fromDeadline(queue, now)];
+  const firstTick = queue.studyRows.days.find(({ day }) => day === queue.today)?.firstTick ?? Infinity;
+  const isInTime = addedBefore(queue, lastOpenTick(queue, firstTick));
+  const isRequired = fromDeadline(queue, now);
   const isOwed = (id: string): boolean => {
     const card = queue.cards.get(id);
-    return card ? tests.some((test) => test(card)) : !written.has(id);
+    const isRestarted = (queue.rows.get(id)?.major ?? 0) > 0;
+    return isInTime(id) || isRestarted || (card !== undefined && isRequired(card));
   };
   return queue.newAmong(isOwed).length > 0;
 }
 
-function fromEarlierDay({ studyRows: { sections, checks, days }, today }: TodaysQueue, now: Instant): CardTest {
-  const isEarlier = (at: number): boolean => studyDayOf({ ...now, at }) < today;
-  // Looking something up in a section changes its date, but if none was finished today, they're all older.
-  const hasReadToday = days.some((row) => row.day === today && row.sectionsRead > 0);
-  const earlier = sections.filter((row) => row.isRead && (isEarlier(row.lastAt) || !(hasReadToday || row.isSkipped)));
-  const read = new Set(earlier.map(({ section }) => section));
-  const passed = new Set(
-    checks.filter(({ result }) => result?.passed && isEarlier(result.at)).map((row) => row.module),
+/**
+ * The review was still open whenever one of its own cards was graded, so the cards that were added before that grade
+ * belong to it too. Under a deadline only due cards prove this, because optional cards raise the day's share of new ones.
+ */
+function lastOpenTick(queue: TodaysQueue, openTick: number): number {
+  const { studyRows, settings, today, dueBy } = queue;
+  const isInTime = addedBefore(queue, openTick);
+  const ticks = studyRows.cardRows.flatMap(({ card, reviewDay, firstReview }) => {
+    if (reviewDay !== today || !firstReview || firstReview.tick <= openTick) return [];
+    const { dueDay, tick } = firstReview;
+    const wasOwed = dueDay === null ? settings.readyBy < today && isInTime(card) : dueDay <= dueBy;
+    return wasOwed ? tick : [];
+  });
+  return ticks.length > 0 ? lastOpenTick(queue, Math.max(...ticks)) : openTick;
+}
+
+/** An imported card always counts, because an import may reopen the day. */
+function addedBefore({ deck, cards, studyRows, today }: TodaysQueue, tick: number): (card: string) => boolean {
+  const isEarlier = ({ added }: CardSource): boolean => added?.day !== today || added.tick < tick;
+  const sources = Object.values(cardSources(deck, studyRows, isEarlier));
+  const writtenLater = new Set(
+    studyRows.ownDeck?.lastWritten?.filter((each) => !isEarlier(each)).map(({ card }) => card),
   );
-  return (card) => isTaught(card, read, new Set()) || (isMain(card) && passed.has(card.module));
+  return (id) => {
+    const card = cards.get(id);
+    return card ? sources.some((hasCard) => hasCard(card)) : !writtenLater.has(id);
+  };
 }
 
 /**
@@ -43,7 +58,7 @@ function fromEarlierDay({ studyRows: { sections, checks, days }, today }: Todays
 function fromDeadline({ studyRows, cards, toStart }: TodaysQueue, now: Instant): CardTest {
   const deadline = deadlineOf({ ...studyRows, standing: studyRows, now });
   if (!deadline) return () => false;
-  const isPlanned: CardTest = (card) => isMain(card) && (deadline.module?.id ?? card.module) === card.module;
+  const isPlanned: CardTest = (card) => isMainCard(card) && (deadline.module?.id ?? card.module) === card.module;
   const waiting = toStart.flatMap((id) => cards.get(id) ?? []).filter(isPlanned);
   const unreviewed = stepsFinishedOn(now, studyRows).filter((step) =>
     waiting.some((card) =>

@@ -56,10 +56,9 @@ export function returnDay(queue: TodaysQueue, row: CardRow, from: StudyDay = que
 
 /** Where a started card stands, in a list: "due in 9 days". Only a card of today's review is due today. */
 export function dueWords(queue: TodaysQueue, row: CardRow): string {
+  if (isAsked(queue, row.card)) return 'due today';
   const day = returnDay(queue, row) ?? queue.today;
-  return day > queue.today || isAsked(queue, row.card)
-    ? `due ${describeDue(day, queue.today)}`
-    : 'waiting for its turn';
+  return day > queue.today ? `due ${describeDue(day, queue.today)}` : 'waiting for its turn';
 }
 
 /** When a card that was missed or postponed is asked again: "tomorrow". `null` if no review will ask it. */

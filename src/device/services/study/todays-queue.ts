@@ -123,7 +123,9 @@ export function queueOfDay(deck: Deck, studyRows: StudyRows, today: StudyDay, { 
   );
   const ownWaiting = own.due.filter((row) => isDueBy(row, dueBy, today));
   const hasDue = [...ofCourse, ...ownWaiting].some((row) => isDueOn(row, today));
-  const isRestDay = dueBy < today && !hasDue;
+  // A weekly review that's done late keeps its new cards after the last due one.
+  const wasDue = (row: CardRow): boolean => row.reviewDay === today && (row.firstReview?.dueDay ?? today) <= dueBy;
+  const isRestDay = dueBy < today && !hasDue && !cardRows.some(wasDue);
   const newCards = isExtra || isRestDay ? [] : fresh.among(() => true);
   const newOwn = newCards.filter(isOwnCardId);
   const ownRoom = roomForOwnCards({

@@ -17,7 +17,9 @@ export const moreDueWords = (count: number): string =>
  * known, and it may get more cards. Empty if nothing is coming.
  */
 export function comingWords(queue: TodaysQueue): string {
-  const isSettled = planOfQueue(queue).open.every(({ kind }) => kind !== 'course');
+  const { open, laterMinutes } = planOfQueue(queue);
+  if (laterMinutes > 0) return 'New cards will join today’s review as you read.';
+  const isSettled = open.every(({ kind }) => kind !== 'course');
   const next = nextReview(queue);
   const tomorrow = next?.today === queue.today + 1 ? next : queueOn(queue, queue.today + 1);
   const steps = planOfQueue(tomorrow).open.flatMap((task) =>
@@ -29,8 +31,6 @@ export function comingWords(queue: TodaysQueue): string {
   }
   const course = steps.length > 0 ? `Tomorrow: ${listed(stepCounts(steps))}.` : '';
   if (!next) return course;
-  const when = isWeekly(queue.settings, next.today)
-    ? `on ${dayWords(next.today)}`
-    : describeDue(next.today, queue.today);
-  return `${course} Your next review is ${when}.`.trim();
+  if (isWeekly(queue.settings, next.today)) return `${course} Your next review is on ${dayWords(next.today)}.`.trim();
+  return `${course} ${isSettled ? 'Your' : 'So far, your'} next review is ${describeDue(next.today, queue.today)}.`.trim();
 }

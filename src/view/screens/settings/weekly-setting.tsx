@@ -4,7 +4,7 @@ import { counted } from '#base/counted.ts';
 import { weekdays, type Settings } from '#progress/settings.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { rhythmOutlook, type StudyPlan } from '#progress/outlook.ts';
-import { openReview } from '#services/study/planned-day.ts';
+import { openReview, planOfQueue } from '#services/study/planned-day.ts';
 import { nextReview } from '#services/study/returns.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import { useQueue } from '#features/memory/use-queue.ts';
@@ -47,6 +47,8 @@ export function WeeklySetting({ plan, value, onChange }: WeeklySettingProps) {
 
 /** An average says little about the first weekly review, which can be several times as long. */
 function nextWords(queue: TodaysQueue): string {
+  if (!openReview(queue) && planOfQueue(queue).laterMinutes > 0)
+    return 'Your next review is today, after the next section.';
   const next = openReview(queue) ? queue : nextReview(queue);
   const review = next && openReview(next);
   if (!next || !review) return '';

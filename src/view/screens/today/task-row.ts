@@ -7,7 +7,9 @@ import { dayStartMs } from '#scheduling/study-day.ts';
 import type { Day } from '#services/study/read-day.ts';
 import { STUDY_MORE, taskWords } from '#features/day/step-words.ts';
 
-interface TaskRow extends Readonly<Record<'title' | 'note' | 'path', string>> {
+interface TaskRow extends Readonly<Record<'title' | 'note', string>> {
+  /** Absent while there's nothing to open. */
+  readonly path?: string;
   readonly minutes: number;
   readonly isDone: boolean;
   /** Set for a check that was finished but not passed. */
@@ -27,7 +29,7 @@ export function taskRow(task: Task, day: Day): TaskRow {
       return { ...words, note, minutes: task.minutes + laterMinutes, isDone: false };
     }
     case 'reviewLater':
-      return { ...REVIEW, note: 'New cards join as you read', minutes: laterMinutes, isDone: false };
+      return { title: REVIEW.title, note: 'Opens after the next section', minutes: laterMinutes, isDone: false };
     case 'reviewDone': {
       const { toRetry } = day.left;
       const note = counted(task.cards, 'card') + (toRetry > 0 ? ` · ${counted(toRetry, 'card')} to retry` : '');

@@ -32,7 +32,11 @@ test('the store is loaded at the first call, and only once for all calls', async
   expect((await both)[0]).toHaveLength(1);
   expect(loads()).toBe(1);
   expect((await valueOf(progress.summary())).events).toBe(1);
-  expect(await valueOf(progress.row('concept', 'crossing'))).toEqual({ concept: 'crossing', isKept: true });
+  expect(await valueOf(progress.row('concept', 'crossing'))).toEqual({
+    concept: 'crossing',
+    isKept: true,
+    added: expect.anything(),
+  });
   expect(await valueOf(progress.events())).toHaveLength(1);
   expect(await valueOf(progress.rows('card'))).toEqual([]);
   expect(await valueOf(progress.dueCounts(1, 2))).toEqual(new Map());

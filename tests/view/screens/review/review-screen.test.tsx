@@ -172,7 +172,7 @@ test('the end of the review gets the focus, and says how many cards were known a
   const end = await screen.findByRole('heading', { name: 'You knew it' });
   const row = await valueOf(services.progress.row('card', 'watch-1'));
   expect(row?.dueDay).toBeTruthy();
-  expect(screen.getByText(/^(Tomorrow: 1 card so far|Your next review is in \d+ days)\.$/)).toBeTruthy();
+  expect(screen.getByText(/^(Tomorrow: 1 card so far|So far, your next review is in \d+ days)\.$/)).toBeTruthy();
   await waitFor(() => expect(document.activeElement).not.toBe(document.body));
   expect(document.activeElement?.contains(end)).toBe(true);
 });

@@ -323,6 +323,13 @@ test('with a deadline, Today names the date, says whether the learner is on cour
   await within(line).findByText('You’re on track, with 3 cards to start in 5 days.');
 });
 
+test('a review that has no cards until a section is read says so, and isn’t a link', async () => {
+  services = fakeServices(fixtureContent(withManyCards(60)));
+  await append(...readyIn(2));
+  await show();
+  expect((await screen.findByText(/Opens after the next section/)).closest('a')).toBeNull();
+});
+
 test('Today says when the cards of a deadline do not fit into the daily limit', async () => {
   services = fakeServices(fixtureContent(withManyCards(200)));
   await append(read, ...readyIn(1));

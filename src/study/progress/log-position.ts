@@ -1,0 +1,10 @@
+import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
+import type { EventHead } from './event.ts';
+
+/** When an event happened. Within a study day, its tick says what came before and after it. */
+export interface LogPosition {
+  readonly day: StudyDay;
+  readonly tick: number;
+}
+
+export const positionOf = (event: EventHead): LogPosition => ({ day: studyDayOf(event), tick: event.tick });
