@@ -18,14 +18,13 @@ const pureSweeps = [
   'tests/study/drills/families/*.test.ts',
   'tests/simulation/{lab,protocols}/**/*.test.ts',
   'tests/authoring/queue/*.test.ts',
-  'tests/study/progress/writing.test.ts',
+  'tests/study/progress/writing-properties.test.ts',
   'tests/simulation/simulator/{laws,search}.test.ts',
 ];
 const sweeps = [
   'tests/view/screens/lab/{lab-model,what-ifs}.test.ts',
   'tests/view/screens/design/filed-findings.test.ts',
   'tests/view/screens/puzzles/last-move-words.test.ts',
-  'tests/device/services/cards/imported-history.test.ts',
   'tests/device/storage/merging.test.ts',
   'tests/device/sync/{github,schedules}.test.ts',
   'tests/device/workers/{protocol-search,read-package}.test.ts',

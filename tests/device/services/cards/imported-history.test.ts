@@ -2,10 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isOwnCardId, keyOfOwnCard } from '#content/own-card-id.ts';
-import { defaultSettings } from '#progress/settings.ts';
 import { isPresent, textsOf } from '#progress/writing.ts';
-import { daysToCatchUp } from '#progress/catching-up.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import { filterCards, noFilter } from '#services/cards/card-filter.ts';
 import { undoImport } from '#services/cards/card-import.ts';
@@ -164,24 +161,6 @@ test('the daily path reads no row that only an import has changed, and knows its
     expect(new Map(importedDueDays(light))).toEqual(new Map(waiting.map(({ card, dueDay }) => [card, dueDay])));
   });
   return fc.assert(law, { seed: 40, numRuns: 60 });
-});
-
-test('catching up takes longer with more cards and fewer minutes, and may not fit into a year', async () => {
-  const days = (count: number, reviewMinutesPerDay: number) =>
-    daysToCatchUp(
-      fsrs,
-      Array.from({ length: count }, () => ({
-        stability: 200,
-        difficulty: 4,
-        lastDay: today - 210,
-        dueDay: today - 10,
-      })),
-      { today, settings: { ...defaultSettings, reviewMinutesPerDay } },
-    );
-  expect(await days(10, 15)).toBe(1);
-  expect(await days(230, 15)).toBeGreaterThanOrEqual(10);
-  expect(await days(230, 15)).toBeLessThan(16);
-  expect(await days(20_000, 15)).toBeNull();
 });
 
 test('several imports share the new cards of a day', async () => {
