@@ -30,7 +30,13 @@ const pages: readonly SearchEntry[] = [
     '/cards/',
     'Flashcards',
     'Browse, add, edit and cram cards.',
-    'cards own new cram core practise browse deck tags suspend unsuspend put away bring back image picture blank gap import bring your decks',
+    'cards own new cram core practise browse deck tags suspend unsuspend put away bring back image picture blank gap',
+  ),
+  page(
+    '/cards/import/',
+    'Import cards',
+    'Import a deck from Anki, Markdown, CSV or JSON.',
+    'bring your decks apkg quizlet obsidian paste flashcards',
   ),
   page('/practise/questions/', 'Quiz and checks', 'Questions on what you’ve read.', 'mixed five drill topic one rule'),
   page('/concepts/', 'Concepts', 'The key concepts and the glossary.', 'glossary terms words definitions'),
@@ -48,13 +54,20 @@ const pages: readonly SearchEntry[] = [
     'Your sections and checks, on one page to print.',
     'certificate print summary finished complete end attempts',
   ),
-  page('/you/', 'Progress', 'What you’ve done and how long you’ll remember it.', 'you progress memory forecast checks'),
+  page(
+    '/you/',
+    'Progress',
+    'What you’ve done and how well you know each concept.',
+    'you progress memory forecast checks',
+  ),
   page(
     '/you/settings/',
     'Settings',
     'Your pace, reading and backup.',
-    'backup restore export delete retention deadline ready date theme dark light mode text size licence sources calendar file unused images pictures',
+    'install offline reminder delete retention deadline ready date theme dark light mode text size licence sources calendar file unused images pictures',
   ),
+  page('/you/settings/#backup', 'Backup', 'Back up your progress to a file, or restore it.', 'export save'),
+  page('/you/sync/', 'Sync', 'Keep your progress in sync between devices.', 'phone laptop github s3 bucket'),
 ];
 
 export function searchFile(course: Course): SearchFile {

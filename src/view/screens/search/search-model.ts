@@ -1,3 +1,4 @@
+import { signal } from '@preact/signals';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { ContentUnavailable, type ContentService } from '#services/content/content-service.ts';
 import type { Services } from '#services/services.ts';
@@ -6,6 +7,7 @@ import { findablesOf } from '#text-search/findable.ts';
 import { stateOf } from '#features/page/screen-model.ts';
 
 interface SearchState {
+  /** What the results are for, which lags behind the field while the learner types. */
   readonly query: string;
   /** `null` until the index has been built. */
   readonly index: CourseIndex | null;
@@ -15,13 +17,18 @@ interface SearchState {
 
 /** The page gets its turn after so long, so that typing stays smooth while the index is built. */
 const TURN_MS = 30;
+/** Ranking takes longer than a frame, so it waits for a pause in the typing. */
+const DEBOUNCE_MS = 100;
 
 export type SearchModel = ReturnType<typeof createSearchModel>;
 
 export function createSearchModel({ content }: Pick<Services, 'content'>) {
   const { state, set } = stateOf<SearchState>({ query: '', index: null, isUnavailable: false });
+  const typed = signal('');
+  let timer: ReturnType<typeof setTimeout> | undefined;
   return {
     state,
+    typed,
     load: async () => {
       set({ isUnavailable: false });
       try {
@@ -31,7 +38,15 @@ export function createSearchModel({ content }: Pick<Services, 'content'>) {
         set({ isUnavailable: true });
       }
     },
-    find: (query: string) => set({ query }),
+    find: (query: string) => {
+      typed.value = query;
+      set({ query });
+    },
+    type: (text: string) => {
+      typed.value = text;
+      clearTimeout(timer);
+      timer = setTimeout(() => set({ query: typed.peek() }), DEBOUNCE_MS);
+    },
   };
 }
 

@@ -1,3 +1,4 @@
+import type { RefObject, VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import { listed } from '#base/listed.ts';
@@ -61,11 +62,6 @@ function SearchView() {
     if (count !== null) announce(`${missing} ${counted(count, 'result')}`.trim());
   }, [count, query, missing]);
 
-  const find = (words: string) => {
-    model.find(words);
-    // Going back from a result then leads to the results.
-    navigation.rewriteAddress({ query: words.trim() && `?q=${encodeURIComponent(words.trim())}` });
-  };
   return (
     <div class={classNames('page', styles.page)}>
       <ScreenHeader
@@ -76,13 +72,7 @@ function SearchView() {
           </Button>
         }
       />
-      <FindField
-        label="A word, a symptom or a question"
-        value={query}
-        onInput={find}
-        count={count === null ? undefined : counted(count, 'result')}
-        elementRef={field}
-      />
+      <SearchField model={model} count={count} field={field} />
       {model.state.value.isUnavailable && <Unavailable model={model} />}
       {query.trim() === '' && <Beginning />}
       {query.trim() !== '' && index === null && !model.state.value.isUnavailable && <p class="quiet">Searching…</p>}
@@ -95,6 +85,31 @@ function SearchView() {
       {results && count !== 0 && <ResultList query={query} results={results} />}
       {results && cards && <AllCardsLink cards={cards} query={query.trim()} />}
     </div>
+  );
+}
+
+interface SearchFieldProps {
+  readonly model: SearchModel;
+  readonly count: number | null;
+  readonly field: RefObject<HTMLInputElement | null>;
+}
+
+/** Only this component reads the typed text, so a key doesn't render the results again. */
+function SearchField({ model, count, field }: SearchFieldProps): VNode {
+  const { navigation } = useServices();
+  const type = (words: string): void => {
+    model.type(words);
+    // Going back from a result then leads to the results.
+    navigation.rewriteAddress({ query: words.trim() && `?q=${encodeURIComponent(words.trim())}` });
+  };
+  return (
+    <FindField
+      label="A word, a symptom or a question"
+      value={model.typed.value}
+      onInput={type}
+      count={count === null ? undefined : counted(count, 'result')}
+      elementRef={field}
+    />
   );
 }
 

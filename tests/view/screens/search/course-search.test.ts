@@ -91,3 +91,10 @@ test('for nine of ten public questions, a page that answers is among the first t
     0.9,
   );
 });
+
+test.each([
+  ['anki', '/cards/import/'],
+  ['import', '/cards/import/'],
+  ['backup', '/you/settings/#backup'],
+  ['sync', '/you/sync/'],
+])('“%s” finds the app’s page %s first', (query, path) => expect(searchCourse(index, query).found[0]?.path).toBe(path));

@@ -26,6 +26,15 @@ test('results of all kinds stand in one list, say their kind, and link to their 
   expect(other.closest('ol')).toBe(link.closest('ol'));
 });
 
+test('typed text shows before its results are worked out', async () => {
+  await show();
+  find('bridge');
+  const link = await screen.findByRole('link', { name: 'Bridge' });
+  find('submarine');
+  expect([field().value, link.isConnected]).toEqual(['submarine', true]);
+  await screen.findByText('Nothing found for “submarine”');
+});
+
 test('the number of results is shown and announced', async () => {
   await show();
   find('bridge');
@@ -97,7 +106,7 @@ test('eight results are shown at first, and a button shows more and moves the fo
   // Every query starts with eight again, even one that was asked before.
   for (const query of ['Tide', 'tide']) {
     find(query);
-    expect(await screen.findByRole('button', { name: 'Show 2 more' })).toBeTruthy();
+    fireEvent.click(await screen.findByRole('button', { name: 'Show 2 more' }));
   }
 });
 
@@ -125,9 +134,7 @@ test('a result shows the sentence that matches, with the word marked', async () 
 
 test('a query that is typed before the index is ready shows that it was taken', async () => {
   await show({ ...fixtureContent(), search: () => new Promise(() => {}) });
-  await waitFor(() => {
-    find('bridge');
-    expect(screen.getByText('Searching…')).toBeTruthy();
-  });
+  find('bridge');
+  await screen.findByText('Searching…');
   expect(screen.queryByText(/Search the whole course/)).toBeNull();
 });
