@@ -59,6 +59,7 @@ test('a section, a review and a cram that the main button opens all lead back to
   await open(page, 'concepts/latency/');
   await mainButton(page).tap();
   await page.getByRole('button', { name: 'Skip section' }).tap();
+  await expect(page.getByRole('button', { name: 'Undo and read it' })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('heading', { level: 1, name: 'Latency' })).toBeFocused();
   await page.getByRole('button', { name: 'Back to the concept' }).click();
   await page.getByRole('link', { name: /^Review 5 cards/ }).click();

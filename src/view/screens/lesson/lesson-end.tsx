@@ -1,7 +1,10 @@
+import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
 import type { Day } from '#services/study/read-day.ts';
 import { useDay } from '#features/day/use-day.ts';
 import { StopButton, wayAfterSection, type WayOn } from '#features/day/way-on.tsx';
@@ -20,23 +23,28 @@ export function LessonEnd(props: EndProps) {
     conceptsEnding(props).length > 0 ? { card: <EndingCards {...props} /> } : { handedOver: <HandedOver {...props} /> };
   return (
     <>
+      {isSkipped && <SkippedNotice onUndo={() => model.markKnown(false)} />}
       <Summary content={content} section={section} {...handedOver}>
         <EndOffers {...props} />
-        {isSkipped ? (
-          <div class={css.skipped}>
-            <p class="quiet">You marked this section as known.</p>
-            <Button variant="quiet" onClick={() => model.markKnown(false)}>
-              Undo and read it
-            </Button>
-          </div>
-        ) : (
-          <UndoRecall model={model} />
-        )}
+        {!isSkipped && <UndoRecall model={model} />}
       </Summary>
       <Foot isOneRow>
         <LessonWays {...props} />
       </Foot>
     </>
+  );
+}
+
+/** The focus goes to the heading below this notice, so a screen reader has to be told separately. */
+function SkippedNotice({ onUndo }: { readonly onUndo: () => void }): VNode {
+  useEffect(() => announce('Section marked as known.'), []);
+  return (
+    <div class={css.skipped}>
+      <p>You marked this section as known.</p>
+      <Button variant="quiet" onClick={onUndo}>
+        Undo and read it
+      </Button>
+    </div>
   );
 }
 
