@@ -79,3 +79,25 @@ test('an iPhone gets the steps at once, and once more with a backup when there i
   await button(page, 'Save a backup').tap();
   expect(await (await download).failure()).toBeNull();
 });
+
+for (const viewport of [
+  { width: 360, height: 740 },
+  { width: 390, height: 664 },
+])
+  test(`an iPhone of ${viewport.height} px shows the whole warning before and after the first question`, async ({
+    page,
+  }) => {
+    await page.addInitScript(() => Object.defineProperty(navigator, 'userAgent', { value: 'iPhone' }));
+    await page.setViewportSize(viewport);
+    const isUncovered = (element: Element) => {
+      const { left, top, bottom, width } = element.getBoundingClientRect();
+      return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + width / 2, y)));
+    };
+    await open(page, '');
+    await expect(line(page)).toContainText('offline');
+    await expect.poll(() => line(page).evaluate(isUncovered)).toBe(true);
+    await page.locator('main section button').first().tap();
+    await button(page, 'Show answer').tap();
+    for (const part of [page.getByRole('link', { name: 'Start the first lesson' }), line(page)])
+      await expect.poll(() => part.evaluate(isUncovered)).toBe(true);
+  });

@@ -35,7 +35,14 @@ export function InstallLine({ hasProgress }: InstallProps): VNode | null {
   };
   return (
     <>
-      <div class={css.line} ref={line} role="group" aria-label="Installing" data-install-line data-print="no">
+      <div
+        class={css.line}
+        ref={line}
+        role="group"
+        aria-label="Installing"
+        data-install-line={isAtRisk ? 'warning' : 'offer'}
+        data-print="no"
+      >
         <div class={`quiet ${css.words}`}>
           <Readiness />
           {isAtRisk && <p class={css.warning}>This browser deletes progress after seven days without a visit.</p>}
@@ -54,13 +61,17 @@ export function InstallLine({ hasProgress }: InstallProps): VNode | null {
   );
 }
 
-/** The line stops sticking, and simply ends the page, if it would cover a button while the page is scrolled to its top. */
+/**
+ * The line stops sticking, and simply ends the page, if it would cover a button while the page is scrolled to its top.
+ * A warning matters more than the buttons marked `data-secondary`, which the learner can still scroll to.
+ */
 function keepClearOfButtons(line: HTMLElement | null): (() => void) | undefined {
   const main = line?.closest('main');
   if (!line || !main) return undefined;
   const check = (): void => {
     const bottom = innerHeight - (Number.parseFloat(getComputedStyle(line).bottom) || 0);
     const isCovered = (button: Element): boolean => {
+      if (line.dataset['installLine'] === 'warning' && button.closest('[data-secondary]')) return false;
       const box = button.getBoundingClientRect();
       return box.top + scrollY < bottom && box.bottom + scrollY > bottom - line.offsetHeight && !line.contains(button);
     };

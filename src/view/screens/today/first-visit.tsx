@@ -58,7 +58,7 @@ export function FirstVisit({ track: { title, hook, modules, subject }, answered,
             </li>
           ))}
         </ul>
-        <div class="buttons even">
+        <div class="buttons even" data-secondary>
           <Button variant="quiet" href={href('/learn/')}>
             See the whole course
           </Button>
