@@ -35,7 +35,21 @@ export async function* benchTaps(bench: Bench): AsyncIterable<Measured> {
       scale < 1 ? 'le' : 'leader election timeout',
     );
     yield tapRow('a key in the search', times);
+    yield { ...tapRow('from the last key to the search results', await page.evaluate(timeResults)), budget: '' };
   });
+}
+
+/** Runs in the page. Each query is the title of its first result. */
+async function timeResults(): Promise<readonly number[]> {
+  const field = await stopwatch.until(() => document.querySelector<HTMLInputElement>('input[type=search]'));
+  const times: number[] = [];
+  for (const value of ['raft', 'leader election', 'latency', 'consensus', 'partial failure']) {
+    const type = (): boolean => Object.assign(field, { value }).dispatchEvent(new Event('input', { bubbles: true }));
+    times.push(
+      await stopwatch.timed(type, () => document.querySelector('main ol a')?.textContent.toLowerCase() === value),
+    );
+  }
+  return times;
 }
 
 async function* compareVersions(bench: Bench, browser: Browser): AsyncIterable<Measured> {
