@@ -51,6 +51,6 @@ export const conceptProjection: Projection<'concept'> = {
   initial: (concept) => ({ concept, isKept: false }),
   on: {
     conceptKept: (row, event) => (row.isKept ? row : { ...row, isKept: true, added: positionOf(event) }),
-    conceptDropped: (row) => ({ ...row, isKept: false }),
+    conceptDropped: ({ concept }) => ({ concept, isKept: false }),
   },
 };

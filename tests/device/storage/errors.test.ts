@@ -136,7 +136,11 @@ test('if the connection is lost while an answer is written, the store reconnects
   atNextWrite(loseConnection);
   const [event] = await valueOf(store.append([keep('quorum')], time));
   expect(await valueOf(store.events())).toEqual([event]);
-  expect(await valueOf(store.row('concept', 'quorum'))).toEqual({ concept: 'quorum', isKept: true });
+  expect(await valueOf(store.row('concept', 'quorum'))).toEqual({
+    concept: 'quorum',
+    isKept: true,
+    added: expect.anything(),
+  });
 });
 
 test('if the database is deleted while it is in use, the store opens it again and announces the new log', async () => {

@@ -22,7 +22,11 @@ test('when one tab appends something, the other tab is told and can read it', as
   other.subscribe((kinds) => heard.push([...kinds]));
   await valueOf(one.append([keep('lease')], { at, offset: 0 }));
   expect(heard).toEqual([['concept']]);
-  expect(await valueOf(other.row('concept', 'lease'))).toEqual({ concept: 'lease', isKept: true });
+  expect(await valueOf(other.row('concept', 'lease'))).toEqual({
+    concept: 'lease',
+    isKept: true,
+    added: expect.anything(),
+  });
 });
 
 test('two tabs count as one device, and never use the same seq or the same tick twice', async () => {

@@ -11,11 +11,11 @@ const askingEvery = (days: number) => ({ ...fsrs, next: () => forever, intervalD
 const once = askingEvery(1000);
 const dueCards = (length: number) =>
   Array.from({ length }, () => ({ memory: forever, lastDay: today - 1, dueDay: today }));
-/** A card takes 20 seconds. */
+/** A card takes 20 seconds, and is only asked while a whole minute is left. */
 const planWith = (cardsPerDay: number) => ({
   ...defaultSettings,
   ...{ today, cards: [], toLearn: 0, introducedToday: 0, forgetting: 0, gapDays: 1 },
-  ...{ reviewMinutesPerDay: cardsPerDay / 3, leftMs: cardsPerDay * 20_000 },
+  ...{ reviewMinutesPerDay: (cardsPerDay + 2) / 3, leftMs: (cardsPerDay + 2) * 20_000 },
 });
 
 test.each([

@@ -50,7 +50,7 @@ test('a section remembers the screen that was open last, and once it is read, it
     { kind: 'sectionRead', section: 'leases', module: '5.2' },
     reached(1),
   );
-  const added = { day: DAY, tick: Date.UTC(2026, 2, 1, 12, 0, 1) };
+  const added = { day: DAY, tick: NOON_MS + 1000 };
   expect(row).toEqual({ section: 'leases', module: '5.2', screen: 1, added, isRead: true, lastAt: NOON_MS + 2000 });
 });
 
@@ -63,7 +63,7 @@ test('if a prompt is answered again, the last answer is kept', () => {
   });
   expect(rowAfter('prompt', 'leases#guess', answer('a', false), answer('b', true))).toEqual({
     prompt: 'leases#guess',
-    added: { day: DAY, tick: Date.UTC(2026, 2, 1, 12) },
+    added: { day: DAY, tick: NOON_MS },
     choice: 'b',
     isRight: true,
   });
@@ -121,7 +121,7 @@ test('a day counts everything that was done on it, and at most one minute for ea
   );
   expect(row).toEqual({
     day: DAY,
-    firstTick: Date.UTC(2026, 2, 1, 12),
+    firstTick: NOON_MS,
     graded: 3,
     introduced: 2,
     sectionsRead: 1,

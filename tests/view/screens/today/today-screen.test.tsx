@@ -57,6 +57,7 @@ test('a new learner misses the first question, tries again, sees what happened, 
     '/learn/9.1/two-harbours/',
   );
   expect(await valueOf(services.progress.row('prompt', 'hook'))).toEqual({
+    added: expect.anything(),
     prompt: 'hook',
     choice: 'no',
     isRight: false,
