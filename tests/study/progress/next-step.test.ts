@@ -12,7 +12,7 @@ const moduleOf = (id: string, sections: readonly string[], change: Partial<Modul
   status: 'complete',
   topics: [],
   minutes: 10,
-  sections: sections.map((section) => ({ id: section, title: section, minutes: 4, steps: 3, cards: 2 })),
+  sections: sections.map((section) => ({ id: section, title: section, minutes: 4, steps: 3, cards: 2, endCards: 0 })),
   deeper: [],
   keyConcepts: [`${id}-concept`],
   items: 20,
