@@ -31,6 +31,7 @@ export function ReadingChoices({ model, preview }: { readonly model: ImportModel
     <>
       {styles && <StyleChoice model={model} styles={styles} />}
       <DoubtfulLinesChoice model={model} remarks={preview.remarks} />
+      <NotationChoice model={model} remarks={preview.remarks} />
       {guesses && <SeparatorChoice model={model} table={guesses.table} />}
       {guesses && <FirstRowChoice model={model} table={guesses.table} />}
       {guesses?.table.isHtmlGuessed && <HtmlChoice model={model} table={guesses.table} />}
@@ -92,6 +93,25 @@ function DoubtfulLinesChoice({
       ]}
       chosen={doubtfulLines ?? ''}
       onChoose={(id) => void model.choose({ doubtfulLines: id === 'questions' || id === 'answers' ? id : undefined })}
+    />
+  );
+}
+
+const notations = [
+  { id: 'fromZero', text: 'An option, counting from 0' },
+  { id: 'fromOne', text: 'An option, counting from 1 or A' },
+  { id: 'text', text: 'The answer itself' },
+] as const;
+
+function NotationChoice({ model, remarks }: { readonly model: ImportModel; readonly remarks: Preview['remarks'] }) {
+  const { notation } = model.choices.value;
+  if (notation === undefined && !remarks.some(({ kind }) => kind === 'ambiguousOption')) return null;
+  return (
+    <OptionList
+      legend="What does an answer such as “1” mean in this file?"
+      options={[{ id: '', text: 'Not sure, so show each possibility' }, ...notations]}
+      chosen={notation ?? ''}
+      onChoose={(chosen) => void model.choose({ notation: notations.find(({ id }) => id === chosen)?.id })}
     />
   );
 }

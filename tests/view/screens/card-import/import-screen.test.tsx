@@ -92,6 +92,16 @@ test('the learner says whether a first row in any language is a card, and can ta
   expect(await mine()).toEqual(['mbwa → dog\n\nIt barks']);
 });
 
+test('the learner says how a quiz counts its options if the file does not show it', async () => {
+  await paste('[{"question": "Who?", "options": ["Follower", "Leader"], "answer": 1}]');
+  await screen.findByText(/1 item has an answer that could mean more than one option/);
+  fireEvent.click(screen.getByRole('radio', { name: 'An option, counting from 0' }));
+  await screen.findByText(/Item 1 is multiple choice/);
+  await press('Import 1 card');
+  await screen.findByText('Added 1 card to your reviews.');
+  expect(await mine()).toEqual(['Who? → Leader']);
+});
+
 test('a row without an answer can come along put away, and joins the reviews once its file has the answer', async () => {
   const away = async () => (await valueOf(services.progress.rows('card'))).filter(({ isSuspended }) => isSuspended);
   await paste('Lease?,A lock\nShard?,');
