@@ -1,5 +1,5 @@
 /** A phone that runs the real build of a release shares its imports with an updated laptop through sync. */
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { isPresent, textsOf } from '#progress/writing.ts';
 import {
   CONCEPT_CARDS_RELEASE,
@@ -23,6 +23,17 @@ const cards = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRol
 
 /** Each release misreads the first cards of its file. `added` counts those that it takes for a part of another. */
 const files = [
+  {
+    release: LAST_RELEASE,
+    name: 'quiz.json',
+    text: JSON.stringify([
+      { question: 'Lease?', options: ['Lock', 'Log'], answer: 0 },
+      { question: 'Quorum?', options: ['Everyone', 'Majority'], answer: 1 },
+      { question: 'What is a WAL?', answer: 'A log' },
+    ]),
+    answers: ['Lock', 'Majority', 'My log'],
+    hasDecks: true,
+  },
   {
     release: DAY_LIST_RELEASE,
     name: 'folds.md',
@@ -76,8 +87,16 @@ async function importFile(page: Page, name: string, text: string, answer?: RegEx
   await button(page, /^Undo (the )?(import|update)$/).waitFor();
 }
 
-async function reviewFirstOf(page: Page, name: string): Promise<void> {
-  await page.getByRole('link', { name: `Review ${name}` }).tap();
+/** A release without decks lists its imports above the learner's cards. */
+async function openImports(page: Page, hasDecks: boolean): Promise<Locator> {
+  await open(page, hasDecks ? 'cards/' : 'cards/?from=mine');
+  return hasDecks
+    ? page.getByRole('group', { name: 'Decks' }).getByRole('link', { name: /Imported/ })
+    : page.getByRole('list', { name: 'Imports' }).getByRole('listitem');
+}
+
+async function reviewFirstOf(page: Page, name: string, hasDecks: boolean): Promise<void> {
+  await page.getByRole('link', { name: hasDecks ? /^(Review|Study) \d/ : `Review ${name}` }).tap();
   await page.getByRole('button', { name: 'Show answer' }).waitFor();
   await gradeCard(page, 'Good');
 }
@@ -85,7 +104,7 @@ async function reviewFirstOf(page: Page, name: string): Promise<void> {
 const textsByKey = async (page: Page) =>
   new Map((await storedRows(page, 'ownCard')).filter(isPresent).map((row) => [row.key, textsOf(row)]));
 
-for (const { release, name, text, answers, added = 0 } of files)
+for (const { release, name, text, answers, added = 0, hasDecks = false } of files)
   test(
     `what ${release} imported is found again, and it syncs two decks with the same guids and questions`,
     release === LAST_RELEASE ? {} : olderReleases,
@@ -96,7 +115,7 @@ for (const { release, name, text, answers, added = 0 } of files)
       await test.step('the phone imports a file, reviews one card and edits another', async () => {
         await importFile(old, name, text);
         await old.getByRole('link', { name: 'See your cards' }).tap();
-        await reviewFirstOf(old, name);
+        await reviewFirstOf(old, name, hasDecks);
         await openCard(old, 'What is a WAL?');
         await button(old, 'Edit').tap();
         await side(old, 'Answer').fill('My log');
@@ -122,8 +141,10 @@ for (const { release, name, text, answers, added = 0 } of files)
         expect(await textsByKey(old)).toEqual(await textsByKey(page));
         await open(old, 'cards/?from=mine');
         await expect(cards(old).filter({ hasText: 'dog' })).toHaveCount(2);
-        await expect(old.getByRole('list', { name: 'Imports' }).getByRole('listitem')).toHaveCount(3);
-        await reviewFirstOf(old, 'german.csv');
+        const imports = await openImports(old, hasDecks);
+        await expect(imports).toHaveCount(3);
+        if (hasDecks) await imports.filter({ hasText: 'German' }).tap();
+        await reviewFirstOf(old, 'german.csv', hasDecks);
         await exchange(old, page);
         const texts = await textsByKey(page);
         const reviewed = (await storedRows(page, 'card')).map(({ card }) => texts.get(card.split('.')[1] ?? ''));
