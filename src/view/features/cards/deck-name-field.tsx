@@ -1,6 +1,11 @@
 import type { Ref, VNode } from 'preact';
+import { LengthNotice } from '#features/writing/length-notice.tsx';
+import { tooLongWords } from '#features/writing/text-length.ts';
+import { tidiedName } from '#progress/deck-naming.ts';
 
 const LONGEST_DECK_NAME_CHARACTERS = 80;
+
+export const isNameTooLong = (name: string): boolean => tooLongWords(name, LONGEST_DECK_NAME_CHARACTERS) !== null;
 
 interface DeckNameFieldProps {
   readonly value: string;
@@ -12,18 +17,20 @@ interface DeckNameFieldProps {
 
 export function DeckNameField({ value, onInput, placeholder, elementRef = null }: DeckNameFieldProps): VNode {
   return (
-    <label class="field">
-      <span>Deck name</span>
-      <input
-        ref={elementRef}
-        type="text"
-        dir="auto"
-        autocomplete="off"
-        maxLength={LONGEST_DECK_NAME_CHARACTERS}
-        value={value}
-        placeholder={placeholder}
-        onInput={({ currentTarget }) => onInput(currentTarget.value)}
-      />
-    </label>
+    <>
+      <label class="field">
+        <span>Deck name</span>
+        <input
+          ref={elementRef}
+          type="text"
+          dir="auto"
+          autocomplete="off"
+          value={value}
+          placeholder={placeholder}
+          onInput={({ currentTarget }) => onInput(currentTarget.value)}
+        />
+      </label>
+      <LengthNotice text={tidiedName(value)} limit={LONGEST_DECK_NAME_CHARACTERS} />
+    </>
   );
 }

@@ -1,5 +1,6 @@
 import { type ReadonlySignal, useComputed } from '@preact/signals';
 import { counted } from '#base/counted.ts';
+import { isNameTooLong } from '#features/cards/deck-name-field.tsx';
 import { tidiedName } from '#progress/deck-naming.ts';
 import { changesHoldings, countCards, type ImportPlan, renamesDeck, schedulesOf } from '#services/cards/import-plan.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -29,7 +30,7 @@ export function PreviewFoot({ model, step, plan, typedName, awaitsAnswer }: Prev
         <Button onClick={model.startAgain}>Cancel</Button>
         <Button
           variant="go"
-          isOff={label === null || isBusy || awaitsAnswer}
+          isOff={label === null || isBusy || awaitsAnswer || isNameTooLong(named.deckName)}
           onClick={() => void model.apply(step, named)}
         >
           {model.updates.value && plan.continuedName !== undefined ? 'Update' : (label ?? 'Import')}

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { DeckNameField } from '#features/cards/deck-name-field.tsx';
+import { DeckNameField, isNameTooLong } from '#features/cards/deck-name-field.tsx';
 import { tidiedName } from '#progress/deck-naming.ts';
 import type { Import } from '#progress/imports.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -38,6 +38,7 @@ export function RenameDialog({ model, imported, name, onClose }: RenameDialogPro
     event.preventDefault();
     setSubmitted(true);
     if (wanted === '') return announce(NAME_MISSING);
+    if (isNameTooLong(wanted)) return;
     onClose();
     if (wanted !== seen.name) void model.apply(change);
   };
@@ -52,7 +53,7 @@ export function RenameDialog({ model, imported, name, onClose }: RenameDialogPro
         )}
         <div class="buttons even">
           <Button onClick={onClose}>Cancel</Button>
-          <Button variant="go" type="submit">
+          <Button variant="go" type="submit" isOff={isNameTooLong(wanted)}>
             {change.label}
           </Button>
         </div>

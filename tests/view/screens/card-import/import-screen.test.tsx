@@ -62,8 +62,10 @@ test('a deck is named in the preview, and importing the same rows again can rena
   expect(await deckNames()).toEqual(['my_locks']);
 });
 
-test('a deck whose name is left empty gets the suggested one', async () => {
+test('an overlong name blocks the import, and an empty one falls back to the suggestion', async () => {
   await paste('Lease?,A lock');
+  await typeName('x'.repeat(81));
+  await press('Import 1 card');
   await typeName(' ');
   await press('Import 1 card');
   await screen.findByText('Added 1 card to your reviews.');

@@ -194,11 +194,14 @@ test.each([
 const heading = (name: string) => screen.findByRole('heading', { level: 1, name });
 const typeName = (value: string) => fireEvent.input(screen.getByLabelText('Deck name'), { target: { value } });
 
-test('a deck can be renamed, but not to nothing, and the rename can be undone', async () => {
+test('a deck can be renamed, but not to an empty or overlong name, and the rename can be undone', async () => {
   const { import: made } = await importCards(services, numberedCards(2));
   await open(`/cards/?deck=${importDeck(made)}`);
   await counts();
   for (const step of ['Deck options', 'Rename deck']) await press(step);
+  typeName('x'.repeat(81));
+  await press('Save');
+  screen.getByText(/81 characters and the limit is 80/, { selector: 'p' });
   typeName('  ');
   await press('Save');
   within(screen.getByRole('dialog')).getByText('Enter a name for the deck.', { selector: 'p' });
