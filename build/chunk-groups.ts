@@ -105,7 +105,7 @@ const LOADED_PACKAGES = /^(preact|@preact\/signals|idb$)/;
 /** The import worker would be too large as one file, so its copies of these modules, with their imports, get their own. */
 const IMPORT_WORKER_PARTS = Object.entries({
   'import-log': '/storage/log-reader.ts',
-  'import-rows': '/card-files/custom-separator.ts',
+  'import-rows': '/card-files/json/json-table.ts',
 }).map(([name, file]) => ({ name, test: (id: string) => id.endsWith(file + WORKER_COPY) }));
 
 /** Throws if a path of a chunk does not exist, because the modules meant by it would go astray. */
