@@ -23,7 +23,7 @@ const tap = (page: Page, name: string | RegExp) =>
     .or(page.getByRole('button', { name, exact: true }))
     .tap();
 const heading = (page: Page, name: string | RegExp) => page.getByRole('heading', { name });
-const misses = (page: Page) => page.getByRole('list', { name: 'What you missed' }).getByRole('link');
+const misses = (page: Page) => page.getByRole('list', { name: 'What to remember' }).getByRole('link');
 
 /** Takes a check from its first page to its result, and returns the questions that were missed on purpose. */
 async function takeCheck(page: Page, module: string, mistakes = 0, isLast = false): Promise<readonly Item[]> {

@@ -101,7 +101,7 @@ async function check(page: Page): Promise<string> {
   await open(page, 'check/5.1/');
   const { card, idea } = await takeCheckMissingOne(page, '5.1');
   await expect(page.getByRole('heading', { name: 'Passed: 9 of 10' })).toBeFocused();
-  await expect(page.getByRole('link', { name: `sure but wrong ${idea}` })).toBeVisible();
+  await expect(page.getByRole('list', { name: 'What to remember' }).getByRole('link')).toContainText(`${idea}.`);
   return card;
 }
 

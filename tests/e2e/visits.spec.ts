@@ -51,7 +51,7 @@ test('marks in a picture outlast a look at another step, and every way back', as
 test('a retry of the missed questions keeps its answer', async ({ page }) => {
   await open(page, 'check/5.1/');
   const missed = await takeCheckMissingOne(page, '5.1');
-  await page.getByRole('list', { name: 'What you missed' }).getByRole('link').click();
+  await page.getByRole('list', { name: 'What to remember' }).getByRole('link').click();
   await page.locator('main a[href$="/retry"]').click();
   await putTogether(page, missed, true);
   await page.reload();

@@ -13,13 +13,20 @@ interface AnswerListProps {
   readonly attempt: CheckRow;
 }
 
+const TO_REMEMBER = 'What to remember';
+
 /** Every question of an attempt, named by the idea that it tests. The right answers are folded away. */
 export function AnswerList(props: AnswerListProps): VNode {
   const { answers } = props.attempt;
   const right = answers.filter(({ isRight }) => isRight).length;
   return (
     <>
-      {right < answers.length && <Answers {...props} areRight={false} />}
+      {right < answers.length && (
+        <div>
+          <h2>{TO_REMEMBER}</h2>
+          <Answers {...props} areRight={false} />
+        </div>
+      )}
       {right > 0 && (
         <Disclosure summary={counted(right, 'correct answer')}>
           <Answers {...props} areRight />
@@ -29,24 +36,20 @@ export function AnswerList(props: AnswerListProps): VNode {
   );
 }
 
-/** An idea is a true sentence, so a miss has no cross, which would seem to deny it. */
+/** An idea is a true sentence, so a miss has no cross and no label such as "wrong", which would seem to deny it. */
 function Answers({ model, attempt, areRight }: AnswerListProps & { readonly areRight: boolean }): VNode {
   const { bank } = model.state.value;
   return (
-    <ul class="lines" aria-label={areRight ? 'What you got right' : 'What you missed'}>
-      {attempt.answers.map(({ item: id, isRight, confidence }, index) => {
+    <ul class="lines" aria-label={areRight ? 'What you got right' : TO_REMEMBER}>
+      {attempt.answers.map(({ item: id, isRight }, index) => {
         if (isRight !== areRight) return null;
         const item = model.itemWithId(id);
-        const notes = [
-          item && bank.keyConceptNames[item.card],
-          !isRight && (confidence === 'sure' ? 'sure but wrong' : 'missed'),
-        ];
         return (
           <li key={id}>
             <a href={`#${attempt.attempt}/${index + 1}`} data-miss={isRight ? undefined : index + 1}>
               <span>
                 <b>
-                  {notes.filter(Boolean).join(' · ')}
+                  {item && bank.keyConceptNames[item.card]}
                   {WORD_GAP}
                 </b>
                 {item ? nameOfQuestion(item) : `${missingQuestionWords(id, bank)}.`}

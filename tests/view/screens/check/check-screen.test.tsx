@@ -273,10 +273,11 @@ test('a learner who has not passed can take another check, with new items', asyn
   await open();
   await takeAll(5);
   expect(await screen.findByRole('heading', { name: 'Not yet: 5 of 10' })).toBeTruthy();
-  const misses = within(screen.getByRole('list', { name: 'What you missed' })).getAllByRole('link');
+  const misses = within(screen.getByRole('list', { name: 'What to remember' })).getAllByRole('link');
   expect(misses.map(({ textContent }) => textContent)).toEqual(
-    Array.from({ length: 5 }, () => expect.stringMatching(/^Crossing · sure but wrong\s\S/)),
+    Array.from({ length: 5 }, () => expect.stringMatching(/^Crossing\s(?!.*(wrong|missed))\w/)),
   );
+  screen.getByRole('heading', { name: 'What to remember' });
   await screen.findByRole('link', { name: 'Done for today' });
   const foot = [...document.querySelectorAll('[data-foot] :is(a, button, p)')].map(({ textContent }) => textContent);
   expect(foot).toEqual([
@@ -298,9 +299,9 @@ const follow = (name: string | RegExp) => {
 test('a past attempt shows each mistake with both answers, the reasons and the way to its step, also after a reload', async () => {
   await open();
   await takeAll(3);
-  expect(await screen.findAllByRole('link', { name: /sure but wrong/ })).toHaveLength(3);
+  expect(within(await screen.findByRole('list', { name: 'What to remember' })).getAllByRole('link')).toHaveLength(3);
   expect(within(screen.getByRole('list', { name: 'What you got right' })).getAllByRole('link')).toHaveLength(7);
-  follow(/sure but wrong/);
+  follow(/^Crossing\s/);
   await waitFor(() => expect(location.hash).toMatch(/\/\d+$/));
   cleanup();
   await show();
@@ -312,7 +313,7 @@ test('a past attempt shows each mistake with both answers, the reasons and the w
 
 test.each([
   [0, /Captain of/, 'Not quite.', 'right'],
-  [10, /sure but wrong/, 'Correct.', 'wrong'],
+  [10, /^Crossing\s/, 'Correct.', 'wrong'],
 ])(
   'after its key was corrected, a past answer has the verdict that its marks show',
   async (misses, link, verdict, score) => {
