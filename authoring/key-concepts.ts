@@ -1,12 +1,12 @@
 import type { Concept } from '#content/concept.ts';
 import type { Course } from './course.ts';
 
-/** The key concepts module by module, and within a module as the map of concepts lists them, followed by any it leaves out. */
+/** The key concepts module by module, and within a module as `conceptOrder` lists them, followed by any it leaves out. */
 export function keyConceptsInOrder({ track, concepts }: Course): readonly Concept[] {
-  const { path, conceptMap } = track.value;
+  const { path, conceptOrder = [] } = track.value;
   const moduleOf = ({ module }: Concept): number => path.modules.indexOf(module);
-  const placed = conceptMap?.places.map(({ concept }) => concept) ?? [];
-  const placeOf = ({ id }: Concept): number => (placed.includes(id) ? placed.indexOf(id) : placed.length);
+  const placeOf = ({ id }: Concept): number =>
+    conceptOrder.includes(id) ? conceptOrder.indexOf(id) : conceptOrder.length;
   return concepts
     .map(({ value }) => value)
     .filter(({ isKey }) => isKey)

@@ -25,7 +25,7 @@ export const itemsPerKeyConcept = 4;
 /** At least this share of each bank must be scenarios or predictions. */
 export const appliedShare = 0.5;
 
-/** Learners know a concept durably once two of its cards are durable, so there must be at least two. */
+/** One card says too little about how well a learner knows a concept, so there must be at least two. */
 export const cardsPerKeyConcept = 2;
 /**
  * If a key concept belongs to a module without readings yet, learners only have the concept's page, so it needs more

@@ -1,7 +1,6 @@
 import { counted } from '#base/counted.ts';
-import { overlappingPairs } from '#content/concept-map.ts';
 import { allCards } from '../course.ts';
-import { issueAt, issueIf, asStyle } from '../issue.ts';
+import { issueIf, asStyle } from '../issue.ts';
 import { keyConceptOf } from '../key-concepts.ts';
 import { cardsPerKeyConcept, cardsPerKeyConceptOfOutline } from './amounts.ts';
 import type { Rule } from './known.ts';
@@ -49,39 +48,7 @@ export const conceptsCanBeLearnt: Rule = (course, { paragraphs }) =>
     ];
   });
 
-/** A map of concepts places each key concept once, and links only those. */
-export const conceptMapIsWhole: Rule = ({ track, concepts }) => {
-  const map = track.value.conceptMap;
-  if (map === undefined) return [];
-  const keys = concepts.filter(({ value }) => value.isKey).map(({ value }) => value.id);
-  const placed = map.places.map(({ concept }) => concept);
-  const unknown = (id: string, path: string) =>
-    issueIf(!keys.includes(id), track, `conceptMap.${path}`, `${id} is not a key concept`);
-  return [
-    ...keys.flatMap((id) => {
-      const places = placed.filter((other) => other === id).length;
-      const reason =
-        places === 0
-          ? `add { "concept": "${id}", "at": [x, y] }, with x and y from 0 to 100; until then, the map is laid out in rows`
-          : `the key concept ${id} needs one place, and has ${places}`;
-      return issueIf(places !== 1, track, 'conceptMap.places', reason);
-    }),
-    ...placed.flatMap((id, index) => unknown(id, `places[${index}].concept`)),
-    ...map.links.flatMap((pair, index) => pair.flatMap((id) => unknown(id, `links[${index}]`))),
-  ];
-};
-
-/** The app ignores the places of a map on which one concept would cover another. */
-export const conceptMapHasRoom: Rule = ({ track }, { concepts }) => {
-  const nodes = (track.value.conceptMap?.places ?? []).flatMap(({ concept, at, label }, index) => {
-    const known = concepts.get(concept);
-    return known?.isKey ? { concept, index, at, label: label ?? known.name } : [];
-  });
-  return overlappingPairs(nodes).map(([earlier, { concept, index }]) =>
-    issueAt(
-      track,
-      `conceptMap.places[${index}].at`,
-      `${concept} and ${earlier.concept} overlap, so move them apart; until then, the map is laid out in rows`,
-    ),
+export const orderNamesKeyConcepts: Rule = ({ track }, { concepts }) =>
+  (track.value.conceptOrder ?? []).flatMap((id, index) =>
+    issueIf(!concepts.get(id)?.isKey, track, `conceptOrder[${index}]`, `${id} is not a key concept`),
   );
-};

@@ -10,7 +10,7 @@ import { banksAreFair, banksFillTheirChecks } from './bank.ts';
 import { cardsAskOneFact, figuresFitTheirCards } from './card-rules.ts';
 import { claimsNameSources } from './claims.ts';
 import { codeIsAsChecked } from './code-rules.ts';
-import { conceptMapHasRoom, conceptMapIsWhole, conceptsCanBeLearnt } from './concept-rules.ts';
+import { conceptsCanBeLearnt, orderNamesKeyConcepts } from './concept-rules.ts';
 import { adviceFitsItsModel, designsNameSources, incidentsFitTheirModels } from './design-rules.ts';
 import { drawingsAreWhole } from './drawing-rules.ts';
 import { drillsFitTheCourse } from './drill-rules.ts';
@@ -61,8 +61,7 @@ const rules: readonly (readonly [Rule, Reach, Severity])[] = [
   [coreNamesItsSteps, 'entry and names', 'style'],
   [mainStepsStandAlone, 'entry and names', 'broken'],
   [conceptsCanBeLearnt, 'course', 'flaw'],
-  [conceptMapIsWhole, 'entry and names', 'flaw'],
-  [conceptMapHasRoom, 'entry and names', 'style'],
+  [orderNamesKeyConcepts, 'entry and names', 'flaw'],
   [courseCanBeShown, 'course', 'broken'],
   [modulesAreWhole, 'entry and names', 'broken'],
   [strictCourseHasEveryPart, 'entry', 'style'],

@@ -16,6 +16,7 @@ import { moduleFile, questionsFile, track } from '#content/track.ts';
 import { whatIfsFile } from '#content/what-if.ts';
 import { workedExamplesFile } from '#content/worked-example.ts';
 import { convertedCard, schemaOfCards, type CardsFile } from '../earlier-formats/card-figures.ts';
+import { withConceptOrder } from '../earlier-formats/concept-map.ts';
 import { convertedPuzzle, schemaOfPuzzle, type PuzzleFile } from '../earlier-formats/first-puzzles.ts';
 import { schemaOfOutage, type OutageFile } from '../earlier-formats/outage-file.ts';
 import { presentWhatIf } from '../former-wordings/conditions.ts';
@@ -40,7 +41,7 @@ const format = <Value, Entry>(
 const whole = <Value>(file: Located<Value>): Entries<Value> => ({ entries: [file] });
 
 export const formats = {
-  track: format(/^track\.json$/, track, whole),
+  track: format(/^track\.json$/, z.preprocess(withConceptOrder, track), whole),
   module: format(/^modules\/[^/]+\/module\.json$/, z.preprocess(withoutRetiredKeys, moduleFile), (file) => ({
     entries: [file],
     issues: folderIssues(file, file.value.id),

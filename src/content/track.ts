@@ -13,7 +13,6 @@ const amount = z
   })
   .optional();
 const colour = z.string().regex(/^#[0-9a-fA-F]{6}$/, 'a colour is written as #rrggbb');
-const percent = z.number().min(0).max(100);
 const reading = z.strictObject({ source: shared.source, text: shared.text });
 const plainPath = { start: 'Start', modules: [], end: 'Finished' };
 
@@ -84,26 +83,11 @@ export const track = z.strictObject({
     })
     .default(plainPath)
     .describe('The order of the modules, and what appears before and after them.'),
-  conceptMap: z
-    .strictObject({
-      places: z
-        .array(
-          z.strictObject({
-            concept: shared.concept,
-            at: z.tuple([percent, percent]).describe('Its position on the map, as x and y, each from 0 to 100.'),
-            label: z.string().optional().describe('A shorter name for the map.'),
-          }),
-        )
-        .describe(
-          'The position of each key concept. At 320 px with the largest text, neighbours need to be about 50 apart horizontally or 33 vertically.',
-        ),
-      links: z
-        .array(z.tuple([slug, slug]))
-        .describe('Pairs of key concepts that are joined by a wire, because one builds on the other.'),
-    })
+  conceptOrder: z
+    .array(slug)
     .optional()
     .describe(
-      'The key concepts as the Progress tab draws them. If it is absent, leaves one out or puts two too close together, they are laid out in rows.',
+      'The ids of the key concepts, in the order in which each module lists them. Any that are left out come last.',
     ),
   leadsTo: z
     .array(

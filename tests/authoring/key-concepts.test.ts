@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { conceptMemory } from '#scheduling/concept-memory.ts';
+import { memoryDays } from '#scheduling/concept-memory.ts';
 import { root } from '#tests/support/built-site.ts';
 import { readCourse } from '#tools/screenshots/studied-weeks.ts';
 import { brief } from './brief.ts';
@@ -60,14 +60,8 @@ const addedCards = [
 const addedAfter140 = ['token-does-not-replace-a-key'];
 
 function expectNoSetback(cards: typeof main, added: readonly string[]): void {
-  const row = {
-    memory: { stability: 60, difficulty: 5 },
-    lastDay: 0,
-    firstOfDay: [true, true, true],
-    isSuspended: false,
-  };
-  const rows = cards.filter((card) => !added.includes(card.id)).map(() => row);
-  expect(conceptMemory(rows, 0, 0.9, cards.length)).toMatchObject({ stage: 'durable', days: expect.closeTo(60) });
+  const stabilities = cards.filter((card) => !added.includes(card.id)).map(() => 60);
+  expect(memoryDays(stabilities, cards.length)).toBeCloseTo(60);
 }
 
 test.each(keyConcepts)(

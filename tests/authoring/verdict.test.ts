@@ -34,7 +34,7 @@ test.each<[string, Edit]>([
   ['house style', ({ track, module }) => ((track.isStrict = true), (module.summary = 'It works!'))],
   ['a key concept without cards', (fixture) => addConcept(fixture, {})],
   ['a concept that belongs to no key concept', (fixture) => addConcept(fixture, { isKey: false })],
-  ['a key concept without a place on the map', ({ track }) => (track.conceptMap = { places: [], links: [] })],
+  ['an order that names an unknown concept', ({ track }) => (track.conceptOrder = ['tunnel'])],
   ['a card with two gaps', (fixture) => addCard(fixture, { prompt: '{{One}} or {{two}}.', answer: undefined })],
   ['an unknown hue', ({ module }) => (module.hue = 'rust')],
 ])('%s stops only the content check', (_, edit) => expect(stoppedBy(edit)).toEqual(['check']));

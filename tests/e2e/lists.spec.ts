@@ -39,7 +39,7 @@ const lists: readonly List[] = [
   { path: 'cards/?all', to: '/cram/', buttons: ['Show 100 more', 'Select', 'All'] },
   { path: 'cards/?module=5.2', to: '/import/', lateParts: ['li'] },
   { path: 'search/', to: '/concepts/', words: 'clock', buttons: ['Show 8 more'], isBackOnly: true },
-  { path: 'you/', to: '/concepts/raft/', isBackOnly: true },
+  { path: 'you/', to: '/learn/5.3/', lateParts: ['text=Course record'], isBackOnly: true },
   { path: 'you/settings/', to: '/you/sources/', lateParts: ['input:checked', 'text=offline use'] },
   { path: 'you/notes/', to: '/learn/', isBackOnly: true, isWritten: true },
   { path: 'you/record/', to: '/check/', isBackOnly: true, isWritten: true },

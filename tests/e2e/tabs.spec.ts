@@ -10,11 +10,11 @@ test.use({ viewport: { width: 360, height: 740 }, contextOptions: { reducedMotio
 const main = (page: Page) => page.getByRole('main');
 const shown = (page: Page, text: string | RegExp) => main(page).getByText(text).filter({ visible: true }).first();
 
-/** Numbers count as words, and so do the labels in drawings. The questions that a learner has missed do not. */
+/** Numbers count as words, and so do the labels in drawings. The calendar’s dates do not. */
 async function wordsOn(page: Page): Promise<number> {
   const count = (text: string): number => text.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word)).length;
-  const missed = await page.getByRole('region', { name: 'Worth another look' }).allInnerTexts();
-  return count(await main(page).innerText()) - count(missed.join(' '));
+  const dates = await page.getByRole('img', { name: /^You studied on/ }).allInnerTexts();
+  return count(await main(page).innerText()) - count(dates.join(' '));
 }
 
 const budgets = [
@@ -106,7 +106,7 @@ for (const who of ['new cards', 'due cards'])
     }).toEqual({ practise: today, you: today, cards: today });
   });
 
-test('on the narrowest phone the nodes of the map are apart, become a list with the largest text, and lead to their concepts', async ({
+test('on the narrowest phone nothing in a module’s card is cut off, even with the largest text, and a concept opens', async ({
   page,
   site,
 }) => {
@@ -114,22 +114,20 @@ test('on the narrowest phone the nodes of the map are apart, become a list with 
   await open(page, 'you/');
   await expect(shown(page, 'Your reviews')).toBeVisible();
   await page.setViewportSize({ width: 320, height: 568 });
-  const nodes = page.getByRole('list', { name: 'Key concepts' }).getByRole('link');
-  await expect(nodes).toHaveCount(10);
+  const concepts = page.getByRole('list', { name: 'Key concepts' }).getByRole('link');
+  // The two modules that aren't started only name their concepts.
+  await expect(concepts).toHaveCount(3);
   for (const text of ['', 'larger']) {
     await page.evaluate((size) => Object.assign(document.documentElement.dataset, { text: size, visit: 'same' }), text);
-    const boxes = await nodes.evaluateAll((links) =>
-      links.map((link) => link.getBoundingClientRect().toJSON() as DOMRect),
-    );
-    const overlapping = boxes.filter((one, index) =>
-      boxes
-        .slice(0, index)
-        .some((two) => one.right > two.left && two.right > one.left && one.bottom > two.top && two.bottom > one.top),
-    );
-    expect(overlapping).toEqual([]);
-    expect(new Set(boxes.map(({ left }) => left)).size === 1).toBe(text === 'larger');
+    const cutOff = await page
+      .getByRole('list', { name: 'Modules' })
+      .locator('li, a')
+      .evaluateAll((parts) =>
+        parts.filter((part) => part.scrollWidth > part.clientWidth).map((part) => part.textContent),
+      );
+    expect(cutOff).toEqual([]);
   }
-  await nodes.filter({ hasText: /^Latency Lasts \d+ (day|week|month)/ }).tap();
+  await concepts.filter({ hasText: /^Latency (Familiar|Strong)$/ }).tap();
   await expect(page.getByRole('heading', { level: 1, name: 'Latency' })).toBeVisible();
   // The app has followed the link itself, without loading a new document.
   await expect(page.locator('html')).toHaveAttribute('data-visit', 'same');

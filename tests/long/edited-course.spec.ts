@@ -140,18 +140,13 @@ test('the content that npm start has cached still fails the check, and stops a b
   expect(stderr).not.toMatch(/^\s+at /m);
 });
 
-test('the map lays out the added key concept without covering a name', async ({ page }) => {
+test('Progress lists the added key concept', async ({ page }) => {
   await openApp(page, `${ours.url}you/`);
-  const nodes = page.getByRole('list', { name: 'Key concepts' }).getByRole('link');
-  await expect(nodes.filter({ hasText: 'Backpressure and Load Shedding' })).toBeVisible();
   for (const width of [320, 820]) {
     await page.setViewportSize({ width, height: 740 });
-    const boxes = await nodes.evaluateAll((links) =>
-      links.map((link) => link.getBoundingClientRect().toJSON() as DOMRect),
-    );
-    const overlap = (one: DOMRect, two: DOMRect): boolean =>
-      one.right > two.left && two.right > one.left && one.bottom > two.top && two.bottom > one.top;
-    expect(boxes.filter((one, index) => boxes.slice(0, index).some((two) => overlap(one, two)))).toEqual([]);
+    await expect(page.getByRole('list', { name: 'Modules' })).toContainText('Backpressure and Load Shedding', {
+      useInnerText: true,
+    });
   }
 });
 

@@ -2,7 +2,9 @@
 import type { Page } from '@playwright/test';
 import { drawCheck } from '#assessment/check-draw.ts';
 import { outagePrompt } from '#progress/outages.ts';
+import { DAY_MS } from '#scheduling/study-day.ts';
 import { asUsual, press, type Scene } from './scene.ts';
+import { now } from './studied-weeks.ts';
 
 type Study = NonNullable<Scene['study']>;
 
@@ -41,6 +43,11 @@ const halfWay: Study = async (learner, course) => {
 async function unfold(page: Page): Promise<void> {
   await page.locator('main summary').first().waitFor();
   for (const summary of await page.locator('main summary').all()) await summary.click();
+}
+
+async function returnAfterBreak(page: Page): Promise<void> {
+  await page.clock.setFixedTime(now.at + 40 * DAY_MS);
+  await page.reload();
 }
 
 const outage = 'outages/zalando-2019/';
@@ -90,6 +97,13 @@ export const tabScenes: readonly Scene[] = [
   },
   { name: 'you-first-visit', path: 'you/', shows: 'Course record' },
   { name: 'you', path: 'you/', study: halfWay, shows: 'Your reviews' },
+  {
+    name: 'you-after-a-break',
+    path: 'you/',
+    study: asUsual,
+    act: returnAfterBreak,
+    shows: /concepts? (is|are) fading/,
+  },
   { name: 'you-finished', path: 'you/', study: passedAll, shows: 'Course record' },
   { name: 'you-unfolded', path: 'you/', study: asUsual, act: unfold, shows: 'This forecast includes new cards' },
 ];

@@ -18,7 +18,7 @@ import type { CardRow } from './rows.ts';
 import { afterCardReworded, afterTextsWritten } from './writing-projection.ts';
 import { blankWriting, REVISION_FIELD, textOf, type WritingRow } from './writing.ts';
 
-/** To tell whether a card is durable, we need the first grade of this many days. */
+/** To tell whether a card is still weak, we need the first grade of this many days. */
 const FIRST_GRADES_KEPT = 3;
 
 /** An answer that comes early, or later than this, says nothing about whether its due day was well chosen. */

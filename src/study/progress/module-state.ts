@@ -6,7 +6,7 @@ import type { Standing } from './standing.ts';
 
 export interface ModuleState extends ModuleProgress {
   readonly module: ModuleSummary;
-  readonly state: 'outline' | 'new' | 'started' | 'read' | 'passed' | 'durable';
+  readonly state: 'outline' | 'new' | 'started' | 'read' | 'passed';
   readonly isPassed: boolean;
   /** `null` once nothing is left to do in the module. */
   readonly next: CourseStep | null;
@@ -14,12 +14,7 @@ export interface ModuleState extends ModuleProgress {
   readonly best: { readonly right: number; readonly of: number } | null;
 }
 
-/** `durableConcepts` are the ids of all concepts that are durable. */
-export function moduleState(
-  module: ModuleSummary,
-  standing: Standing,
-  durableConcepts: ReadonlySet<string> = new Set(),
-): ModuleState {
+export function moduleState(module: ModuleSummary, standing: Standing): ModuleState {
   const { sections, checks, known } = standing;
   const isPassed = standing.passed.has(module.id);
   const rows = new Map(sections.map((row) => [row.section, row]));
@@ -31,8 +26,6 @@ export function moduleState(
     .filter(({ passed }) => passed || !isPassed)
     .reduce<ModuleState['best']>((top, result) => (top === null || result.right > top.right ? result : top), null);
   const state = () => {
-    if (module.keyConcepts.length > 0 && module.keyConcepts.every((concept) => durableConcepts.has(concept)))
-      return 'durable';
     if (isPassed) return 'passed';
     if (module.status === 'outline') return 'outline';
     if (progress.done === module.sections.length) return 'read';

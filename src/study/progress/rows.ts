@@ -6,7 +6,6 @@
 import type { CheckAnswer, CheckAttempt } from '#assessment/check-attempt.ts';
 import type { Confidence } from '#assessment/response.ts';
 import type { CardMemory } from '#scheduling/card-schedule.ts';
-import type { DurabilityCard } from '#scheduling/durable.ts';
 import type { GrownCard } from '#scheduling/memory-growth.ts';
 import type { Misses } from '#scheduling/own-forgetting.ts';
 import type { ReviewCard } from '#scheduling/queue.ts';
@@ -17,7 +16,9 @@ import type { Settings } from './settings.ts';
 import type { WritingKind, WritingRow } from './writing.ts';
 
 /** The interfaces from `scheduling` say what most of the fields mean. */
-export interface CardRow extends CardMemory, ReviewCard, DurabilityCard, GrownCard {
+export interface CardRow extends CardMemory, ReviewCard, GrownCard {
+  /** For each of the last study days on which the card was graded, whether the first grade was a success. Oldest first. */
+  readonly firstOfDay: readonly boolean[];
   /** The retention that `dueDay` was chosen for; 1 before the first grade. */
   readonly retention: number;
   readonly misses: Misses;

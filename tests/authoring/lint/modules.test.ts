@@ -206,7 +206,7 @@ describe('a concept', () => {
       issuesAfter(({ concepts }) => concepts[1]?.lookAlikes.push({ concept: 'bridge', difference: 'None.' })),
     ).toEqual([`${paths.concepts}: concepts[1].lookAlikes: a concept cannot be its own look-alike`]);
   });
-  test('needs two cards if it is a key concept, so that it can become durable', () => {
+  test('needs two cards if it is a key concept, so that its level means something', () => {
     const issues = issuesAfter(({ cards }) => cards.slice(1).forEach((card) => (card.concept = 'bridge')));
     expect(issues).toEqual([`${paths.concepts}: concepts[0]: 1 card on the key concept crossing; it needs at least 2`]);
   });

@@ -19,12 +19,8 @@ const moduleOf = (id: string, sections: readonly string[], change: Partial<Modul
   ...change,
 });
 const next = (...given: Parameters<typeof standingFrom>) => nextStep(given[0], standingFrom(...given));
-const stateOf = (
-  module: ModuleSummary,
-  sections: readonly SectionRow[],
-  checks: readonly CheckRow[],
-  durable: ReadonlySet<string>,
-) => moduleState(module, standingFrom([module], sections, checks), durable);
+const stateOf = (module: ModuleSummary, sections: readonly SectionRow[], checks: readonly CheckRow[]) =>
+  moduleState(module, standingFrom([module], sections, checks));
 const miss = {
   item: '',
   objective: '',
@@ -132,24 +128,18 @@ test('a deeper section is never the next step', () => {
   expect(step([...core, open('d', 1, 9)], passed)).toBeNull();
 });
 
-test.each<[string, readonly SectionRow[], readonly CheckRow[], readonly string[]]>([
-  ['new', [], [], []],
-  ['started', [open('a')], [], []],
-  ['started', [read('a')], [], []],
-  ['read', [read('a'), read('b')], [check('5.1', 4)], []],
-  ['passed', [read('a')], [check('5.1', 8), check('5.1', 2)], []],
-  ['durable', [read('a'), read('b')], [], ['5.1-concept']],
-])('a module can be %s', (state, sections, checks, durable) => {
-  expect(stateOf(one, sections, checks, new Set(durable)).state).toBe(state);
+test.each<[string, readonly SectionRow[], readonly CheckRow[]]>([
+  ['new', [], []],
+  ['started', [open('a')], []],
+  ['started', [read('a')], []],
+  ['read', [read('a'), read('b')], [check('5.1', 4)]],
+  ['passed', [read('a')], [check('5.1', 8), check('5.1', 2)]],
+])('a module can be %s', (state, sections, checks) => {
+  expect(stateOf(one, sections, checks).state).toBe(state);
 });
 
-test('an outline stays an outline until its key concepts are durable', () => {
-  expect(stateOf(outline, [], [], new Set()).state).toBe('outline');
-  expect(stateOf(outline, [], [], new Set(['5.3-concept'])).state).toBe('durable');
-});
-
-test('a module without key concepts is never durable', () => {
-  expect(stateOf(moduleOf('5.1', ['a'], { keyConcepts: [] }), [], [], new Set()).state).toBe('new');
+test('an outline stays an outline', () => {
+  expect(stateOf(outline, [], []).state).toBe('outline');
 });
 
 test('the state of a module has the number of sections read and the best finished check', () => {
@@ -157,7 +147,6 @@ test('the state of a module has the number of sections read and the best finishe
     one,
     [read('a'), open('b'), read('c')],
     [check('5.1', 4), check('5.1', 6), check('5.1', null), check('5.2', 9)],
-    new Set(),
   );
   expect(state).toMatchObject({ done: 1, best: { right: 6, of: 10 } });
 });

@@ -279,10 +279,10 @@ test('one missed card after a pass does not mean that much is fading', async () 
   await takeCheck('5.1', 9);
   const card = deck.cards.find(({ module, keyConcept, isDeeper }) => module === '5.1' && keyConcept && !isDeeper)!;
   await log(cardGraded(await valueOf(previewGrades(services, card.id, majorOf(card))), 'again', 'review', 0));
-  services.pass({ days: 7 });
+  services.pass({ days: 20 });
   await show(youScreen);
-  await screen.findByText('Flashcards by concept');
-  expect(text()).not.toContain('Much of what you’ve learned is fading');
+  await screen.findByText('Course record');
+  expect(text()).not.toMatch(/fading/i);
 });
 
 test('the record leads to nothing optional if the closing section was read before the last check', async () => {

@@ -1,37 +1,25 @@
 import { counted } from '#base/counted.ts';
-import { hasLength, stageOf, type ConceptMemory } from '#scheduling/concept-memory.ts';
+import type { ConceptLevel } from '#progress/concept-level.ts';
 
 const WEEK_DAYS = 7;
 const MONTH_DAYS = 30.44;
 
-/**
- * The label of a concept on the map and on its deck: "Not started", "12 of 35 started", "Lasts 5 weeks". A concept is
- * also begun once one of its sections is done.
- */
-export function memoryLabel(memory: ConceptMemory | undefined, isBegun: boolean): string {
-  if (!memory || (memory.stage === 'new' && !isBegun)) return 'Not started';
-  if (memory.isFading) return 'Fading';
-  return hasLength(memory) ? `Lasts ${lengthWords(memory.days)}` : `${memory.begun} of ${memory.cards} started`;
-}
+export const strengthWords = {
+  learning: 'Learning',
+  familiar: 'Familiar',
+  strong: 'Strong',
+  veryStrong: 'Very strong',
+};
 
-/** The same within a sentence, where there's more room: "8 of 26 cards started", "lasts 3 weeks". */
-export function memoryWords(memory: ConceptMemory): string {
-  if (memory.stage === 'new') return `${counted(memory.cards, 'card')} to learn`;
-  if (memory.isFading) return 'fading';
-  if (!hasLength(memory)) return `${memory.begun} of ${counted(memory.cards, 'card')} started`;
-  return `lasts ${lengthWords(memory.days)}${memory.stage === 'durable' ? ', well remembered' : ''}`;
+export function levelWords(level: ConceptLevel | undefined): string {
+  if (!level) return 'Not started';
+  return level.isFading ? 'Fading' : strengthWords[level.strength];
 }
 
 /** "a few hours", "9 days", "3 weeks" */
 export function lengthWords(days: number): string {
-  switch (stageOf(days)) {
-    case 'hours':
-      return 'a few hours';
-    case 'days':
-      return counted(Math.round(days), 'day');
-    case 'weeks':
-      return counted(Math.round(days / WEEK_DAYS), 'week');
-    case 'months':
-      return counted(Math.round(days / MONTH_DAYS), 'month');
-  }
+  if (days < 1) return 'a few hours';
+  if (days < 2 * WEEK_DAYS) return counted(Math.round(days), 'day');
+  if (days < 8 * WEEK_DAYS) return counted(Math.round(days / WEEK_DAYS), 'week');
+  return counted(Math.round(days / MONTH_DAYS), 'month');
 }

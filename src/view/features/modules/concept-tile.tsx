@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { plainText } from '#content/markup.ts';
 import type { Concept } from '#content/concept.ts';
 import { href } from '#services/device/navigation-service.ts';
@@ -6,7 +7,7 @@ import { Tile } from '#ui/drawing/tile.tsx';
 
 interface ConceptTileProps {
   readonly concept: Pick<Concept, 'id' | 'name' | 'meaning' | 'drawing'>;
-  readonly kicker?: string;
+  readonly kicker?: ComponentChildren;
   readonly onClick?: () => void;
 }
 

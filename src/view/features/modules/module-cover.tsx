@@ -38,7 +38,6 @@ export function ModuleCover({ module, state, children }: ModuleCoverProps) {
 
 function stateWords(module: ModuleSummary, state: ModuleState | undefined): string {
   if (module.status === 'outline') return 'concepts and cards only';
-  if (state?.state === 'durable') return 'all key concepts well remembered';
   if (state?.isPassed) return checkWords(state);
   if (!state || state.done === 0) return `${module.minutes} min`;
   if (state.done < module.sections.length) return `${state.minutesLeft} min left`;

@@ -11,7 +11,7 @@ export const weekdayName = (day: StudyDay): string => weekdays[new Date(day * DA
 export const dayWords = (day: StudyDay): string => `${weekdayName(day)} ${dayAndMonth(day)}`;
 
 /** "June" */
-const monthName = (day: StudyDay): string => months[new Date(day * DAY_MS).getUTCMonth()] ?? '';
+export const monthName = (day: StudyDay): string => months[new Date(day * DAY_MS).getUTCMonth()] ?? '';
 
 /** "today", "yesterday" or "3 June", and with the year if it is not the current one. */
 export function dateWords(day: StudyDay, today: StudyDay): string {

@@ -4,15 +4,16 @@ import { counted } from '#base/counted.ts';
 import { cramAction, reviewAction } from '#features/cards/study-actions.ts';
 import { comingWords } from '#features/day/left-words.ts';
 import { STUDY_MORE } from '#features/day/step-words.ts';
-import { memoryLabel } from '#features/memory/memory-words.ts';
+import { LevelMeter } from '#features/memory/level-meter.tsx';
 import { Rows } from '#features/page/fold-row.tsx';
 import grid from '#features/page/tile-grid.module.css';
+import { begunRows, conceptLevels } from '#progress/concept-level.ts';
+import { isDueBy } from '#scheduling/next-day.ts';
+import { cardsOfConcept } from '#services/cards/cards-of-concept.ts';
 import { noFilter } from '#services/cards/card-filter.ts';
 import type { CardList } from '#services/cards/card-list.ts';
 import { countDecks, type DeckCounts, emptyDeck } from '#services/cards/decks.ts';
 import { href } from '#services/device/navigation-service.ts';
-import { begunConcepts } from '#services/study/begun-concepts.ts';
-import { memoriesIn } from '#services/study/concept-memories.ts';
 import { planOfQueue } from '#services/study/planned-day.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
@@ -98,11 +99,14 @@ interface ConceptTilesProps extends Pick<CountedProps, 'counts'> {
 }
 
 function ConceptTiles({ data, list, counts }: ConceptTilesProps): VNode {
-  const labelOf = useMemo(() => {
-    if (!list) return () => '';
-    const [{ concepts }, begun] = [memoriesIn(list.queue), begunConcepts(list.queue)];
-    return (id: string): string => memoryLabel(concepts.get(id), begun.has(id));
-  }, [list]);
+  const levels = useMemo(() => list && conceptLevels(list.queue), [list]);
+  const labelOf = (concept: string, { today, cards }: DeckCounts): ComponentChildren => {
+    if (!list || !levels) return null;
+    // An earlier module can bring in a few of a concept's cards, and "Not started" would contradict their being due.
+    if (levels.has(concept) || (today === 0 && !hasDueCard(concept, list)))
+      return <LevelMeter level={levels.get(concept)} />;
+    return counted(cards, 'card');
+  };
   const decks = conceptDecks(data).filter(({ id }) => !list || counts.has(id));
   return (
     <ul class={`${grid.above} ${css.tiles}`}>
@@ -116,7 +120,7 @@ function ConceptTiles({ data, list, counts }: ConceptTilesProps): VNode {
             title={deck.name}
             note={
               <>
-                {labelOf(deck.concept?.id ?? '')}
+                {labelOf(deck.concept?.id ?? '', counts.get(deck.id) ?? emptyDeck)}
                 <TodayBadge count={counts.get(deck.id)?.today ?? 0} />
               </>
             }
@@ -126,6 +130,9 @@ function ConceptTiles({ data, list, counts }: ConceptTilesProps): VNode {
     </ul>
   );
 }
+
+const hasDueCard = (concept: string, { queue: { deck, rows, today } }: CardList): boolean =>
+  begunRows(cardsOfConcept(deck, concept), rows).some((row) => !row.isSuspended && isDueBy(row, today, today));
 
 interface DeckRowProps {
   readonly deck: NamedDeck;

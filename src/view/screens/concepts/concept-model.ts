@@ -3,10 +3,9 @@ import { itemsOnMainSteps } from '#assessment/main-items.ts';
 import { situationsOf } from '#assessment/twins.ts';
 import type { Concept } from '#content/concept.ts';
 import { isTaught } from '#progress/played-steps.ts';
-import type { ConceptMemory } from '#scheduling/concept-memory.ts';
+import { conceptLevels, type ConceptLevel } from '#progress/concept-level.ts';
 import { readCardList } from '#services/cards/card-list.ts';
 import { cardsOfConcept } from '#services/cards/cards-of-concept.ts';
-import { memoriesIn } from '#services/study/concept-memories.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
@@ -20,7 +19,7 @@ export interface ConceptState {
   readonly isKept: boolean;
   readonly queue: TodaysQueue;
   /** Only a key concept has these two. */
-  readonly memory: ConceptMemory | undefined;
+  readonly level: ConceptLevel | undefined;
   readonly action: StudyAction | undefined;
   /** In the order in which the course teaches them. */
   readonly cards: readonly CardWithStatus[];
@@ -62,7 +61,7 @@ export function createConceptModel(services: Services, concept: Concept) {
     state.value = {
       isKept: studyRows.concepts.some((row) => row.concept === concept.id && row.isKept),
       queue,
-      memory: memoriesIn(queue).concepts.get(concept.id),
+      level: conceptLevels(queue).get(concept.id),
       action: conceptAction(concept, list.value, { ...noFilter, from: `concept:${concept.id}` }),
       cards: own.map((card) =>
         withStatus(card, rows.get(card.id), today, histories.ok ? histories.value.get(card.id) : []),

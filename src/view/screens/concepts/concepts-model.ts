@@ -1,29 +1,32 @@
 import { signal } from '@preact/signals';
-import { readMemories, type Memories } from '#services/study/concept-memories.ts';
+import { conceptLevels, type ConceptLevels } from '#progress/concept-level.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import { todaysQueue } from '#services/study/todays-queue.ts';
 import type { Services } from '#services/services.ts';
 import { keepLoading } from '#features/page/screen-model.ts';
 
 export interface ConceptsState {
-  readonly memories: Memories['concepts'];
+  readonly levels: ConceptLevels;
   /** The concepts whose cards the learner has added to the reviews. */
   readonly kept: ReadonlySet<string>;
 }
 
-/** How long the learner will remember each concept. It is updated whenever the log changes. */
+/** How well the learner knows each concept. It is updated whenever the log changes. */
 export function createConceptsModel(services: Services) {
   const state = signal<ConceptsState | null>(null);
 
   const load = async () => {
-    const [memories, concepts] = await Promise.all([readMemories(services), services.progress.rows('concept')]);
-    if (memories === null || !concepts.ok) return;
+    const queue = await todaysQueue(services).catch(nullIfUnavailable);
+    if (!queue?.ok) return;
+    const { concepts } = queue.value.studyRows;
     state.value = {
-      memories: memories.concepts,
-      kept: new Set(concepts.value.filter(({ isKept }) => isKept).map(({ concept }) => concept)),
+      levels: conceptLevels(queue.value),
+      kept: new Set(concepts.filter(({ isKept }) => isKept).map(({ concept }) => concept)),
     };
   };
 
   return {
     state,
-    watch: () => keepLoading(services.progress, load, ['card', 'concept', 'settings']),
+    watch: () => keepLoading(services.progress, load),
   };
 }

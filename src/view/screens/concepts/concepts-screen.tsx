@@ -10,7 +10,7 @@ import { FindField } from '#features/page/find-field.tsx';
 import { useFindWords } from '#features/page/list-state.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
 import type { Screen } from '#features/page/screen.ts';
-import { memoryWords } from '#features/memory/memory-words.ts';
+import { LevelMeter } from '#features/memory/level-meter.tsx';
 import { ConceptTile } from '#features/modules/concept-tile.tsx';
 import { FoldRow, Rows } from '#features/page/fold-row.tsx';
 import { OnPaper } from '#features/print/on-paper.tsx';
@@ -93,8 +93,8 @@ function KeyConcepts({ found, modules, state }: KeyConceptsProps) {
   return (
     <ul class={styles.keys} aria-label="Key concepts">
       {keys.map((concept) => {
-        const memory = state?.memories.get(concept.id);
-        const kicker = memory?.begun ? memoryWords(memory) : `Module ${concept.module}`;
+        const level = state?.levels.get(concept.id);
+        const kicker = level ? <LevelMeter level={level} /> : `Module ${concept.module}`;
         return (
           <li key={concept.id} data-hue={modules.find(({ id }) => id === concept.module)?.hue}>
             <ConceptTile concept={concept} kicker={kicker} />

@@ -1,7 +1,7 @@
 import { recallCurve, type RecallCurve, type RecallPoint } from '#scheduling/recall-curve.ts';
 import chart from '#ui/charts/chart.module.css';
 import { dateWords } from '#features/words/date-words.ts';
-import { memoryWords } from '#features/memory/memory-words.ts';
+import { levelWords } from '#features/memory/memory-words.ts';
 import { percent } from './card-status.ts';
 import type { ConceptState } from './concept-model.ts';
 
@@ -9,7 +9,7 @@ import type { ConceptState } from './concept-model.ts';
 export function YourMemory({
   state: {
     cards,
-    memory,
+    level,
     queue: { today },
   },
 }: {
@@ -19,7 +19,7 @@ export function YourMemory({
   const curve = recallCurve(histories, today);
   return (
     <section class="stack">
-      <h3>Your memory{memory?.begun ? `: ${memoryWords(memory)}` : ''}</h3>
+      <h3>Your memory{level && `: ${levelWords(level)}`}</h3>
       {curve ? (
         <>
           <CurveChart curve={curve} />

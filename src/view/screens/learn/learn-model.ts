@@ -1,8 +1,6 @@
 import { signal } from '@preact/signals';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
 import { moduleState, type ModuleState } from '#progress/module-state.ts';
-import { readMemories } from '#services/study/concept-memories.ts';
-import type { ConceptMemory } from '#scheduling/concept-memory.ts';
 import type { Services } from '#services/services.ts';
 import { loadExtraOffers, type ExtraOffers } from '#features/modules/extra-offers.ts';
 import { sectionMarks, type SectionMarks } from '#features/modules/section-marks.ts';
@@ -33,8 +31,6 @@ export function createLearnModel({ progress, content, clock }: Services, { modul
     open,
   });
 
-  let durable: ReadonlySet<string> = new Set();
-
   const load = latestLoad(async (isLatest) => {
     const rows = await readStudyRows({ progress, content, clock });
     if (!isLatest()) return;
@@ -48,24 +44,18 @@ export function createLearnModel({ progress, content, clock }: Services, { modul
     const show = () => {
       state.value = {
         isLoaded: true,
-        states: new Map(modules.map((each) => [each.id, moduleState(each, standing, durable)])),
+        states: new Map(modules.map((each) => [each.id, moduleState(each, standing)])),
         marks,
         extras,
         isCoursePassed: standing.isCoursePassed,
         open: step?.kind === 'section' && step.section.isClosing ? undefined : step?.module,
       };
     };
-    // The durable concepts and the extra steps are known only after the whole deck has been loaded. Until then, the
-    // model shows what it knew before.
+    // The extra steps are known only after the whole deck has been loaded. Until then, the model shows what it knew before.
     show();
-    const [memories, offers] = await Promise.all([
-      readMemories({ progress, content, clock }),
-      loadExtraOffers(content, standing),
-    ]);
-    if (memories === null || !isLatest()) return;
+    const offers = await loadExtraOffers(content, standing);
+    if (!isLatest()) return;
     extras = offers;
-    const isDurable = ([, { stage }]: readonly [string, ConceptMemory]) => stage === 'durable';
-    durable = new Set([...memories.concepts].filter(isDurable).map(([concept]) => concept));
     show();
   });
 

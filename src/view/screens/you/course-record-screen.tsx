@@ -17,10 +17,10 @@ import type { Screen } from '#features/page/screen.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { useDay } from '#features/day/use-day.ts';
 import { WayOnFoot, wayThroughCourse } from '#features/day/way-on.tsx';
-import { CourseRecord, FINISHED } from './course-record.tsx';
+import { CourseRecord } from './course-record.tsx';
 import { unreadSections } from './unread-sections.ts';
 import { createYouModel } from './you-model.ts';
-import { readingWords } from './you-words.ts';
+import { FINISHED, readingWords } from './you-words.ts';
 
 interface RecordData {
   readonly index: TrackIndex;

@@ -16,13 +16,10 @@ import { confidenceWords } from '#features/item/confidence-words.ts';
 import { CheckRing } from '#features/modules/check-ring.tsx';
 import { FoldRow, Rows } from '#features/page/fold-row.tsx';
 import { datedWords } from '#features/words/date-words.ts';
-import { ConceptMap } from './concept-map.tsx';
 import styles from './course-record.module.css';
-import { ModuleBars } from './module-bars.tsx';
+import { ModuleCards } from './module-cards.tsx';
 import type { YouState } from './you-model.ts';
-import { calibrationVerdict, courseWords, mapHeading, readingWords, shareWords } from './you-words.ts';
-
-export const FINISHED = 'You’ve finished the course';
+import { calibrationVerdict, courseWords, FINISHED, levelsNote, readingWords, shareWords } from './you-words.ts';
 
 interface CourseRecordProps {
   readonly index: TrackIndex;
@@ -69,20 +66,17 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
           </a>
         )}
       </div>
-      <div class="stack loose">
-        <ModuleBars modules={modules} rows={state} />
+      <div class={`stack loose ${styles.whole}`}>
+        <ModuleCards index={index} standing={state} levels={state.levels} />
+        <p class="quiet">{levelsNote(state.levels)}</p>
         <Checks state={state} modules={modules} />
       </div>
-      <section class="stack roomy">
-        <h2>{mapHeading(state)}</h2>
-        <ConceptMap {...{ index, track, state }} />
-      </section>
       {children}
       {isCoursePassed && <Closing track={track} />}
       <p class={`quiet ${styles.whole}`}>
         This record is self-assessed. The checks were taken on the learner’s own device, without supervision and with as
         many attempts as the learner liked, and nobody has verified the name or the results.
-        {date !== today && ` Sections and memory are shown as of ${datedWords(today)}.`}
+        {date !== today && ` Sections and levels are shown as of ${datedWords(today)}.`}
       </p>
     </article>
   );

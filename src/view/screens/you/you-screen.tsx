@@ -1,4 +1,6 @@
+import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { counted } from '#base/counted.ts';
 import type { PuzzleSummary, TrackIndex } from '#content/compiled.ts';
 import type { Track } from '#content/track.ts';
 import { rememberedByWeek } from '#scheduling/memory-growth.ts';
@@ -9,29 +11,26 @@ import { Rail } from '#ui/charts/rail.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { Deferred } from '#ui/layout/deferred.tsx';
 import { useNotes } from '#features/notes/use-notes.ts';
-import { Rows } from '#features/page/fold-row.tsx';
+import { FoldRow, Rows } from '#features/page/fold-row.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
 import type { Screen } from '#features/page/screen.ts';
-import { Part, YouPage } from '#features/page/you-page.tsx';
+import { YouPage } from '#features/page/you-page.tsx';
 import { OnPaper } from '#features/print/on-paper.tsx';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { begunRows } from '#progress/concept-level.ts';
+import { nextStep } from '#progress/next-step.ts';
 import { puzzleProgress } from '#progress/puzzle-progress.ts';
 import { noStanding } from '#progress/standing.ts';
-import { ConceptMap } from './concept-map.tsx';
+import { CourseRing } from './course-ring.tsx';
 import { GrowthLine } from './growth-line.tsx';
-import { ModuleBars } from './module-bars.tsx';
+import { ModuleCards } from './module-cards.tsx';
 import { ReviewsRow } from './reviews-row.tsx';
+import { StudyCalendar } from './study-calendar.tsx';
+import { SuggestionCard } from './suggestion-card.tsx';
+import { stepSuggestion, suggestionOf } from './suggestion.ts';
 import { createYouModel, type YouState } from './you-model.ts';
 import styles from './you-screen.module.css';
-import {
-  courseWords,
-  type Headline,
-  mapHeading,
-  memoryHeadline,
-  memoryNote,
-  ownCardsBegun,
-  ownCardsWords,
-} from './you-words.ts';
+import { courseWords, type Headline, finishedWords, levelsNote, ownCardsBegun, ownCardsWords } from './you-words.ts';
 
 const loadOpenChoices = async () => (await import('#features/writing/open-choices.tsx')).OpenChoices;
 const loadCourseRecord = async () => (await import('./course-record.tsx')).CourseRecord;
@@ -68,7 +67,7 @@ function YouView({ data }: { readonly data: YouData }) {
     const { query, fragment } = services.navigation.address();
     const ending = query + (fragment && `#${fragment}`);
     if (/received=|#(settings|backup|about)$/.test(ending)) services.navigation.replace(`/you/settings/${ending}`);
-    // The map only appears once the log has been read.
+    // The modules only reach their place once the log has been read.
     if (fragment === 'remembered') document.getElementById(fragment)?.scrollIntoView();
   }, [state === null]);
   return (
@@ -78,8 +77,7 @@ function YouView({ data }: { readonly data: YouData }) {
           <Progress {...data} state={state} notes={notes?.length ?? 0} />
         ) : (
           <div class={`${styles.progress} ${styles.loading}`}>
-            <Lead words={courseWords(data.index.modules, noStanding)} />
-            <ModuleBars modules={data.index.modules} rows={noStanding} />
+            <CourseProgress index={data.index} />
           </div>
         )}
       </YouPage>
@@ -88,82 +86,108 @@ function YouView({ data }: { readonly data: YouData }) {
   );
 }
 
-/** The course leads the page until it is passed, and then the memory does. A learner with only their own cards sees those. */
-function Progress({
-  index,
-  track,
-  puzzles,
-  state,
-  notes,
-}: YouData & { readonly state: YouState; readonly notes: number }) {
-  const { queue, sections, checks, begun, isCoursePassed, graded, today } = state;
-  const hasCourse = sections.length + checks.length + begun.size > 0;
+/** A learner with only their own cards sees those instead of the course. */
+function Progress({ index, puzzles, state, notes }: YouData & { readonly state: YouState; readonly notes: number }) {
+  const { queue, sections, checks, isCoursePassed, graded, today } = state;
+  const hasCourse = sections.length + checks.length + (queue ? begunRows(queue.deck.cards, queue.rows).length : 0) > 0;
   const own = !hasCourse && queue !== null && queue.ownCards.length > 0 ? queue : null;
   const solved = puzzles.filter((puzzle) => puzzleProgress(puzzle, state.puzzles).isSolved).length;
   const growth = <GrowthLine weeks={rememberedByWeek(graded, today)} today={today} />;
   return (
     <div class={styles.progress}>
-      {own && <Lead words={ownCardsWords(own)} />}
-      {own && (
-        <div data-hue={index.modules[0]?.hue}>
-          <Rail value={ownCardsBegun(own) / own.ownCards.length} />
-        </div>
-      )}
-      {!own && <Lead words={isCoursePassed ? memoryHeadline(state, index) : courseWords(index.modules, state)} />}
-      {!own && !isCoursePassed && <ModuleBars modules={index.modules} rows={state} />}
       {own ? (
-        <div id="remembered" class={styles.memory} data-hue={index.modules[0]?.hue}>
+        <div id="remembered" class={`stack loose ${styles.own}`} data-hue={index.modules[0]?.hue}>
+          <Lead words={ownCardsWords(own)} />
+          <Rail value={ownCardsBegun(own) / own.ownCards.length} />
           {growth}
         </div>
       ) : (
-        <section id="remembered" class={`stack roomy ${styles.memory}`}>
-          <h2 class={isCoursePassed ? 'hidden-text' : undefined}>{mapHeading(state)}</h2>
-          <ConceptMap {...{ index, track, state }}>{!isCoursePassed && memoryNote(state)}</ConceptMap>
-        </section>
+        <CourseProgress index={index} state={state} />
       )}
-      <AnotherLookPart looks={state.looks} />
+      <AnotherLook looks={state.looks} />
       <Deferred load={loadOpenChoices} props={{}} />
-      <Rows>
-        {!import.meta.env.WITHOUT_LAB && puzzles.length > 0 && (
-          <LinkRow href={href('/puzzles/')} end={`${solved} of ${puzzles.length} solved`}>
-            Puzzles
+      <div class={`${styles.pair} ${styles.records}`}>
+        <StudyCalendar days={state.days} today={today} />
+        <Rows>
+          {!import.meta.env.WITHOUT_LAB && puzzles.length > 0 && (
+            <LinkRow href={href('/puzzles/')} end={`${solved} of ${puzzles.length} solved`}>
+              Puzzles
+            </LinkRow>
+          )}
+          <LinkRow href={href('/you/record/')} end={isCoursePassed ? 'finished' : undefined}>
+            Course record
           </LinkRow>
-        )}
-        <LinkRow href={href('/you/record/')} end={isCoursePassed ? 'finished' : undefined}>
-          Course record
-        </LinkRow>
-        <ReviewsRow state={state}>{!own && growth}</ReviewsRow>
-        {notes > 0 && (
-          <LinkRow href={href('/you/notes/')} end={notes}>
-            Your notes and bookmarks
-          </LinkRow>
-        )}
-      </Rows>
+          <ReviewsRow state={state}>{!own && growth}</ReviewsRow>
+          {notes > 0 && (
+            <LinkRow href={href('/you/notes/')} end={notes}>
+              Your notes and bookmarks
+            </LinkRow>
+          )}
+        </Rows>
+      </div>
     </div>
   );
 }
 
-function Lead({ words: [first, second] }: { readonly words: Headline }) {
+/** Without a state, it shows what a new learner sees, so nothing moves when their empty log arrives. */
+function CourseProgress({ index, state }: { readonly index: TrackIndex; readonly state?: YouState }) {
+  const { modules } = index;
+  const standing = state ?? noStanding;
+  const levels = state ? state.levels : new Map<string, never>();
+  const step = state ? state.day.plan.step : nextStep(modules, standing);
+  const suggestion = state ? suggestionOf(state.day, levels) : step && stepSuggestion(step, standing);
+  const upNext = suggestion?.step?.module.id === step?.module.id ? null : step;
+  return (
+    <>
+      <div class={`${styles.pair} ${styles.top}`}>
+        <Lead words={standing.isCoursePassed ? finishedWords(levels, index) : courseWords(modules, standing)}>
+          <CourseRing modules={modules} standing={standing} />
+        </Lead>
+        <SuggestionCard suggestion={suggestion} day={state?.day} />
+      </div>
+      <section id="remembered">
+        <h2 class="hidden-text">Modules and concepts</h2>
+        <ModuleCards {...{ index, standing, levels, upNext }} />
+        {index.keyConcepts.length > 0 && <p class={`quiet ${styles.levels}`}>{levelsNote(levels)}</p>}
+      </section>
+    </>
+  );
+}
+
+function Lead({
+  words: [first, second],
+  children,
+}: {
+  readonly words: Headline;
+  readonly children?: ComponentChildren;
+}) {
   return (
     <div class={styles.lead}>
-      <h2>{first}</h2>
-      {second && <p class="quiet">{second}</p>}
+      {children}
+      <div>
+        <h2>{first}</h2>
+        {second && <p class="quiet">{second}</p>}
+      </div>
     </div>
   );
 }
 
-function AnotherLookPart({ looks }: Pick<YouState, 'looks'>) {
+function AnotherLook({ looks }: Pick<YouState, 'looks'>) {
   if (looks.length === 0) return null;
   return (
-    <Part title="Worth another look">
-      <Rows>
-        {looks.map(({ name, reason, path }) => (
-          <LinkRow key={name} href={href(path)}>
-            <span class={styles.question}>{name} </span>
-            <span class="quiet">{reason}</span>
-          </LinkRow>
-        ))}
-      </Rows>
-    </Part>
+    <Rows>
+      <FoldRow title="Worth another look" end={counted(looks.length, 'question')}>
+        <div class={styles.looks}>
+          <Rows>
+            {looks.map(({ name, reason, path }) => (
+              <LinkRow key={name} href={href(path)}>
+                <span class={styles.question}>{name} </span>
+                <span class="quiet">{reason}</span>
+              </LinkRow>
+            ))}
+          </Rows>
+        </div>
+      </FoldRow>
+    </Rows>
   );
 }

@@ -3,17 +3,15 @@ import type { Calibration } from '#assessment/calibration.ts';
 import { counted } from '#base/counted.ts';
 import { listed } from '#base/listed.ts';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
+import type { ConceptLevels } from '#progress/concept-level.ts';
 import { moduleState } from '#progress/module-state.ts';
 import type { SectionRow } from '#progress/rows.ts';
-import { hasLength, stageOf } from '#scheduling/concept-memory.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import type { Standing } from '#progress/standing.ts';
-import type { YouState } from './you-model.ts';
 
 export type Headline = readonly [string, string];
 
-const FADING = 'Much of what you’ve learned is fading.';
-const RETURNS = 'A few reviews will bring it back.';
+export const FINISHED = 'You’ve finished the course';
 
 export function courseWords(modules: readonly ModuleSummary[], standing: Standing): Headline {
   const states = modules.map((module) => moduleState(module, standing));
@@ -30,35 +28,20 @@ export function courseWords(modules: readonly ModuleSummary[], standing: Standin
   ];
 }
 
-/** Leads the page once the course is passed, and counts the concepts whose label on the map says weeks or months. */
-export function memoryHeadline(state: YouState, { keyConcepts }: TrackIndex): Headline {
-  if (isMostlyFading(state)) return [FADING, RETURNS];
-  const stages = keyConcepts.flatMap(({ id }) => {
-    const memory = state.memories.get(id);
-    return memory && hasLength(memory) && !memory.isFading ? [stageOf(memory.days)] : [];
-  });
-  const lasting = stages.filter((stage) => stage === 'weeks' || stage === 'months');
-  if (lasting.length === 0) return ['You’ve passed every check.', memoryNote(state)];
-  const share =
-    lasting.length === keyConcepts.length
-      ? 'every key concept'
-      : `${lasting.length} of the ${keyConcepts.length} key concepts`;
-  return [`You should remember ${share} for ${lasting.includes('weeks') ? 'weeks' : 'months'}.`, memoryNote(state)];
+export function finishedWords(levels: ConceptLevels | null, { keyConcepts: { length: all } }: TrackIndex): Headline {
+  const strong = [...(levels?.values() ?? [])].filter(
+    ({ strength, isFading }) => !isFading && (strength === 'strong' || strength === 'veryStrong'),
+  ).length;
+  const share = strong === all ? 'Every concept is' : `${strong} of ${all} concepts ${strong === 1 ? 'is' : 'are'}`;
+  return [`${FINISHED}.`, strong === 0 ? '' : `${share} strong or very strong.`];
 }
 
-export function memoryNote(state: YouState): string {
-  if (state.queue === null) return 'The course’s cards haven’t been downloaded yet. Go online to download them.';
-  if (isMostlyFading(state)) return `${FADING} ${RETURNS}`;
-  return hasEstimates(state)
-    ? 'Each concept fills as you review its cards.'
-    : 'Start most of a concept’s cards to see how long you’ll remember it. Some cards count towards a later module’s concepts.';
+export function levelsNote(levels: ConceptLevels | null): string {
+  if (levels === null) return 'The course’s cards haven’t been downloaded yet. Go online to download them.';
+  return [...levels.values()].some(({ isFading }) => isFading)
+    ? 'A concept fades when most of its flashcards have been due for over a week, and recovers as you review them.'
+    : 'A concept moves from Learning to Familiar, Strong and Very strong as you recall its flashcards after longer gaps.';
 }
-
-const hasEstimates = ({ memories }: YouState): boolean => [...memories.values()].some(hasLength);
-
-/** The map's heading only promises an estimate once there is one. */
-export const mapHeading = (state: YouState): string =>
-  hasEstimates(state) ? 'How long you’ll remember (estimate)' : 'Flashcards by concept';
 
 export function ownCardsWords(queue: TodaysQueue): Headline {
   const [begun, all] = [ownCardsBegun(queue), counted(queue.ownCards.length, 'card')];
@@ -71,9 +54,6 @@ export function ownCardsWords(queue: TodaysQueue): Headline {
 /** A card that an import has brought with its schedule is begun too. */
 export const ownCardsBegun = ({ ownCards, rows, ownDeck }: TodaysQueue): number =>
   ownCards.filter((card) => (rows.has(card) ? rows.get(card)?.memory : ownDeck?.imported?.dueDays.has(card))).length;
-
-const isMostlyFading = ({ memories, begun }: YouState): boolean =>
-  [...memories.values()].filter(({ isFading }) => isFading).length > begun.size / 2;
 
 /** For somebody who has passed the course. It counts only the core, and no section that was skipped. */
 export function readingWords(modules: readonly ModuleSummary[], rows: readonly SectionRow[]): string {

@@ -96,6 +96,6 @@ test('printing You gives the course record, with the day, sections, checks and c
   expect(onPaper().getByText('22 November 2026')).toBeTruthy();
   expect(onPaper().getByRole('list', { name: 'Modules' }).textContent).toContain('Crossing 1 of 1');
   expect(onPaper().getByText('9 of 10, passed · 22 November 2026')).toBeTruthy();
-  expect(onPaper().getByRole('list', { name: 'Key concepts' }).textContent).toBe('Crossing 0 of 3 started');
+  expect(onPaper().getByRole('list', { name: /^Key concepts/ }).textContent).toBe('Crossing Learning');
   expect(onPaper().getByText(/^This record is self-assessed/)).toBeTruthy();
 });

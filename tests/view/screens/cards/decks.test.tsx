@@ -58,7 +58,7 @@ test('each deck shows its share of the review, and opens as a page whose button 
   await open('/cards/');
   expect(await decks()).toEqual([
     'On call Imported · 2 cards, 2 today',
-    expect.stringMatching(/Crossing 0 of 3 started, 3 today$/),
+    expect.stringMatching(/Crossing Learning, 3 today$/),
     'Browse all cards Search and filter 5 cards',
   ]);
   expect(await pathOf('Review 5 cards')).toBe('/review/');
@@ -142,20 +142,29 @@ test('a link to a deck that isn’t here says so', async () => {
   expect(await pathOf('See all decks')).toBe('/cards/');
 });
 
-test('a concept’s tile has the same label as the map', async () => {
+test('a deck with a due card shows just its counts until its concept is started', async () => {
+  await grade(services, 'watch-1', 'again');
+  services.pass({ days: 1 });
+  await open('/cards/');
+  expect((await decks())[0]).toMatch(/Crossing 3 cards, 1 today$/);
+});
+
+test('a concept’s tile has the same label as Progress', async () => {
   await readSection();
   for (const [card, label] of [
-    ['watch-1', '1 of 3 started'],
-    ['watch-2', 'Lasts'],
+    ['watch-1', 'Learning'],
+    ['watch-2', 'Learning'],
+    ['watch-3', 'Familiar'],
   ] as const) {
-    await grade(services, card);
+    await grade(services, card, 'easy');
     await open('/cards/');
     const [tile = ''] = await decks();
     expect(tile).toContain(`Crossing ${label}`);
     cleanup();
     await renderScreen(youScreen, {}, services);
+    await screen.findByText('Course record');
     expect(tile).toContain(
-      wordsOf(within(await screen.findByRole('list', { name: 'Key concepts' })).getByRole('link')),
+      wordsOf(within(await screen.findByRole('list', { name: /^Key concepts/ })).getByRole('link')),
     );
   }
 });

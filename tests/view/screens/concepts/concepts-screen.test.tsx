@@ -76,7 +76,12 @@ test('a term says whether it is kept, a key concept says where it stands, and bo
     ],
     services.clock.now(),
   );
-  await waitFor(() => expect(entry('Crossing')?.textContent).toContain('1 of 3 cards started'));
+  expect(entry('Crossing')?.textContent).toContain('Module 9.1');
+  await services.progress.append(
+    [{ kind: 'sectionRead', module: '9.1', section: 'two-harbours' }],
+    services.clock.now(),
+  );
+  await waitFor(() => expect(entry('Crossing')?.textContent).toContain('Learning'));
 });
 
 test('the concepts are also shown if the log cannot be read', async () => {

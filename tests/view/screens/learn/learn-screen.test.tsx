@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import type { EventBody } from '#progress/event.ts';
 import { learnScreen } from '#screens/learn/learn-screen.tsx';
 import { ContentUnavailable } from '#services/content/content-service.ts';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
@@ -59,22 +58,6 @@ test('the open module is the one that was read last and is not passed', async ()
   await append(services, { kind: 'checkStarted', attempt: 'one', module: '9.2', items: [] });
   await append(services, { kind: 'checkFinished', attempt: 'one', module: '9.2', right: 9, of: 10, passed: true });
   await waitFor(() => expect(open()).toBe('/learn/9.1/'));
-});
-
-const knownCards = async (services: FakeServices) => {
-  for (const days of [0, 10, 30]) {
-    services.pass({ days });
-    for (const { id: card } of (await services.content.deck()).cards) {
-      await append(services, cardGraded(await valueOf(previewGrades(services, card, 1)), 'easy', 'review', 1000));
-    }
-  }
-};
-
-test('a module is durable if its key concepts are', async () => {
-  const services = fakeServices();
-  await knownCards(services);
-  await renderScreen(learnScreen, {}, services);
-  expect(await screen.findByText(/all key concepts well remembered/)).toBeTruthy();
 });
 
 test('the progress in reading is also shown if the cards cannot be loaded', async () => {

@@ -3,6 +3,7 @@ import { cleanup, render, screen, within } from '@testing-library/preact';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { majorOf } from '#content/revision.ts';
+import { strengths } from '#progress/concept-level.ts';
 import type { EventBody } from '#progress/event.ts';
 import { moduleState } from '#progress/module-state.ts';
 import { learnScreen } from '#screens/learn/learn-screen.tsx';
@@ -30,15 +31,15 @@ const passOf = (module: string): EventBody => ({
 async function figuresOf(services: FakeServices): Promise<readonly number[]> {
   const model = createYouModel(services);
   await model.load();
-  const { memories, begun } = model.state.value!;
+  const { levels } = model.state.value!;
   return [
     ...modules.flatMap((module) => {
       const { done, minutesLeft, isPassed } = moduleState(module, model.state.value!);
       return [done, -minutesLeft, Number(isPassed)];
     }),
     ...deck.concepts.flatMap(({ id }) => {
-      const memory = memories.get(id);
-      return [Number(begun.has(id)), memory?.days ?? 0, Number(memory?.stage === 'durable')];
+      const level = levels?.get(id);
+      return level ? strengths.indexOf(level.strength) : -1;
     }),
   ];
 }
@@ -91,9 +92,11 @@ test('You, Today and Learn agree on what is done, what remains and what comes ne
   await renderScreen(youScreen, {}, services);
   await screen.findByText(`You’ve completed ${first!.sections.length + 2} of ${places.length} sections.`);
   screen.getByText(`About ${left + third!.minutes} minutes and 2 checks remain.`);
-  const [passed, begun] = within(screen.getByRole('list', { name: 'Modules' })).getAllByRole('link');
-  expect(passed?.textContent).toContain(`${first!.sections.length - 1} covered by the check Check: passed, 9 of 10`);
-  expect(begun?.textContent).toMatch(new RegExp(`${done} .* ${left} min left 1 skipped $`));
+  const [passed, begun] = within(screen.getByRole('list', { name: 'Modules' })).getAllByRole('link', {
+    name: /sections/,
+  });
+  expect(passed?.textContent).toContain(`Check passed: 9 of 10 ${first!.sections.length - 1} covered by the check`);
+  expect(begun?.textContent).toMatch(new RegExp(`${done} sections Check not taken yet 1 skipped $`));
   expect(begun?.getAttribute('href')).toBe(`/learn/${second!.id}/${three!.section}/`);
   cleanup();
 

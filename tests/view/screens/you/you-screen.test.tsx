@@ -4,9 +4,11 @@ import { beforeEach, expect, test } from 'vitest';
 import { ownCardsIn } from '#services/study/own-deck.ts';
 import type { EventBody } from '#progress/event.ts';
 import { youScreen } from '#screens/you/you-screen.tsx';
+import { ContentUnavailable } from '#services/content/content-service.ts';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { withManyCards } from '#tests/support/many-cards.ts';
 import { importCards, numberedCards } from '#tests/support/own-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append, grade } from '#tests/support/studying.ts';
@@ -22,15 +24,18 @@ const open = async () => {
   await screen.findByRole('link', { name: /^Course record/ });
 };
 const part = (name: string) => within(screen.getByRole('heading', { name }).closest('details, section') as HTMLElement);
-const linkIn = (name: string) => within(screen.getByRole('list', { name })).getByRole('link');
+const linkIn = (name: string) =>
+  within(screen.getByRole('list', { name: new RegExp(`^${name}`) })).getAllByRole('link')[0]!;
+const suggestion = () => screen.getByRole('region', { name: 'What to do next' });
+const button = () => within(suggestion()).getByRole('link');
 const lead = () => screen.getAllByRole('heading', { level: 2 })[0]?.parentElement?.textContent;
 
 const place = { section: 'two-harbours', module: '9.1' };
 const read: EventBody = { kind: 'sectionRead', ...place };
 const skipped: EventBody = { kind: 'sectionMarked', ...place, isKnown: true };
-const finished = (right: number): EventBody => ({
-  ...{ kind: 'checkFinished', attempt: 'a1', module: '9.1' },
-  ...{ right, of: 10, passed: right >= 8 },
+const finished = (right: number, attempt = 'a1', passed = right >= 8): EventBody => ({
+  ...{ kind: 'checkFinished', attempt, module: '9.1' },
+  ...{ right, of: 10, passed },
 });
 
 async function answerWrongly(card: string, confidence: 'sure' | 'think', item = card) {
@@ -41,31 +46,32 @@ async function answerWrongly(card: string, confidence: 'sure' | 'think', item = 
   });
 }
 
-test('a new learner sees the whole course ahead and the empty map, and no empty parts', async () => {
+test('a new learner sees the whole course ahead, and no empty parts', async () => {
   await open();
   expect(lead()).toMatch(/^The course has 1 section\.About \d+ minutes? and 1 check remain\.$/);
   expect(linkIn('Modules').getAttribute('href')).toBe('/learn/9.1/two-harbours/');
   expect(linkIn('Key concepts').textContent).toBe('Crossing Not started');
   expect(linkIn('Key concepts').getAttribute('href')).toBe('/concepts/crossing/');
-  part('Flashcards by concept').getByText(/^Start most of a concept’s cards to see how long you’ll remember it/);
-  expect(screen.queryByText(/^(Worth another look|Your reviews)$/)).toBeNull();
+  expect(button().getAttribute('href')).toBe('/learn/9.1/two-harbours/');
+  expect(button().dataset['primary']).toBe('true');
+  expect(screen.queryByText(/^(Worth another look|Your reviews|.* in total)$/)).toBeNull();
 });
 
 test.each([
-  ['read', [read], 'Next: the check'],
-  ['skipped', [skipped], 'Next: the check 1 skipped'],
-  ['read before a failed check', [read, finished(6)], 'Check: best so far, 6 of 10'],
-])('a section that was %s counts, colours its concept and leads on to the check', async (_how, events, note) => {
+  ['read', [read], 'Check not taken yet'],
+  ['skipped', [skipped], 'Check not taken yet 1 skipped Next: the check'],
+  ['read before a failed check', [read, finished(6)], 'Check not passed: 6 of 10'],
+])('a section that was %s counts, starts its concept and leads on to the check', async (_how, events, note) => {
   await append(services, ...events);
   await open();
   expect(lead()).toBe('You’ve completed 1 of 1 section.1 check remains.');
   expect(
     linkIn('Modules')
-      .textContent.replace(/^.*?(?=Next|Check:)/, '')
+      .textContent.replace(/^.*?(?=Check)/, '')
       .trim(),
   ).toBe(note);
   expect(linkIn('Modules').getAttribute('href')).toBe('/check/9.1/');
-  expect(linkIn('Key concepts').textContent).toBe('Crossing 0 of 3 started');
+  expect(linkIn('Key concepts').textContent).toBe('Crossing Learning');
 });
 
 test('the page says how many puzzles are solved, and its header leads to Settings', async () => {
@@ -79,27 +85,97 @@ test('the page says how many puzzles are solved, and its header leads to Setting
   expect(screen.getByRole('link', { name: 'Settings' }).getAttribute('href')).toBe('/you/settings/');
 });
 
-test('once the course is passed, it folds into one row, and the memory leads', async () => {
+test('once the course is passed, its scores stay, and the headline counts the strong concepts', async () => {
   await append(services, finished(9));
   await open();
-  expect(screen.queryByRole('list', { name: 'Modules' })).toBeNull();
+  expect(linkIn('Modules').textContent).toContain('Check passed: 9 of 10');
   expect(screen.getByRole('link', { name: /^Course record\sfinished$/ }).getAttribute('href')).toBe('/you/record/');
-  expect(lead()).toMatch(/^You’ve passed every check\./);
+  expect(lead()).toBe('You’ve finished the course.');
   for (const days of [0, 10]) {
     services.pass({ days });
     for (const { id } of (await services.content.deck()).cards) await grade(services, id, 'easy');
   }
-  await waitFor(() => expect(lead()).toMatch(/^You should remember every key concept for months\./));
-  expect(linkIn('Key concepts').textContent).toMatch(/^Crossing Lasts \d months$/);
+  await waitFor(() => expect(lead()).toMatch(/Every concept is strong or very strong\.$/));
+  await screen.findByRole('link', { name: 'Crossing Very strong' });
 });
 
-test('after a long break, the headline agrees with the map', async () => {
-  await append(services, finished(9));
-  await grade(services, 'ferry-needs-two', 'easy');
+test('after a long break, fading concepts come before a failed check, and a done day mentions the waiting cards', async () => {
+  services = fakeServices(fixtureContent(withManyCards(12)));
+  const { cards } = await services.content.deck();
+  await append(services, read, finished(6));
+  for (const { id } of cards) await grade(services, id, 'easy');
   services.pass({ days: 60 });
   await open();
-  expect(lead()).toMatch(/^Much of what you’ve learned is fading/);
-  expect(linkIn('Key concepts').textContent).toBe('Crossing Fading');
+  expect(suggestion().textContent).toMatch(/^1 concept is fading .* Start with 5 cards$/);
+  expect(button().getAttribute('href')).toBe('/review/#5');
+  expect(linkIn('Key concepts').textContent).toBe('Crossing Fading, was Familiar');
+  expect(linkIn('Modules').textContent).toContain('Next: the check');
+  for (const { id } of cards.slice(0, 5)) await grade(services, id);
+  await append(services, finished(9, 'a2'));
+  await waitFor(() => expect(suggestion().textContent).toMatch(/^Done for today 7 more cards are due/));
+  expect(within(suggestion()).queryByRole('link')).toBeNull();
+});
+
+test.each([
+  [6, 'and you need 8'],
+  [8, 'but one objective had no correct answer'],
+])(
+  'a check that failed with %i leads to its result, by a secondary button once the day is done',
+  async (right, why) => {
+    await append(services, read, finished(3, 'a0'), finished(right, 'a1', false));
+    await open();
+    expect(suggestion().textContent).toContain(
+      `Done for today Check 9.1 isn’t passed yet You got ${right} of 10 last time, ${why}.`,
+    );
+    expect(button().getAttribute('href')).toBe('/check/9.1/#a1');
+    expect(button().dataset['primary']).toBeUndefined();
+  },
+);
+
+test('someone who failed a check before reading is sent to the sections first', async () => {
+  await append(services, finished(3));
+  await open();
+  expect(button().getAttribute('href')).toBe('/learn/9.1/two-harbours/');
+});
+
+test('otherwise, the suggestion is the day’s first open task', async () => {
+  await append(services, read);
+  services.pass({ days: 1 });
+  await open();
+  expect(button().textContent).toBe('Review 3 cards');
+});
+
+test('without the course’s cards, no level is claimed', async () => {
+  services = fakeServices({ ...services.content, deck: () => Promise.reject(new ContentUnavailable('cards.json')) });
+  await append(services, read);
+  await open();
+  expect(linkIn('Key concepts').textContent.trim()).toBe('Crossing');
+  screen.getByText(/haven’t been downloaded yet/);
+});
+
+test.each([
+  [[0], 1, 'You started today', '22 November'],
+  [[0, 1, 9], 3, 'Since 22 November', '22 and 23 November, and on 2 December'],
+  [[0, 1, 34], 5, 'Since 22 November · last 5 weeks shown', '23 November, and on 27 December'],
+])(
+  'after gaps of %j days, the calendar has %i weeks and says which days were studied',
+  async (gaps, weeks, since, dates) => {
+    for (const days of gaps) {
+      services.pass({ days });
+      await grade(services, 'ferry-needs-two');
+    }
+    await open();
+    screen.getByText(new RegExp(`^${gaps.length} days? of study in total$`));
+    screen.getByText(since);
+    expect(screen.getByRole('img', { name: `You studied on ${dates}` }).querySelectorAll('span')).toHaveLength(
+      7 * weeks,
+    );
+  },
+);
+
+test('the released anchor #remembered leads to the concepts’ levels', async () => {
+  await open();
+  expect(linkIn('Key concepts').closest('#remembered')).not.toBeNull();
 });
 
 test('a card that is missed on a second day is worth another look, until it is no longer weak', async () => {
@@ -157,6 +233,7 @@ test('at most three ideas are named, each step once, the sure ones first, and a 
   }
   await answerWrongly('d1', 'sure');
   await open();
+  part('Worth another look').getByText('3 questions');
   expect(
     part('Worth another look')
       .getAllByRole('link')
@@ -176,7 +253,8 @@ test('a learner with only their own cards sees how many are begun and remembered
   await grade(services, card);
   await open();
   expect(lead()).toMatch(/^You’ve started 1 of your 4 cards\.Each review/);
-  expect(screen.queryByRole('list', { name: /^(Modules|Key concepts)$/ })).toBeNull();
+  expect(screen.queryByRole('list', { name: /^(Modules|Key concepts)/ })).toBeNull();
+  screen.getByText('2 days of study in total');
 });
 
 test('the reviews say when a card returns, unless it was put away', async () => {
@@ -191,16 +269,6 @@ test('the forecast follows the day’s plan, which leaves a section’s cards fo
   await append(services, read);
   await open();
   expect(part('Your reviews').getByText('3 tomorrow')).toBeTruthy();
-});
-
-test('from the second day on, the learner sees how much longer cards are remembered', async () => {
-  await grade(services, 'ferry-needs-two');
-  await grade(services, 'reply-is-lost');
-  services.pass({ days: 1 });
-  await grade(services, 'ferry-needs-two');
-  await open();
-  expect(screen.queryByText(/You (now )?remember/)).toBeNull();
-  expect(linkIn('Key concepts').textContent).toBe('Crossing Lasts 2 days');
 });
 
 test('after some weeks, a line shows how the remembered cards have grown', async () => {

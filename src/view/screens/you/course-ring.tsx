@@ -1,0 +1,44 @@
+import type { ModuleSummary } from '#content/compiled.ts';
+import { moduleProgress } from '#progress/module-progress.ts';
+import type { Standing } from '#progress/standing.ts';
+import css from './course-ring.module.css';
+
+const RADIUS = 31;
+const LENGTH = 2 * Math.PI * RADIUS;
+const GAP = 2.5;
+
+/** An arc for each module, filled as far as its sections are done. The headline beside it says the same in words. */
+export function CourseRing({
+  modules,
+  standing,
+}: {
+  readonly modules: readonly ModuleSummary[];
+  readonly standing: Standing;
+}) {
+  const parts = modules
+    .filter(({ sections }) => sections.length > 0)
+    .map((module) => ({ ...moduleProgress(module, standing.known), hue: module.hue, all: module.sections.length }));
+  const sum = (key: 'all' | 'done', end?: number): number =>
+    parts.slice(0, end).reduce((total, part) => total + part[key], 0);
+  if (parts.length === 0) return null;
+  const perSection = LENGTH / sum('all');
+  return (
+    <svg class={css.ring} viewBox="-36 -36 72 72" aria-hidden>
+      {parts.map(({ hue, all, done }, index) => {
+        const arc = Math.max(0, all * perSection - (parts.length > 1 ? GAP : 0));
+        const start = sum('all', index) * perSection + GAP / 2;
+        return (
+          <g key={index} data-hue={hue} transform={`rotate(${(360 * start) / LENGTH - 90})`}>
+            <circle r={RADIUS} stroke-dasharray={`${arc} ${LENGTH}`} opacity="0.24" />
+            {done > 0 && <circle r={RADIUS} stroke-dasharray={`${(arc * done) / all} ${LENGTH}`} />}
+          </g>
+        );
+      })}
+      {standing.isCoursePassed ? (
+        <path d="M-11 1l7 8L11-8" />
+      ) : (
+        <text y="5.5">{Math.round((100 * sum('done')) / sum('all'))}%</text>
+      )}
+    </svg>
+  );
+}

@@ -1,0 +1,121 @@
+import { counted } from '#base/counted.ts';
+import type { TrackIndex } from '#content/compiled.ts';
+import type { ConceptLevels } from '#progress/concept-level.ts';
+import { moduleState, type ModuleState } from '#progress/module-state.ts';
+import { pathOfStep, type CourseStep } from '#progress/next-step.ts';
+import type { Standing } from '#progress/standing.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { Icon } from '#ui/styles/icon.tsx';
+import { LevelMeter } from '#features/memory/level-meter.tsx';
+import css from './module-cards.module.css';
+
+interface ModuleCardsProps {
+  readonly index: TrackIndex;
+  readonly standing: Standing;
+  /** `null` if the course's cards aren't on this device. */
+  readonly levels: ConceptLevels | null;
+  /** A step that its module's card should name. */
+  readonly upNext?: CourseStep | null;
+}
+
+/** One card for each module, with its sections, its check and the level of each key concept. */
+export function ModuleCards({ index: { modules, keyConcepts }, standing, levels, upNext }: ModuleCardsProps) {
+  return (
+    <ul class={css.modules} aria-label="Modules">
+      {modules.map((module) => {
+        const state = moduleState(module, standing);
+        const concepts = keyConcepts.filter((concept) => concept.module === module.id);
+        const isUntouched =
+          state.state === 'new' &&
+          !state.best &&
+          !standing.open.has(module.id) &&
+          !concepts.some(({ id }) => levels?.has(id));
+        return (
+          <li key={module.id} class={css.card} data-hue={module.hue}>
+            <ModuleHead {...{ state, standing, isUntouched }} isCurrent={upNext?.module.id === module.id} />
+            {isUntouched && concepts.length > 0 && (
+              <p class={`quiet ${css.names}`}>{concepts.map(({ name }) => name).join(', ')}</p>
+            )}
+            {concepts.length > 0 && (
+              <ul class={`lines ${css.concepts}`} aria-label={`Key concepts of ${module.id}`}>
+                {concepts.map(({ id, name }) => (
+                  <li key={id}>
+                    <a href={href(`/concepts/${id}/`)} data-started={levels?.has(id) || undefined}>
+                      <b>{name} </b>
+                      {levels && <LevelMeter level={levels.get(id)} />}
+                    </a>
+                  </li>
+                ))}
+              </ul>
+            )}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+interface HeadProps {
+  readonly state: ModuleState;
+  readonly standing: Standing;
+  readonly isUntouched: boolean;
+  readonly isCurrent: boolean;
+}
+
+type Mark = 'read' | 'skipped' | 'covered' | 'new';
+
+/** It leads to whatever comes next in the module. */
+function ModuleHead({ state, standing, isUntouched, isCurrent }: HeadProps) {
+  const { module, isPassed, next } = state;
+  const marks = module.sections.map(({ id }): Mark => {
+    const row = standing.sections.find(({ section }) => section === id);
+    if (row?.isRead) return row.isSkipped ? 'skipped' : 'read';
+    return isPassed ? 'covered' : 'new';
+  });
+  const count = (mark: Mark, words: string): readonly string[] =>
+    marks.includes(mark) ? [`${marks.filter((each) => each === mark).length} ${words}`] : [];
+  const unread = [...count('skipped', 'skipped'), ...count('covered', 'covered by the check')];
+  return (
+    <a class={css.head} href={href(next ? pathOfStep(next) : `/learn/${module.id}/`)}>
+      <h3>
+        <span>{module.id}</span> {module.title}{' '}
+      </h3>
+      <span class={css.bar} aria-hidden>
+        {marks.map((mark, index) => (
+          <i key={index} data-mark={mark} />
+        ))}
+      </span>
+      <span class={`quiet ${css.facts}`}>
+        <span>{sectionWords(state)} </span>
+        {isUntouched ? <span>Not started </span> : <CheckScore state={state} isOpen={standing.open.has(module.id)} />}
+        {unread.length > 0 && <span class={css.note}>{unread.join(' · ')} </span>}
+        {isCurrent && next && (
+          <span class={`kicker ${css.note}`}>Next: {next.kind === 'section' ? next.section.title : 'the check'}</span>
+        )}
+      </span>
+    </a>
+  );
+}
+
+function sectionWords({ module, done, minutesLeft }: ModuleState): string {
+  if (module.status === 'outline') return 'Concepts and cards only';
+  const all = counted(module.sections.length, 'section');
+  return done > 0 ? `${done} of ${all}` : `${all} · ${minutesLeft} min`;
+}
+
+function CheckScore({
+  state: { module, best, isPassed },
+  isOpen,
+}: {
+  readonly state: ModuleState;
+  readonly isOpen: boolean;
+}) {
+  if (module.items === 0) return null;
+  if (!best) return <span>{isOpen ? 'Check in progress' : 'Check not taken yet'} </span>;
+  return (
+    <b class={isPassed ? css.passed : css.failed}>
+      {isPassed && <Icon name="check" />}
+      {`Check ${isPassed ? 'passed' : 'not passed'}: ${best.right} of ${best.of} `}
+    </b>
+  );
+}

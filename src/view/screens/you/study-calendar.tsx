@@ -1,0 +1,59 @@
+import { Fragment } from 'preact';
+import { counted } from '#base/counted.ts';
+import { groupedBy } from '#base/grouped-by.ts';
+import { listed } from '#base/listed.ts';
+import { studiedDays } from '#progress/recent-days.ts';
+import type { DayRow } from '#progress/rows.ts';
+import { WEEK_DAYS } from '#progress/weekly-review.ts';
+import { localDateOf, type StudyDay } from '#scheduling/study-day.ts';
+import { dateWords, monthName, weekdayName } from '#features/words/date-words.ts';
+import css from './study-calendar.module.css';
+
+const MOST_WEEKS = 5;
+/** Study day 0 was a Thursday. */
+const A_MONDAY = 4;
+
+/** It begins with the first week of study, because empty weeks before that would look like missed ones. */
+export function StudyCalendar({ days, today }: { readonly days: readonly DayRow[]; readonly today: StudyDay }) {
+  const studied = new Set(studiedDays(days, today).map(({ day }) => day));
+  if (studied.size === 0) return null;
+  const first = Math.min(...studied);
+  const start = mondayOf(Math.max(first, today - (MOST_WEEKS - 1) * WEEK_DAYS));
+  const shown = Array.from({ length: mondayOf(today) + WEEK_DAYS - start }, (_, index) => start + index);
+  const isNewMonth = (monday: StudyDay): boolean => monday === start || localDateOf(monday).day <= WEEK_DAYS;
+  return (
+    <section class={css.calendar}>
+      <div>
+        <h2>{counted(studied.size, 'day')} of study in total</h2>
+        <p class="quiet">
+          {first === today ? 'You started today' : `Since ${dateWords(first, today)}`}
+          {first < start && ` · last ${MOST_WEEKS} weeks shown`}
+        </p>
+      </div>
+      <div class={css.days} role="img" aria-label={datesWords(shown.filter((day) => studied.has(day)))}>
+        <small />
+        {shown.slice(0, WEEK_DAYS).map((day) => (
+          <b key={day}>{weekdayName(day).charAt(0)}</b>
+        ))}
+        {shown.map((day) => (
+          <Fragment key={day}>
+            {day === mondayOf(day) && <small>{isNewMonth(day) && monthName(day).slice(0, 3)}</small>}
+            <span data-studied={studied.has(day) || undefined} data-today={day === today || undefined}>
+              {day > today ? '·' : localDateOf(day).day}
+            </span>
+          </Fragment>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+const mondayOf = (day: StudyDay): StudyDay => A_MONDAY + WEEK_DAYS * Math.floor((day - A_MONDAY) / WEEK_DAYS);
+
+function datesWords(days: readonly StudyDay[]): string {
+  if (days.length === 0) return `No study days in the last ${MOST_WEEKS} weeks`;
+  const months = [...groupedBy(days, monthName)].map(
+    ([month, each]) => `${listed(each.map((day) => String(localDateOf(day).day)))} ${month}`,
+  );
+  return `You studied on ${months.join(', and on ')}`;
+}

@@ -1,0 +1,43 @@
+import { href } from '#services/device/navigation-service.ts';
+import type { Day } from '#services/study/read-day.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Icon } from '#ui/styles/icon.tsx';
+import { comingWords, moreDueWords } from '#features/day/left-words.ts';
+import css from './suggestion-card.module.css';
+import type { Suggestion } from './suggestion.ts';
+
+interface SuggestionCardProps {
+  readonly suggestion: Suggestion | null;
+  /** `undefined` until the log has been read. */
+  readonly day: Day | undefined;
+}
+
+/** Once the day is done, the card says so, and its button is only an offer. */
+export function SuggestionCard({ suggestion, day }: SuggestionCardProps) {
+  if (!suggestion && !day?.isDone) return null;
+  const module = (suggestion?.step ?? day?.plan.step)?.module ?? day?.modules.at(-1);
+  return (
+    <section class={`lines ${css.card}`} aria-label="What to do next" data-hue={module?.hue}>
+      {day?.isDone && (
+        <div class={css.done}>
+          <Icon name="check" />
+          <b>Done for today </b>
+          {day.left.due > 0 && <p class="quiet">{moreDueWords(day.left.due)}</p>}
+          {!suggestion && day.queue && <p class="quiet">{comingWords(day.queue)}</p>}
+        </div>
+      )}
+      {suggestion && (
+        <div class={css.suggestion}>
+          <div>
+            {!suggestion.isWarning && <p class="kicker">Up next </p>}
+            <h2 data-warning={suggestion.isWarning}>{suggestion.title} </h2>
+            <p class="quiet">{suggestion.note} </p>
+          </div>
+          <Button variant={day?.isDone ? 'plain' : 'go'} href={href(suggestion.path)}>
+            {suggestion.label}
+          </Button>
+        </div>
+      )}
+    </section>
+  );
+}
