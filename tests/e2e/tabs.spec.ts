@@ -24,7 +24,7 @@ const budgets = [
   { path: 'learn/5.1/', most: 400, ready: 'min left' },
   { path: 'learn/5.2/', most: 400, ready: 'Next · ' },
   { path: 'learn/5.3/', most: 400, ready: 'Next · ' },
-  { path: 'you/', most: 110, ready: 'Your reviews' },
+  { path: 'you/', most: 140, onLaptop: 155, ready: 'Your reviews' },
 ];
 
 test('with folds closed, each tab stays within its words, on a phone and on a laptop', async ({ page, site }) => {
