@@ -159,3 +159,9 @@ test.each([
     { seed: 1, numRuns: 3 },
   );
 });
+
+test('the card that starts an untaught concept doesn’t make it fade, even if all the others are overdue', () => {
+  const cards = cardsOfConcept(deck, 'raft').slice(0, 6);
+  const rows = [...times(3, overdue(30)), {}].map((change, index) => rowOf(cards[index]!.id, change));
+  expect(levelsOf(rows, [], cards).get('raft')?.isFading).toBe(false);
+});
