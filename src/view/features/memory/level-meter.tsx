@@ -1,9 +1,10 @@
+import type { VNode } from 'preact';
 import { strengths, type ConceptLevel } from '#progress/concept-level.ts';
 import css from './level-meter.module.css';
 import { levelWords, strengthWords } from './memory-words.ts';
 
 /** A concept's level as a word and up to four bars. While it's fading, the bars that it had reached are hollow. */
-export function LevelMeter({ level }: { readonly level: ConceptLevel | undefined }) {
+export function LevelMeter({ level }: { readonly level: ConceptLevel | undefined }): VNode {
   const bars = level ? strengths.indexOf(level.strength) + 1 : 0;
   return (
     <span class={css.level} data-level={level?.isFading ? 'fading' : level?.strength}>

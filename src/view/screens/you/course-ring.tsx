@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import type { ModuleSummary } from '#content/compiled.ts';
 import { moduleProgress } from '#progress/module-progress.ts';
 import type { Standing } from '#progress/standing.ts';
@@ -14,7 +15,7 @@ export function CourseRing({
 }: {
   readonly modules: readonly ModuleSummary[];
   readonly standing: Standing;
-}) {
+}): VNode | null {
   const parts = modules
     .filter(({ sections }) => sections.length > 0)
     .map((module) => ({ ...moduleProgress(module, standing.known), hue: module.hue, all: module.sections.length }));

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { counted } from '#base/counted.ts';
 import type { TrackIndex } from '#content/compiled.ts';
 import type { ConceptLevels } from '#progress/concept-level.ts';
@@ -19,7 +20,7 @@ interface ModuleCardsProps {
 }
 
 /** One card for each module, with its sections, its check and the level of each key concept. */
-export function ModuleCards({ index: { modules, keyConcepts }, standing, levels, upNext }: ModuleCardsProps) {
+export function ModuleCards({ index: { modules, keyConcepts }, standing, levels, upNext }: ModuleCardsProps): VNode {
   return (
     <ul class={css.modules} aria-label="Modules">
       {modules.map((module) => {
@@ -65,7 +66,7 @@ interface HeadProps {
 type Mark = 'read' | 'skipped' | 'covered' | 'new';
 
 /** It leads to whatever comes next in the module. */
-function ModuleHead({ state, standing, isUntouched, isCurrent }: HeadProps) {
+function ModuleHead({ state, standing, isUntouched, isCurrent }: HeadProps): VNode {
   const { module, isPassed, next } = state;
   const marks = module.sections.map(({ id }): Mark => {
     const row = standing.sections.find(({ section }) => section === id);
@@ -109,7 +110,7 @@ function CheckScore({
 }: {
   readonly state: ModuleState;
   readonly isOpen: boolean;
-}) {
+}): VNode | null {
   if (module.items === 0) return null;
   if (!best) return <span>{isOpen ? 'Check in progress' : 'Check not taken yet'} </span>;
   return (

@@ -1,4 +1,4 @@
-import { Fragment } from 'preact';
+import { Fragment, type VNode } from 'preact';
 import { counted } from '#base/counted.ts';
 import { groupedBy } from '#base/grouped-by.ts';
 import { listed } from '#base/listed.ts';
@@ -14,7 +14,13 @@ const MOST_WEEKS = 5;
 const A_MONDAY = 4;
 
 /** It begins with the first week of study, because empty weeks before that would look like missed ones. */
-export function StudyCalendar({ days, today }: { readonly days: readonly DayRow[]; readonly today: StudyDay }) {
+export function StudyCalendar({
+  days,
+  today,
+}: {
+  readonly days: readonly DayRow[];
+  readonly today: StudyDay;
+}): VNode | null {
   const studied = new Set(studiedDays(days, today).map(({ day }) => day));
   if (studied.size === 0) return null;
   const first = Math.min(...studied);

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { href } from '#services/device/navigation-service.ts';
 import type { Day } from '#services/study/read-day.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -13,7 +14,7 @@ interface SuggestionCardProps {
 }
 
 /** Once the day is done, the card says so, and its button is only an offer. */
-export function SuggestionCard({ suggestion, day }: SuggestionCardProps) {
+export function SuggestionCard({ suggestion, day }: SuggestionCardProps): VNode | null {
   if (!suggestion && !day?.isDone) return null;
   const module = (suggestion?.step ?? day?.plan.step)?.module ?? day?.modules.at(-1);
   return (
