@@ -54,7 +54,7 @@ const failedChecks = ({ modules, rows }: Day): readonly Suggestion[] =>
     const need = right < PASS_RIGHT ? `and you need ${PASS_RIGHT}` : 'but one objective had no correct answer';
     return [
       {
-        title: `Check ${module.id} isn’t passed yet`,
+        title: `You haven’t passed check ${module.id} yet`,
         note: `You got ${right} of ${of} last time, ${need}.`,
         label: 'Revise and try again',
         path: `/check/${module.id}/#${last.attempt}`,

@@ -125,7 +125,7 @@ test.each([
     await append(services, read, finished(3, 'a0'), finished(right, 'a1', false));
     await open();
     expect(suggestion().textContent).toContain(
-      `Done for today Check 9.1 isn’t passed yet You got ${right} of 10 last time, ${why}.`,
+      `Done for today You haven’t passed check 9.1 yet You got ${right} of 10 last time, ${why}.`,
     );
     expect(button().getAttribute('href')).toBe('/check/9.1/#a1');
     expect(button().dataset['primary']).toBeUndefined();
