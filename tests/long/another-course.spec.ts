@@ -118,7 +118,7 @@ test(
         links.filter((link) => !paths.includes(link.slice(1))),
         `dead links on /${path}`,
       ).toEqual([]);
-      expect.soft(await emptyHeadings(page), `empty headings on /${path}`).toEqual([]);
+      await expect.poll(() => emptyHeadings(page), `empty headings on /${path}`).toEqual([]);
     }
     expect(errors).toEqual([]);
   },
