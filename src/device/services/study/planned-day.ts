@@ -3,6 +3,7 @@
  * Whatever a screen says about today or a coming day comes from here.
  */
 import { dayPlan, type DayPlan, type ReviewFacts, type ReviewTask } from '#progress/day-plan.ts';
+import { isBuried } from '#scheduling/next-day.ts';
 import type { QueuedCard } from '#scheduling/queue.ts';
 import { dayStartMs, type Instant } from '#scheduling/study-day.ts';
 import { hasOwedNewCards } from './owed-cards.ts';
@@ -46,6 +47,9 @@ const reviewFacts = (queue: TodaysQueue, now: Instant): ReviewFacts => ({
   retries: withRetries(queue).entries.length - queue.entries.length,
   isOwed: queue.hasDue || hasOwedNewCards(queue, now),
   reviewed: queue.studyRows.cardRows.filter(({ reviewDay }) => reviewDay === queue.today).length,
-  postponed: queue.postponed.length,
+  // A postponed card still counts if a lesson or a check has graded it since.
+  postponed: queue.studyRows.cardRows.filter(
+    (row) => isBuried(row.buriedUntil, queue.today) && row.reviewDay !== queue.today,
+  ).length,
   stillToTeach: queue.stillToTeach,
 });
