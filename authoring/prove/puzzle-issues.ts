@@ -16,7 +16,7 @@ import { withSharedGuide } from '../shared-guide.ts';
 import { claimBoardIssues } from './claim-board-issues.ts';
 import { guideNameIssues, highlightIssues, staleGuideIssues } from './guide-issues.ts';
 import { repairIssues } from './prove-repair.ts';
-import { hasMark } from '#figures/stage/tags.ts';
+import { hasMark } from '#figures/board/tags.ts';
 
 /**
  * Finds the mistakes in puzzles that show only when their games are loaded: unknown names of protocols and

@@ -4,7 +4,7 @@ import type { AskOf } from '#content/step.ts';
 import { arrivals } from '#figures/play/final-board.ts';
 import { boardMoves } from '#puzzles/board-moves.ts';
 import { replyTo, standingAfter, stepBoard, stepPlay } from '#figures/play/step-play.ts';
-import { factNames } from '#figures/stage/tags.ts';
+import { factNames } from '#figures/board/tags.ts';
 import { conditionErrors, testOf } from '#puzzles/condition.ts';
 import type { Game } from '#puzzles/game.ts';
 import { startOf } from '#puzzles/start.ts';

@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import type { ProvenRound } from '#content/compiled.ts';
 import { boardOfReplay } from '#figures/play/board-of-replay.ts';
 import { boardMoves } from '#puzzles/board-moves.ts';
-import { chipsOf, type Chip } from '#figures/stage/chips.ts';
+import { chipsOf, type Chip } from '#figures/board/chips.ts';
 import { recentChips } from '#figures/stage/recent-chips.ts';
 import { testOf } from '#puzzles/condition.ts';
 import type { Game } from '#puzzles/game.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { randomFrom } from '#base/random.ts';
 import { headingOf } from '#figures/stage/fact-rows.ts';
 import { sceneryOfGame } from '#figures/stage/scenery.ts';
-import { tagsOf } from '#figures/stage/tags.ts';
+import { tagsOf } from '#figures/board/tags.ts';
 import { nearMissOf, startOf } from '#puzzles/start.ts';
 import { lastState, replayAll } from '#simulator/replay.ts';
 import { gameOf, puzzles, rounds } from './written-truths.ts';

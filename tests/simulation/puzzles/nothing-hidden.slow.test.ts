@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { boardMoves } from '#puzzles/board-moves.ts';
-import { distinctLabel } from '#figures/stage/chips.ts';
-import { tagsOf } from '#figures/stage/tags.ts';
+import { distinctLabel } from '#figures/board/chips.ts';
+import { tagsOf } from '#figures/board/tags.ts';
 import type { Round } from '#content/puzzle.ts';
 import { liveText, testOf } from '#puzzles/condition.ts';
 import type { Game } from '#puzzles/game.ts';

@@ -5,14 +5,14 @@ import { Wire } from '#ui/drawing/wire.tsx';
 import { classNames } from '#ui/styles/class-names.ts';
 import { bendOf, crownOf, isClear, type Seat } from './board-layout.ts';
 import css from './board.module.css';
-import { choicesOn, forbiddenOn, nodeButtons, roomForButtons, type ButtonRoom } from './choices.ts';
+import { choicesOn, forbiddenOn, nodeButtons, roomForButtons, type ButtonRoom } from '#figures/board/choices.ts';
 import { Flight } from './flight.tsx';
-import { isCutBetween } from './message-words.ts';
+import { isCutBetween } from '#figures/board/message-words.ts';
 import { ChipTargets, Messages, Routes, type MessagesProps } from './messages.tsx';
 import badge from './more-badge.module.css';
 import { along, distinctLinks, styleOf, targetOf, type Link } from './places.ts';
 import { Stage, type StageNode } from './stage.tsx';
-import { hasMark } from './tags.ts';
+import { hasMark } from '#figures/board/tags.ts';
 import { useIsPointing } from './target.tsx';
 
 interface BoardStageProps extends MessagesProps {

@@ -3,10 +3,10 @@ import type { BoardMarking } from '#figures/play/marks.ts';
 import { isOnDisk } from './fact-columns.ts';
 import { headingOf, STATE, type FactRow } from './fact-rows.ts';
 import css from './fact-table.module.css';
-import { rowWords } from './node-view.ts';
+import { rowWords } from '#figures/board/node-view.ts';
 import { Cells, Disk } from './tag-list.tsx';
 import { Target } from './target.tsx';
-import { tagWords, type Tag } from './tags.ts';
+import { tagWords, type Tag } from '#figures/board/tags.ts';
 
 interface ServerColumn {
   readonly name: string;

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ForbiddenMove } from '#simulator/board.ts';
 import { Icon } from '#ui/styles/icon.tsx';
-import type { Choice } from './choices.ts';
+import type { Choice } from '#figures/board/choices.ts';
 import css from './move-menu.module.css';
 import type { BoardControls } from './use-controls.ts';
 

@@ -2,14 +2,21 @@
 import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
 import type { BoardNode, BoardState } from '#simulator/board.ts';
 import { GAP_OF_TWO, type Seat } from './board-layout.ts';
-import { buttonWidth, choicesOn, nodeButtons, roomForButtons, type ButtonRoom, type Choice } from './choices.ts';
+import {
+  buttonWidth,
+  choicesOn,
+  nodeButtons,
+  roomForButtons,
+  type ButtonRoom,
+  type Choice,
+} from '#figures/board/choices.ts';
 import { machinesIn, type MachineRow } from './machine-rows.ts';
-import { waitingWords } from './message-words.ts';
-import { nodeSentences, nodeView, withoutFacts } from './node-view.ts';
+import { waitingWords } from '#figures/board/message-words.ts';
+import { nodeSentences, nodeView, withoutFacts } from '#figures/board/node-view.ts';
 import type { Scenery } from './scenery.ts';
 import { TagList } from './tag-list.tsx';
 import css from './tags.module.css';
-import { hasMark, tagsOf, type Tag } from './tags.ts';
+import { hasMark, tagsOf, type Tag } from '#figures/board/tags.ts';
 import { useIsPointing } from './target.tsx';
 import type { BoardControls } from './use-controls.ts';
 

@@ -4,10 +4,10 @@ import type { BoardMove } from '#puzzles/board-moves.ts';
 import type { Game } from '#puzzles/game.ts';
 import type { BoardNode, BoardState } from '#simulator/board.ts';
 import { replayAll } from '#simulator/replay.ts';
-import { choicesOn, type Choice } from './choices.ts';
+import { choicesOn, type Choice } from '#figures/board/choices.ts';
 import { factRows, serversOfOneKind, type FactRow } from './fact-rows.ts';
 import { distinctLinks, type Link } from './places.ts';
-import { bulkOf, tagsOf, type Hidden, type Tag } from './tags.ts';
+import { bulkOf, tagsOf, type Hidden, type Tag } from '#figures/board/tags.ts';
 
 export interface Scenery {
   /** The pairs of nodes that talk to each other. */

@@ -2,8 +2,8 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { BoardMove } from '#puzzles/board-moves.ts';
 import type { BoardState, ForbiddenMove } from '#simulator/board.ts';
-import { chipsOf, selectedAfter, type Chip } from './chips.ts';
-import { deliveryOf, isOn } from './choices.ts';
+import { chipsOf, selectedAfter, type Chip } from '#figures/board/chips.ts';
+import { deliveryOf, isOn } from '#figures/board/choices.ts';
 import { recentChips } from './recent-chips.ts';
 
 /** A node by its number, a chip by its key, or the fold. */

@@ -4,7 +4,7 @@ import type { BoardNode, BoardState } from '#simulator/board.ts';
 import { headingWidth } from './fact-columns.ts';
 import { factRows, type FactRow } from './fact-rows.ts';
 import type { Scenery } from './scenery.ts';
-import { tagsOf, type Tag } from './tags.ts';
+import { tagsOf, type Tag } from '#figures/board/tags.ts';
 import type { Lettering } from './text-size.ts';
 
 interface Shown {

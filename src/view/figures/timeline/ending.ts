@@ -1,7 +1,7 @@
 /** Edits the story of a run that is over, so that its cause and its outcome stand out. */
 import { listed } from '#base/listed.ts';
 import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
-import { isCutBetween } from '#figures/stage/message-words.ts';
+import { isCutBetween } from '#figures/board/message-words.ts';
 import type { BoardState } from '#simulator/board.ts';
 import { decidingFacts, drawnLabel, type Telling } from './deciding-facts.ts';
 import { valuesIn } from '#puzzles/phrases.ts';

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { longRow, nodeSentences, nodeView } from '#figures/stage/node-view.ts';
+import { longRow, nodeSentences, nodeView } from '#figures/board/node-view.ts';
 import type { BoardNode, BoardState } from '#simulator/board.ts';
 import { stripLines, type StripSetting } from './strip-lines.ts';
 import css from './timeline-board.module.css';

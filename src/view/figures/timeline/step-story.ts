@@ -4,7 +4,7 @@ import type { AskOf } from '#content/step.ts';
 import { replayOf, stepBoard, type StepPlay } from '#figures/play/step-play.ts';
 import type { Game } from '#puzzles/game.ts';
 import type { BoardNode, BoardState } from '#simulator/board.ts';
-import { CLOCK, ROLE, type Hidden } from '#figures/stage/tags.ts';
+import { CLOCK, ROLE, type Hidden } from '#figures/board/tags.ts';
 import type { MovePath } from '#puzzles/play.ts';
 import { isMissed, withEnding } from './ending.ts';
 import { faultsAmong } from './faults.ts';

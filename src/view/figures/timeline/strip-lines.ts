@@ -1,5 +1,5 @@
 /** Chooses the few facts that the strip shows for a machine. */
-import { cellWords, tagPhrase, tagsOf, type Tag } from '#figures/stage/tags.ts';
+import { cellWords, tagPhrase, tagsOf, type Tag } from '#figures/board/tags.ts';
 import type { BoardNode } from '#simulator/board.ts';
 import { stripFacts, type Telling } from './deciding-facts.ts';
 import { unbroken } from './unbroken.ts';

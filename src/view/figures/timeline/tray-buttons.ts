@@ -1,8 +1,8 @@
 /** The buttons at the end of the lanes: the messages in flight, or the targets of a fault. */
 import type { RunTimeline } from '#content/run-timeline.ts';
-import { distinctLabel } from '#figures/stage/chips.ts';
-import { choicesOn, forbiddenOn } from '#figures/stage/choices.ts';
-import { messageWords } from '#figures/stage/message-words.ts';
+import { distinctLabel } from '#figures/board/chips.ts';
+import { choicesOn, forbiddenOn } from '#figures/board/choices.ts';
+import { messageWords } from '#figures/board/message-words.ts';
 import { labelOf } from '#puzzles/phrases.ts';
 import type { BoardMessage, BoardState } from '#simulator/board.ts';
 import type { Fault } from './faults.ts';

@@ -1,7 +1,7 @@
 import type { ProvenRound } from '#content/compiled.ts';
 import type { FinalBoard } from '#figures/play/final-board.ts';
 import type { BoardMarking } from '#figures/play/marks.ts';
-import { tagsOf, tagWords } from '#figures/stage/tags.ts';
+import { tagsOf, tagWords } from '#figures/board/tags.ts';
 import { isClaimRight, reasonFor } from '#puzzles/judge.ts';
 
 /**

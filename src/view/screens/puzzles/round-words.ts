@@ -1,7 +1,7 @@
 /** What the board says and announces about the player's last tap. */
 import { useEffect, useRef } from 'preact/hooks';
 import { lastMoveWords } from '#figures/play/last-move-words.ts';
-import { withSelectedMove } from '#figures/stage/move-list.tsx';
+import { withSelectedMove } from '#figures/board/move-list.tsx';
 import { timersLeft } from '#figures/timeline/budgets.ts';
 import { lossIn } from '#puzzles/attempt.ts';
 import { liveText } from '#puzzles/condition.ts';

@@ -7,7 +7,7 @@ import type { ModuleContent } from '#content/compiled.ts';
 import type { AskOf } from '#content/step.ts';
 import { lastMoveWords } from '#figures/play/last-move-words.ts';
 import { replayOf, standingAfter, stepBoard, stepPlay, type StepPlay } from '#figures/play/step-play.ts';
-import { nodeSentences, nodeView } from '#figures/stage/node-view.ts';
+import { nodeSentences, nodeView } from '#figures/board/node-view.ts';
 import { targetsOn } from '#figures/stage/target-words.ts';
 import type { MovePath } from '#puzzles/play.ts';
 import { settingOfStep, stepStory } from '#figures/timeline/step-story.ts';

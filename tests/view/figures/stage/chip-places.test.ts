@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { seatsIn } from '#figures/stage/board-layout.ts';
 import { placeChips, type ChipPlan } from '#figures/stage/chip-places.ts';
-import { chipsOf } from '#figures/stage/chips.ts';
+import { chipsOf } from '#figures/board/chips.ts';
 import { machineRows, machinesIn } from '#figures/stage/machine-rows.ts';
 import { overlap, TARGET, targetOf, type StageBox } from '#figures/stage/places.ts';
 import { FOLD } from '#figures/stage/use-controls.ts';

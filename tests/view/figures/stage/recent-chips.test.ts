@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { BoardMove } from '#puzzles/board-moves.ts';
-import type { Chip } from '#figures/stage/chips.ts';
+import type { Chip } from '#figures/board/chips.ts';
 import { recentChips } from '#figures/stage/recent-chips.ts';
 
 /** The key of each chip is its age. */

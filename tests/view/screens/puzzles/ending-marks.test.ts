@@ -4,7 +4,7 @@ import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import { claimBoard } from '#figures/play/claim-board.ts';
 import { finalBoard } from '#figures/play/final-board.ts';
 import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
-import { tagsOf, tagWords } from '#figures/stage/tags.ts';
+import { tagsOf, tagWords } from '#figures/board/tags.ts';
 import { targetsOn } from '#figures/stage/target-words.ts';
 import { solutionPathOf } from '#puzzles/attempt.ts';
 import { isClaimRight, reasonFor } from '#puzzles/judge.ts';

@@ -4,7 +4,7 @@ import { type MadeMoves, movesOfSolution } from '#content/actions/move.ts';
 import type { AskOf } from '#content/step.ts';
 import { lastMoveWords } from '#figures/play/last-move-words.ts';
 import { replayOf, replyTo, standingAfter, stepBoard } from '#figures/play/step-play.ts';
-import { useMoveAnnouncer } from '#figures/stage/move-list.tsx';
+import { useMoveAnnouncer } from '#figures/board/move-list.tsx';
 import { stepStory } from '#figures/timeline/step-story.ts';
 import { TimelineBoard } from '#figures/timeline/timeline-board.tsx';
 import { whatToTap } from '#figures/timeline/offer.ts';
