@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { envelopeAt } from './envelope.ts';
 import type { Fault } from './faults.ts';
 import { keepFocus } from './offer.ts';
 import type { Slotted } from './slots.ts';
@@ -12,8 +13,6 @@ interface MessageTrayProps {
   readonly lanes: readonly number[];
   readonly fault: Fault | undefined;
   readonly shown: number | undefined;
-  /** Whether a dotted line leads from each message in the diagram to its button. */
-  readonly hasThreads: boolean;
   readonly onPress: (button: TrayButton) => void;
 }
 
@@ -29,21 +28,18 @@ function columnOf({ group, slot }: Slotted<TrayButton>, lanes: readonly number[]
   return lane * across + (lane === 0 ? across - 1 - (slot % across) : slot % across);
 }
 
-/** Where a button's middle is, as a share of the timeline's width. */
-export const shareOfButton = (button: Slotted<TrayButton>, lanes: readonly number[]): number =>
-  (columnOf(button, lanes) + 0.5) / (lanes.length * slotsPerRow(lanes));
+const Envelope = (): VNode => (
+  <svg class={css.envelope} viewBox="-8 -6 16 12">
+    <path d={envelopeAt([0, 0])} />
+  </svg>
+);
 
 /** Slots count from the bottom, so that a further row moves no button. */
-export function MessageTray({ buttons, rows, lanes, fault, shown, hasThreads, onPress }: MessageTrayProps): VNode {
+export function MessageTray({ buttons, rows, lanes, fault, shown, onPress }: MessageTrayProps): VNode {
   const across = slotsPerRow(lanes);
   return (
     <div class={css.rows} data-scrolls={rows > ROWS_IN_VIEW} aria-hidden="true" tabIndex={-1} onMouseDown={keepFocus}>
-      <div
-        class={css.tray}
-        style={{ '--rows': `${rows}`, '--columns': `${lanes.length * across}` }}
-        data-aims={fault}
-        data-threads={hasThreads}
-      >
+      <div class={css.tray} style={{ '--rows': `${rows}`, '--columns': `${lanes.length * across}` }} data-aims={fault}>
         {buttons.map((button) => (
           <button
             key={button.key}
@@ -59,7 +55,7 @@ export function MessageTray({ buttons, rows, lanes, fault, shown, hasThreads, on
             // The app's guard against double taps only loads with the first tap on a page, which may be this one.
             onClick={({ detail }) => detail < 2 && onPress(button)}
           >
-            {fault === 'drop' && '✕ '}
+            {fault === 'drop' ? '✕ ' : button.kind === 'message' && <Envelope />}
             {unbroken(button.label)} {button.detail && <small>{unbroken(button.detail)}</small>}
           </button>
         ))}

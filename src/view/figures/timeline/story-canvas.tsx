@@ -10,6 +10,7 @@ import { Bar, Words } from '#figures/pictures/scene-parts.tsx';
 import sceneCss from '#figures/pictures/scene.module.css';
 import { canvas as canvasClass } from '#ui/drawing/canvas.ts';
 import { Cross, Node } from '#ui/drawing/parts.tsx';
+import { envelopeAt } from './envelope.ts';
 import type { StoryLayout } from './lay-out-story.ts';
 import css from './timeline.module.css';
 
@@ -19,7 +20,7 @@ interface StoryCanvasProps {
   readonly children?: ComponentChildren;
 }
 
-export function StoryCanvas({ layout: { scene, width, height }, children }: StoryCanvasProps): VNode {
+export function StoryCanvas({ layout: { scene, width, height, inFlight }, children }: StoryCanvasProps): VNode {
   const { meaning, wires = [], bars = [], nodes = [], crosses = [], notes = [] } = scene;
   const kinds = groupedBy(wires, ({ state, tone }) => `${state} ${tone}`);
   const seen = new Map<string, number>();
@@ -38,6 +39,7 @@ export function StoryCanvas({ layout: { scene, width, height }, children }: Stor
           />
         ))}
         {bars.map((bar, index) => bar.tone !== 'frame' && <Bar key={index} {...bar} />)}
+        <path class={css.envelopes} d={inFlight.flatMap(({ envelopes }) => envelopes.map(envelopeAt)).join('')} />
         {nodes.map((node, index) => (
           <Node key={index} {...node} />
         ))}

@@ -20,9 +20,10 @@ describe.each([true, false])('with edits: %s', (isEdited) => {
     for (const { id, story } of endings) expect.soft(collisionsIn(layOutStory(story, 260)), id).toEqual([]);
   });
 
-  test('only a message that has arrived has an arrow, and the arrows stand in the order of their moves', () => {
+  test('only a message that has arrived has an arrow without an envelope, in the order of the moves', () => {
     for (const { id, story } of endings) {
-      const arrows = layOutStory(story, 300).scene.wires!.filter(({ hasArrow }) => hasArrow);
+      const { scene, inFlight } = layOutStory(story, 300);
+      const arrows = scene.wires!.filter(({ hasArrow, to }) => hasArrow && inFlight.every(({ y }) => y !== to[1]));
       const heights = arrows.map(({ to }) => Number(to[1]));
       expect(arrows, id).toHaveLength(story.events.filter(({ kind }) => kind === 'arrival').length);
       expect(heights, id).toEqual([...new Set(heights)].toSorted((one, other) => one - other));

@@ -157,11 +157,7 @@ describe.each(['narrowest', 'phone', 'widest'] as const)('on the %s canvas', (si
   });
 
   test('no labels collide or leave the canvas', () => {
-    for (const { id, story } of runs) {
-      const inFlight = story.events.flatMap((event) => (event.kind === 'sending' ? event.waiting : []));
-      for (const hasThreads of new Set([false, inFlight.length <= 3]))
-        expect.soft(collisionsIn(layOutStory(story, widthFor(story), 0, hasThreads)), id).toEqual([]);
-    }
+    for (const { id, story } of runs) expect.soft(collisionsIn(layOutStory(story, widthFor(story))), id).toEqual([]);
   });
 });
 
@@ -177,17 +173,35 @@ describe('both ends', () => {
         const [handle] = game.handles(state, replay.moves[move - 1]);
         return game.board(state).messages.filter(({ key }) => handle?.on === 'message' && key === handle.key);
       });
-      const wires = layOutStory(story, WIDTH).scene.wires as readonly { from: Point; to: Point; hasArrow?: boolean }[];
+      const { scene, inFlight } = layOutStory(story, WIDTH);
+      const wires = scene.wires as readonly { from: Point; to: Point; hasArrow?: boolean }[];
       // A delayed message runs down beside its sender's lane, so its arrow continues earlier wires.
       const originOf = (start: Point): Point => {
         const earlier = wires.find(({ from, to }) => String(to) === String(start) && from[1] < to[1]);
         return earlier ? originOf(earlier.from) : start;
       };
-      const arrows = wires.filter(({ hasArrow }) => hasArrow);
+      const arrows = wires.filter(({ hasArrow, to }) => hasArrow && inFlight.every(({ y }) => y !== to[1]));
       expect(
         arrows.map(({ from, to }) => [nodeAt(story, originOf(from)[0]), nodeAt(story, to[0])]),
         id,
       ).toEqual(delivered.map(({ from, to }) => [from, to]));
+    }
+  });
+
+  test('a message in flight has an envelope on an arrow that points at its receiver and reaches no lane', () => {
+    expect.hasAssertions();
+    for (const { id, story } of runs) {
+      const { scene, inFlight } = layOutStory(story, WIDTH);
+      const pitch = WIDTH / story.lanes.length;
+      const xOf = (node: number): number => (story.lanes.indexOf(node) + 0.5) * pitch;
+      for (const { node, waiting } of story.events.filter((event) => event.kind === 'sending'))
+        for (const { key, to } of waiting) {
+          const { y, envelopes } = inFlight.find(({ keys }) => keys.includes(key))!;
+          const isOnItsWay = ([x, height]: Point): boolean =>
+            height === y && (x - xOf(node)) * (xOf(to) - xOf(node)) > 0 && Math.abs(x - xOf(node)) < 0.7 * pitch;
+          const tips = scene.wires!.filter(({ hasArrow }) => hasArrow).map((wire) => wire.to as Point);
+          expect([tips.some(isOnItsWay), envelopes.some(isOnItsWay)], id).toEqual([true, true]);
+        }
     }
   });
 
