@@ -8,7 +8,7 @@ import { openItem } from './support/check-taker.ts';
 import { fixDraws } from './support/fixed-draw.ts';
 import { expectFocusOn } from './support/heard.ts';
 import { chooseByArrows, isFocusCovered, press, tabTo } from './support/keyboard.ts';
-import { atStep, counter, gradeButton, openCard, openReview, readAnswer, sectionsRead } from './support/learner.ts';
+import { atStep, counter, gradeButton, openCard, openReview, readAnswer, savedEnding } from './support/learner.ts';
 import { storedRow } from './support/stored.ts';
 import { storeStudiedWeeks } from './support/studied-weeks.ts';
 import { firstAnswer } from './support/first-question.ts';
@@ -42,7 +42,7 @@ test('a learner can answer the first question, read a section and get to its car
 
   const { steps, mainSteps } = coreSection(trackFront().track.hook!.startsAt);
   await readByKeys(page, steps.slice(0, mainSteps));
-  await expect(sectionsRead(page)).toBeVisible();
+  await expect(savedEnding(page)).toBeVisible();
   await expect(heading(page)).toBeFocused();
   await press(page, link(page, 'Done for today'));
   await expect(page.getByRole('heading', { level: 1, name: 'Today' })).toBeFocused();

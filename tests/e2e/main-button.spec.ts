@@ -9,7 +9,7 @@ import { expect, morningAfter, open, test } from './support/app-test.ts';
 import { answerItem, canBeMissed, itemsLeft, putTogether } from './support/check-taker.ts';
 import { conceptPages, moduleContent } from './support/course.ts';
 import { fixDraws } from './support/fixed-draw.ts';
-import { answerHook, sectionIsOpen, sectionsRead } from './support/learner.ts';
+import { answerHook, sectionIsOpen, savedEnding } from './support/learner.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, contextOptions: { reducedMotion: 'reduce' } });
 
@@ -62,7 +62,7 @@ async function pressToTheEnding(page: Page): Promise<void> {
 async function playSection(page: Page, met: Met): Promise<void> {
   await sectionIsOpen(page);
   await pressToTheEnding(page);
-  await expect(sectionsRead(page)).toBeVisible();
+  await expect(savedEnding(page)).toBeVisible();
   met.puzzles.push(...(await linksIn(page.getByRole('link', { name: 'Play the puzzle' }))));
   for (const sentence of await page.locator('[data-summary] dd').all()) {
     await expect(sentence).toBeInViewport();

@@ -34,7 +34,7 @@ export async function readSection(screen: Screen): Promise<void> {
     await seeAnswer(screen);
     await screen.tap('button', 'Got it');
   }
-  await screen.waitForText(/\d+ of \d+ sections read\b/);
+  await screen.waitFor('link', /^Next/);
 }
 
 async function answerStep(screen: Screen): Promise<void> {

@@ -191,7 +191,7 @@ export const readingScenes: readonly Scene[] = [
   { name: 'reader-table', path: `${text}#errors-and-outcomes`, shows: 'What an error tells you' },
   { name: 'reader-recall', path, study: at(5), shows: 'From memory' },
   { name: 'reader-recall-shown', path, study: at(5), act: (page) => press(page, 'Show answer'), shows: 'Got it' },
-  { name: 'reader-end', path, study: at(5), act: recallAll, shows: /sections (read|done)$/ },
+  { name: 'reader-end', path, study: at(5), act: recallAll, shows: 'Go deeper' },
   {
     name: 'ending-with-card',
     path: 'learn/5.1/doing-it-twice-safely/',

@@ -34,8 +34,11 @@ export const place = (page: Page): Locator =>
 export const sectionIsOpen = (page: Page): Promise<void> =>
   expect(page.locator('main :is(h1, h2, [data-opens-step]):focus-within').or(focusedSide(page))).toBeAttached();
 
-/** The words on the ending that are only shown once the log says that the section is read. */
-export const sectionsRead = (page: Page): Locator => page.getByText(/^\d+ of \d+ (deeper )?sections? (read|done)$/);
+/** The ending only leads on once the log says that the section is read. Older releases show a count at that point. */
+export const savedEnding = (page: Page): Locator =>
+  page
+    .locator('[data-foot] [data-forward] a[data-primary]')
+    .or(page.getByText(/^\d+ of \d+ (deeper )?sections? (read|done)$/));
 
 /** Waits until a step is open, counting from 1, and returns the number of steps. */
 export async function atStep(page: Page, number: number): Promise<number> {
@@ -127,7 +130,7 @@ export async function recallAll(page: Page): Promise<void> {
     await showAnswer(page);
     await page.getByRole('button', { name: 'Got it' }).click();
   }
-  await expect(sectionsRead(page)).toBeVisible();
+  await expect(savedEnding(page)).toBeVisible();
 }
 
 /** Reads a whole section, from its first step to the end. */

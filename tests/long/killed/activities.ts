@@ -50,7 +50,7 @@ export interface Activity {
 const reading: Activity = {
   name: 'reading a section',
   path: (before) => `learn/${openSection(before).module}/${openSection(before).id}/`,
-  promise: { selector: 'main span.quiet:not([aria-hidden])', words: /\d+ of \d+ sections read\b/ },
+  promise: { selector: '[data-foot] a[data-primary]', words: /\w/ },
   longestMs: 3000,
   go: ({ page, random }) => hurry(page, random),
   lost: ({ shown, before, after }) => {

@@ -5,7 +5,7 @@ import { successorOf, type CourseStep } from '#progress/next-step.ts';
 import { href } from '#services/device/navigation-service.ts';
 import type { Day } from '#services/study/read-day.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { stepWords, taskWords, type Way } from './step-words.ts';
 import css from './way-on.module.css';
 
@@ -43,7 +43,7 @@ function wayTo(step: CourseStep, { rows }: Day): WayOn {
   return { label: title, path, step, minutes: minutesForStep(step) };
 }
 
-/** The way back to Today, unless the main button leads there already. It's quiet until the day is done. */
+/** The way back to Today, unless the main button leads there already. */
 export function StopButton({
   day,
   way,
@@ -52,11 +52,7 @@ export function StopButton({
   readonly way?: Way | undefined;
 }): VNode | null {
   if (way === DONE) return null;
-  return (
-    <Button variant={day?.isDone ? 'plain' : 'quiet'} href={href('/')}>
-      {day?.isDone ? 'Done for today' : 'Stop here'}
-    </Button>
-  );
+  return <FootAction href={href('/')}>{day?.isDone ? 'Done for today' : 'Stop here'}</FootAction>;
 }
 
 interface WayOnProps {
@@ -80,10 +76,7 @@ export const WayOnButton = ({ way: { label, path, step, minutes }, onClick }: Wa
 );
 
 export const WayOnFoot = ({ day, ...props }: WayOnProps & { readonly day: Day }): VNode => (
-  <Foot isOneRow>
-    <div class={`buttons ${css.ways}`}>
-      <StopButton day={day} way={props.way} />
-      <WayOnButton {...props} />
-    </div>
-  </Foot>
+  <StudyFoot secondary={<StopButton day={day} way={props.way} />} isCentred={props.way === DONE}>
+    <WayOnButton {...props} />
+  </StudyFoot>
 );

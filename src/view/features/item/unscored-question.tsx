@@ -6,7 +6,7 @@ import { hashText } from '#base/random.ts';
 import type { Item } from '#content/item.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
 import { href } from '#services/device/navigation-service.ts';
@@ -36,6 +36,7 @@ export interface UnscoredQuestionProps {
   /** The learner leaves for the step that teaches the answer. */
   readonly onLookUp?: () => void;
   readonly onNext: () => void;
+  readonly onBack?: () => void;
 }
 
 /** A question that is not part of a check. The learner answers it, reads why, and goes on. */
@@ -75,18 +76,22 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
         onSubmit={answer}
       />
       {children}
-      <Foot hint={hint && <span id={hintId}>{hint}</span>}>
-        <div class="buttons even">
-          {given && (
-            <Button href={href(pathOfParagraph(item.teaches, props.module))} onClick={props.onLookUp}>
+      <StudyFoot
+        canScroll
+        onBack={props.onBack}
+        hint={hint && <span id={hintId}>{hint}</span>}
+        secondary={
+          given && (
+            <FootAction href={href(pathOfParagraph(item.teaches, props.module))} onClick={props.onLookUp}>
               See the lesson
-            </Button>
-          )}
-          <Button variant="go" isOff={!given && response === undefined} onClick={goOn}>
-            {given ? 'Next' : 'Submit'}
-          </Button>
-        </div>
-      </Foot>
+            </FootAction>
+          )
+        }
+      >
+        <Button variant="go" isOff={!given && response === undefined} onClick={goOn}>
+          {given ? 'Next' : 'Submit'}
+        </Button>
+      </StudyFoot>
     </>
   );
 }

@@ -3,7 +3,7 @@ import { asksTheSame } from '#assessment/check-draw.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
 import { focusHowSure, HowSure } from '#features/item/how-sure.tsx';
@@ -85,11 +85,11 @@ function Answering({ model, isVariant }: { readonly model: CheckModel; readonly 
   const isOff = model.response.value === undefined;
   if (isVariant) {
     return (
-      <Foot>
+      <StudyFoot canScroll>
         <Button variant="go" isOff={isOff} onClick={model.answerVariant}>
           Submit
         </Button>
-      </Foot>
+      </StudyFoot>
     );
   }
   return (
@@ -118,14 +118,14 @@ function Afterwards({ bank, model, open: { item }, onNext }: ItemViewProps) {
           {asksTheSame(item, variant) ? 'Try another like it' : `Try another on “${bank.concepts[item.concept]}”`}
         </Button>
       )}
-      <Foot>
-        <div class="buttons even">
-          <Button href={href(pathOfParagraph(item.teaches, bank.module.id))}>See the lesson</Button>
-          <Button variant="go" onClick={onNext}>
-            {isLast ? 'See results' : 'Next'}
-          </Button>
-        </div>
-      </Foot>
+      <StudyFoot
+        canScroll
+        secondary={<FootAction href={href(pathOfParagraph(item.teaches, bank.module.id))}>See the lesson</FootAction>}
+      >
+        <Button variant="go" onClick={onNext}>
+          {isLast ? 'See results' : 'Next'}
+        </Button>
+      </StudyFoot>
     </>
   );
 }

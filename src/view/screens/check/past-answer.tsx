@@ -4,7 +4,7 @@ import { AskedItem } from '#features/item/asked-item.tsx';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { answeredItem } from './check-item.ts';
 import type { CheckModel } from './check-model.ts';
 import { missingQuestionWords } from './missing-question.ts';
@@ -34,14 +34,16 @@ export function PastAnswer({ bank, model, attempt, number }: PastAnswerProps) {
         </>
       )}
       {place !== '' && <Button href={`#${attempt.attempt}`}>Back to results</Button>}
-      <Foot>
-        <div class="buttons even">
-          {item && <Button href={href(pathOfParagraph(item.teaches, bank.module.id))}>See the lesson</Button>}
-          <Button variant="go" href={`#${attempt.attempt}${place}`}>
-            {words}
-          </Button>
-        </div>
-      </Foot>
+      <StudyFoot
+        canScroll
+        secondary={
+          item && <FootAction href={href(pathOfParagraph(item.teaches, bank.module.id))}>See the lesson</FootAction>
+        }
+      >
+        <Button variant="go" href={`#${attempt.attempt}${place}`}>
+          {words}
+        </Button>
+      </StudyFoot>
     </>
   );
 }

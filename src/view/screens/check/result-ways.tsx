@@ -6,11 +6,10 @@ import type { CheckRow } from '#progress/rows.ts';
 import { href } from '#services/device/navigation-service.ts';
 import type { Day } from '#services/study/read-day.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
+import { StudyFoot } from '#ui/layout/study-foot.tsx';
 import { useDay } from '#features/day/use-day.ts';
 import { StopButton, wayThroughCourse } from '#features/day/way-on.tsx';
 import type { CheckModel } from './check-model.ts';
-import styles from './check-screen.module.css';
 import { retryWords } from './result-words.ts';
 
 export interface ResultProps {
@@ -39,26 +38,16 @@ export function ResultWays({
   const [main, other] = [...onward, ...waysToImprove(props, isRetried)];
   const hint = main?.hint ?? other?.hint;
   return (
-    <Foot>
-      {hint && (
-        <p class={`quiet ${styles.hint}`} data-hint>
-          {hint}
-        </p>
+    <StudyFoot canScroll secondary={<StopButton day={day} />} hint={hint}>
+      {[other, main].map(
+        (way) =>
+          way && (
+            <Button key={way.label} variant={way === main ? 'go' : 'plain'} href={way.href} onClick={way.onClick}>
+              {way.label}
+            </Button>
+          ),
       )}
-      <div class={`buttons ${styles.after}`}>
-        {[other, main].map(
-          (way) =>
-            way && (
-              <Button key={way.label} variant={way === main ? 'go' : 'plain'} href={way.href} onClick={way.onClick}>
-                {way.label}
-              </Button>
-            ),
-        )}
-      </div>
-      <div class={day?.isDone ? undefined : styles.stop}>
-        <StopButton day={day} />
-      </div>
-    </Foot>
+    </StudyFoot>
   );
 }
 

@@ -7,7 +7,7 @@ import type { QuestionWork } from '#features/item/open-item.ts';
 import { stateOf } from '#features/page/screen-model.ts';
 import { ReturningQuestion } from '#features/item/returning-question.tsx';
 import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { Milestone } from '#ui/layout/milestone.tsx';
 import { ResultWays, type ResultProps } from './result-ways.tsx';
 
@@ -101,12 +101,11 @@ function RoundOver({ done, left, onAgain, ...result }: RoundOverProps) {
         {left > 0 ? 'Try the others again while the explanation is fresh.' : `You’ve corrected every mistake.${advice}`}
       </Milestone>
       {left > 0 ? (
-        <Foot>
+        <StudyFoot secondary={<FootAction href={`#${attempt.attempt}`}>Back to results</FootAction>}>
           <Button variant="go" onClick={onAgain}>
             {left === 1 ? 'Retry the last one' : `Retry the other ${left}`}
           </Button>
-          <Button href={`#${attempt.attempt}`}>Back to results</Button>
-        </Foot>
+        </StudyFoot>
       ) : (
         <>
           <Button variant="quiet" href={`#${attempt.attempt}`}>

@@ -1,11 +1,9 @@
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { counted } from '#base/counted.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
+import { StudyFoot } from '#ui/layout/study-foot.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
-import type { Day } from '#services/study/read-day.ts';
 import { useDay } from '#features/day/use-day.ts';
 import { StopButton, wayAfterSection, type WayOn } from '#features/day/way-on.tsx';
 import { EndOffers, puzzleOf, type EndProps } from './end-offers.tsx';
@@ -28,9 +26,7 @@ export function LessonEnd(props: EndProps) {
         <EndOffers {...props} />
         {!isSkipped && <UndoRecall model={model} />}
       </Summary>
-      <Foot isOneRow>
-        <LessonWays {...props} />
-      </Foot>
+      <LessonWays {...props} />
     </>
   );
 }
@@ -50,32 +46,23 @@ function SkippedNotice({ onUndo }: { readonly onUndo: () => void }): VNode {
 
 /** Leads on once the log says that the section is done. */
 function LessonWays(props: EndProps) {
-  const { content, section, model } = props;
+  const { section, model } = props;
   const puzzle = puzzleOf(props);
-  const { isRead, readBefore, error } = model.state.value;
+  const { readBefore, error } = model.state.value;
   const loaded = useDay();
   const day = loaded?.rows.sections.some((row) => row.section === section.id && row.isRead) ? loaded : undefined;
   const wasRead = readBefore.includes(section.id);
   const unsaved = error !== null || loaded === null ? wayWithoutLog(props) : undefined;
   const way = day ? wayAfterSection(day, section.id, wasRead) : unsaved;
   return (
-    <div class={css.ways}>
-      <div class={css.main}>
-        {puzzle && (
-          <Button href={href(`/puzzles/${puzzle.id}/?from=lesson${wasRead ? '&again' : ''}`)}>Play the puzzle</Button>
-        )}
-        <Button variant="go" href={way ? href(way.path) : undefined} isOff={!way}>
-          {way ? labelOf(way, puzzle !== undefined) : 'Continue'}
-        </Button>
-      </div>
-      <StopButton day={day} way={way} />
-      {/* This is only true once the log has been written. */}
-      {isRead && day && (
-        <span class="quiet" data-hint>
-          {doneWords({ content, section }, day)}
-        </span>
+    <StudyFoot secondary={<StopButton day={day} way={way} />}>
+      {puzzle && (
+        <Button href={href(`/puzzles/${puzzle.id}/?from=lesson${wasRead ? '&again' : ''}`)}>Play the puzzle</Button>
       )}
-    </div>
+      <Button variant="go" href={way ? href(way.path) : undefined} isOff={!way}>
+        {way ? labelOf(way, puzzle !== undefined) : 'Continue'}
+      </Button>
+    </StudyFoot>
   );
 }
 
@@ -90,13 +77,4 @@ function wayWithoutLog({ content: { summary }, section }: LessonData): WayOn {
   return next
     ? { label: `Next: ${next.title}`, path: `/learn/${summary.id}/${next.id}/` }
     : { label: 'Back to the module', path: `/learn/${summary.id}/` };
-}
-
-/** A section that was skipped, or that a pass covers, is done but not read. */
-function doneWords({ content: { summary }, section }: LessonData, { rows: { known, sections } }: Day): string {
-  const isDeeper = summary.deeper.some(({ id }) => id === section.id);
-  const among = isDeeper ? summary.deeper : summary.sections;
-  const done = among.filter(({ id }) => known.has(id));
-  const areRead = done.every(({ id }) => sections.some((row) => row.section === id && row.isRead && !row.isSkipped));
-  return `${done.length} of ${counted(among.length, isDeeper ? 'deeper section' : 'section')} ${areRead ? 'read' : 'done'}`;
 }

@@ -12,7 +12,6 @@ import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { Deferred, loadAhead } from '#ui/layout/deferred.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { StudyFrame } from '#ui/layout/study-frame.tsx';
-import { classNames } from '#ui/styles/class-names.ts';
 import { ExpectedWidth, useExpectedWidth } from '#ui/space-time/use-width.ts';
 import { onTimePassed } from '#services/device/time-passed.ts';
 import { BookmarkButton } from './bookmark-button.tsx';
@@ -105,7 +104,7 @@ function LessonView({ data }: { readonly data: LessonData }) {
   return (
     <>
       <StudyFrame
-        class={classNames(styles.lesson, ((step && !step.page && !isOnePage) || isAtEnd) && styles.worked)}
+        class={styles.lesson}
         hue={content.module.hue}
         elementRef={page}
         header={

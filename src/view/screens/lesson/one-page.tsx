@@ -12,7 +12,7 @@ import { Prose } from '#figures/prose.tsx';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { moveFocus } from '#ui/layout/focus.ts';
-import { Foot } from '#ui/layout/foot.tsx';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { onWindowEvents } from '#ui/layout/window-event.ts';
 import { SourceList } from '#ui/text/source-list.tsx';
 import { Bookmark, type Bookmarks } from './bookmarks.tsx';
@@ -63,14 +63,13 @@ export function OnePage({ content, section, model, bookmarks, turnPage }: OnePag
           {sources.length > 0 && <SourceList sources={sources} />}
         </article>
       </References>
-      <Foot isOneRow>
-        <div class={`buttons ${styles.pinned}`}>
-          <Button onClick={() => turnPage(() => model.showOnePage(null))}>Step by step</Button>
-          <Button variant="go" onClick={() => turnPage(model.goToCards)}>
-            {model.state.value.isFinished ? 'Done' : 'Go to flashcards'}
-          </Button>
-        </div>
-      </Foot>
+      <StudyFoot
+        secondary={<FootAction onClick={() => turnPage(() => model.showOnePage(null))}>Step by step</FootAction>}
+      >
+        <Button variant="go" onClick={() => turnPage(model.goToCards)}>
+          {model.state.value.isFinished ? 'Done' : 'Go to flashcards'}
+        </Button>
+      </StudyFoot>
     </>
   );
 }

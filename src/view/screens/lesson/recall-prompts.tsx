@@ -5,7 +5,8 @@ import type { Lesson } from '#content/lesson.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
+import { IconButton } from '#ui/controls/icon-button.tsx';
+import { StudyFoot } from '#ui/layout/study-foot.tsx';
 import { CardFace } from '#features/cards/card-face.tsx';
 import { CardSurface } from '#features/cards/card-surface.tsx';
 import { isDoubleTap } from '#features/cards/double-tap.ts';
@@ -62,9 +63,8 @@ function RecallPrompt({ card, kicker, title, model }: RecallPromptProps) {
         <CardSurface kicker={kicker}>
           <CardFace card={card} isShown={isShown} takesFocus />
         </CardSurface>
-        <WaysBack model={model} />
       </article>
-      <Foot>
+      <StudyFoot onBack={model.back} secondary={<UndoRecall model={model} isIcon />}>
         {isShown ? (
           <>
             <Button onClick={() => grade('again')}>Missed it</Button>
@@ -77,25 +77,15 @@ function RecallPrompt({ card, kicker, title, model }: RecallPromptProps) {
             Show answer
           </Button>
         )}
-      </Foot>
+      </StudyFoot>
     </>
   );
 }
 
-/** Leads back to the steps, or to the last recall prompt. */
-const WaysBack = ({ model }: { readonly model: LessonModel }) => (
-  <div class={`buttons ${styles.waysBack}`}>
-    <Button variant="quiet" onClick={model.back}>
-      <Icon name="back" /> Back to the steps
-    </Button>
-    <UndoRecall model={model} />
-  </div>
-);
-
 /**
  * Undoes the last answer, also with the keys U and Z as in a review. Shows nothing if no prompt was answered since the page opened.
  */
-export function UndoRecall({ model }: { readonly model: LessonModel }) {
+export function UndoRecall({ model, isIcon }: { readonly model: LessonModel; readonly isIcon?: boolean }) {
   const last = model.state.value.recalled.at(-1);
   const undo = () => {
     if (last?.reversal) announceUndo();
@@ -103,6 +93,8 @@ export function UndoRecall({ model }: { readonly model: LessonModel }) {
   };
   useShortcuts({ u: undo, z: undo });
   if (last?.reversal === undefined) return null;
+  if (isIcon)
+    return <IconButton icon="undo" label="Undo my last answer" isOff={last.reversal === null} onClick={undo} />;
   return (
     <Button variant="quiet" isOff={last.reversal === null} onClick={undo}>
       <Icon name="undo" /> Undo my last answer

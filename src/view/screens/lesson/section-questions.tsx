@@ -45,6 +45,7 @@ export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
     restored: work,
     onWork: (done: QuestionWork) => change({ work: done }),
     onNext: next,
+    onBack: model.back,
   };
   if (drill && isDrillOpen)
     return <UnscoredQuestion key={drill.id} item={drill} kicker="Quiz · not scored" {...shared} />;

@@ -14,7 +14,7 @@ import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';
 import css from './lesson-end.module.css';
@@ -40,16 +40,11 @@ export const summaryScreen: Screen<LessonData> = {
       }
     >
       <Summary content={content} section={section} />
-      <Foot isOneRow>
-        <div class={css.ways}>
-          <Button variant="go" href={href(pathOf(section))}>
-            Open the lesson
-          </Button>
-          <Button variant="quiet" href={href(`${pathOf(section)}#${ONE_PAGE_ID}`)}>
-            Read as one page
-          </Button>
-        </div>
-      </Foot>
+      <StudyFoot secondary={<FootAction href={href(`${pathOf(section)}#${ONE_PAGE_ID}`)}>Read as one page</FootAction>}>
+        <Button variant="go" href={href(pathOf(section))}>
+          Open the lesson
+        </Button>
+      </StudyFoot>
     </StudyFrame>
   ),
 };

@@ -8,6 +8,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
 import { Sheet } from '#ui/layout/sheet.tsx';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';
 import { ShareDialog } from '#features/page/share-dialog.tsx';
 import { useDay } from '#features/day/use-day.ts';
@@ -21,7 +22,7 @@ interface EndingProps {
 }
 
 /** Where the reader can go from an outage. The sources stand only here, because their titles may give the cause away. */
-export function Ending({ model: { outage, focusKey }, sources }: EndingProps) {
+export function Ending({ model: { outage, focusKey, play, goTo }, sources }: EndingProps) {
   const heading = useFocus<HTMLHeadingElement>(focusKey);
   const [isSharing, setSharing] = useState(false);
   const day = useDay();
@@ -52,11 +53,12 @@ export function Ending({ model: { outage, focusKey }, sources }: EndingProps) {
           <SourceList sources={sources} />
         </Disclosure>
       </Sheet>
-      {day !== undefined && (
-        <div data-docked>
-          <WayOnButton way={wayThroughDay(day)} />
-        </div>
-      )}
+      <StudyFoot
+        onBack={() => goTo(play.step - 1)}
+        secondary={<FootAction href={href('/outages/')}>All outages</FootAction>}
+      >
+        {day !== undefined && <WayOnButton way={wayThroughDay(day)} />}
+      </StudyFoot>
     </>
   );
 }

@@ -4,6 +4,7 @@ import type { Grade } from '#scheduling/memory.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { CardFace } from '#features/cards/card-face.tsx';
 import { CardSurface } from '#features/cards/card-surface.tsx';
 import { isDoubleTap } from '#features/cards/double-tap.ts';
@@ -17,10 +18,12 @@ interface OutageCardProps {
   readonly focusKey: number | false;
   readonly onShow: () => void;
   readonly onGrade: (grade: Grade, elapsedMs: number) => void;
+  readonly onBack: () => void;
+  readonly onNext: () => void;
 }
 
 /** The one card of an outage, which joins the reviews once it is graded. */
-export function OutageCard({ card, isShown, grade, focusKey, onShow, onGrade }: OutageCardProps) {
+export function OutageCard({ card, isShown, grade, focusKey, onShow, onGrade, onBack, onNext }: OutageCardProps) {
   const { pageAgeMs } = useServices();
   const [openedAtMs] = useState(pageAgeMs);
   const [shownAtMs, setShownAtMs] = useState<number | null>(null);
@@ -36,7 +39,12 @@ export function OutageCard({ card, isShown, grade, focusKey, onShow, onGrade }: 
     if (!isDoubleTap(sinceMs, nowMs)) onGrade(given, Math.round(nowMs - sinceMs));
   };
   const nextAction = () => {
-    if (grade) return <p ref={gradedNote}>This card will come back in your reviews.</p>;
+    if (grade)
+      return (
+        <Button key="next" variant="go" onClick={onNext}>
+          Next
+        </Button>
+      );
     if (!isShown)
       return (
         <Button variant="go" onClick={show}>
@@ -44,24 +52,29 @@ export function OutageCard({ card, isShown, grade, focusKey, onShow, onGrade }: 
         </Button>
       );
     return (
-      <div class={styles.grades}>
+      <>
         <Button onClick={() => give('again')}>Missed it</Button>
         <Button variant="go" onClick={() => give('good')}>
           Got it
         </Button>
-      </div>
+      </>
     );
   };
   return (
-    <section class={`stack ${styles.card}`} data-docked>
-      <CardSurface kicker="One card to keep">
-        <CardFace
-          card={card}
-          isShown={isShown || grade !== undefined}
-          takesFocus={focusKey !== false || shownAtMs !== null}
-        />
-      </CardSurface>
-      {nextAction()}
-    </section>
+    <>
+      <section class={`stack ${styles.card}`}>
+        <CardSurface kicker="One card to keep">
+          <CardFace
+            card={card}
+            isShown={isShown || grade !== undefined}
+            takesFocus={focusKey !== false || shownAtMs !== null}
+          />
+        </CardSurface>
+        {grade && <p ref={gradedNote}>This card will come back in your reviews.</p>}
+      </section>
+      <StudyFoot onBack={onBack} secondary={!grade && <FootAction onClick={onNext}>Skip the card</FootAction>}>
+        {nextAction()}
+      </StudyFoot>
+    </>
   );
 }

@@ -1,7 +1,7 @@
 import type { OutagePage, OutagePages } from '#content/compiled.ts';
 import { Prose } from '#figures/prose.tsx';
-import { href } from '#services/device/navigation-service.ts';
 import { StudyFrame } from '#ui/layout/study-frame.tsx';
+import { StudyFoot } from '#ui/layout/study-foot.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Beads } from '#ui/drawing/beads.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
@@ -54,26 +54,19 @@ function OutageView({ outage, sources, meanings }: OutageData) {
         class={styles.outage}
         hue={outage.hue}
         header={<PageHeader title={outage.title} back={{ path: '/outages/', name: 'Real outages' }} />}
+        progress={
+          <Beads
+            beads={steps.map((_, index) => ({ isLit: index <= model.play.step }))}
+            at={model.play.step}
+            label={`Step ${model.play.step + 1} of ${steps.length}`}
+          />
+        }
       >
         <Dashboard model={model} />
         <div class={styles.step} key={model.play.step}>
-          {step.stage === 'end' ? <Ending {...{ model, sources }} /> : <StepWords {...{ model, step }} />}
           <StorageNotice error={model.error} onRetry={model.retry} />
-          <div class={styles.foot} data-foot>
-            {model.play.step > 0 && (
-              <Button variant="quiet" onClick={() => model.goTo(model.play.step - 1)}>
-                Back
-              </Button>
-            )}
-            <div data-progress>
-              <Beads
-                beads={steps.map((_, index) => ({ isLit: index <= model.play.step }))}
-                at={model.play.step}
-                label={`Step ${model.play.step + 1} of ${steps.length}`}
-              />
-            </div>
-            <Onward model={model} step={step} />
-          </div>
+          {step.stage === 'end' ? <Ending {...{ model, sources }} /> : <StepWords {...{ model, step }} />}
+          {step.stage !== 'end' && step.stage !== 'card' && <Onward model={model} step={step} />}
         </div>
         <OnPaper load={loadPrinted} props={{ outage, sources }} />
       </StudyFrame>
@@ -98,6 +91,8 @@ function StepWords({ model, step }: StepProps) {
         focusKey={focusKey}
         onShow={showCard}
         onGrade={gradeCard}
+        onBack={() => model.goTo(play.step - 1)}
+        onNext={() => model.goTo(play.step + 1)}
       />
     );
   return <Told model={model} step={step} />;
@@ -123,19 +118,15 @@ function Told({ model: { outage, play, focusKey }, step }: StepProps) {
 }
 
 function Onward({ model: { outage, play, goTo }, step }: StepProps) {
-  if (step.stage === 'end')
-    return (
-      <Button variant="quiet" href={href('/outages/')}>
-        All outages
-      </Button>
-    );
-  if ('texts' in step && step.question && play.answers[step.question.id] === undefined) return null;
-  const isCardOpen = step.stage === 'card' && play.grade === undefined;
+  const isOpen = 'texts' in step && step.question && play.answers[step.question.id] === undefined;
   const looksAround = step.stage === 'alert' && evidenceOf(outage, play).length > 0;
-  const label = looksAround ? 'Look around' : 'Next';
   return (
-    <Button variant={isCardOpen ? 'quiet' : 'go'} onClick={() => goTo(play.step + 1)}>
-      {isCardOpen ? 'Skip the card' : label}
-    </Button>
+    <StudyFoot onBack={play.step > 0 ? () => goTo(play.step - 1) : undefined}>
+      {!isOpen && (
+        <Button variant="go" onClick={() => goTo(play.step + 1)}>
+          {looksAround ? 'Look around' : 'Next'}
+        </Button>
+      )}
+    </StudyFoot>
   );
 }

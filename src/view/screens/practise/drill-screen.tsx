@@ -10,7 +10,7 @@ import { whenAskedAgain } from '#services/study/returns.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { QuestionBeads, RoundHead } from '#features/item/question-round.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
@@ -105,6 +105,8 @@ function BetweenSets({ family, bank, model, comesBack }: BetweenSetsProps) {
   const set = answers.slice(-DRILLS_PER_SET);
   const right = set.filter(({ isRight }) => isRight).length;
   const isDone = endsOnTop(answers);
+  const more = { children: hasBegun ? 'Five more' : 'Start', isOff: !drillOf, onClick: model.next };
+  const done = { children: 'Done', href: href('/practise/') };
   return (
     <>
       <RoundHead
@@ -128,18 +130,9 @@ function BetweenSets({ family, bank, model, comesBack }: BetweenSetsProps) {
         </LinkRow>
       </Sheet>
       {drillOf === null && <DrillsUnavailable />}
-      <Foot>
-        <div class="buttons even">
-          <Button variant={isDone ? 'plain' : 'go'} isOff={!drillOf} onClick={model.next}>
-            {hasBegun ? 'Five more' : 'Start'}
-          </Button>
-          {hasBegun && (
-            <Button variant={isDone ? 'go' : 'plain'} href={href('/practise/')}>
-              Done
-            </Button>
-          )}
-        </div>
-      </Foot>
+      <StudyFoot secondary={hasBegun && <FootAction {...(isDone ? more : done)} />} isCentred={!hasBegun}>
+        <Button variant="go" {...(isDone ? done : more)} />
+      </StudyFoot>
     </>
   );
 }

@@ -10,7 +10,7 @@ import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { QuestionBeads, RoundHead } from '#features/item/question-round.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
@@ -96,11 +96,11 @@ function NothingRead() {
       >
         Read a section first, then come back for five questions on what you’ve read.
       </RoundHead>
-      <Foot>
+      <StudyFoot isCentred>
         <Button variant="go" href={href('/learn/')}>
           Choose a section
         </Button>
-      </Foot>
+      </StudyFoot>
     </>
   );
 }
@@ -145,14 +145,11 @@ function Afterwards({ model, queue }: { readonly model: MixedModel; readonly que
           ))}
         </Sheet>
       )}
-      <Foot>
-        <div class="buttons even">
-          <Button href={href('/practise/')}>Done</Button>
-          <Button variant="go" onClick={model.begin}>
-            Five more
-          </Button>
-        </div>
-      </Foot>
+      <StudyFoot secondary={<FootAction href={href('/practise/')}>Done</FootAction>}>
+        <Button variant="go" onClick={model.begin}>
+          Five more
+        </Button>
+      </StudyFoot>
     </>
   );
 }

@@ -17,7 +17,7 @@ import { nextDueDay } from '#services/study/returns.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
-import { Foot } from '#ui/layout/foot.tsx';
+import { StudyFoot } from '#ui/layout/study-foot.tsx';
 import { Milestone } from '#ui/layout/milestone.tsx';
 import { comingWords, moreDueWords } from '#features/day/left-words.ts';
 import { dayOf, type Day } from '#services/study/read-day.ts';
@@ -98,11 +98,11 @@ function ReviewFoot({
 }) {
   if (filter)
     return (
-      <Foot>
+      <StudyFoot isCentred>
         <Button variant="go" href={href(filter.origin.path)} returns>
           Done
         </Button>
-      </Foot>
+      </StudyFoot>
     );
   const [task] = day.plan.open;
   const reviewOn = task?.kind === 'review' ? () => void model.load(task.isPart ? task.cards : undefined) : undefined;

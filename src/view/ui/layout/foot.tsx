@@ -21,7 +21,7 @@ interface FootProps {
 export function Foot({ children, hint, keys, isOneRow, isInline }: FootProps) {
   const shownKeys = shortcutsEnabled.value && keys;
   return (
-    <div class={css.foot} data-foot={isInline ? 'inline' : true} data-one-row={isOneRow}>
+    <div class={css.foot} data-foot={isInline ? 'inline' : true} data-one-row={isOneRow || undefined}>
       {children}
       {(hint || shownKeys) && (
         <div class={css.hints} data-hint>

@@ -281,10 +281,10 @@ test('a learner who has not passed can take another check, with new items', asyn
   await screen.findByRole('link', { name: 'Done for today' });
   const foot = [...document.querySelectorAll('[data-foot] :is(a, button, p)')].map(({ textContent }) => textContent);
   expect(foot).toEqual([
-    'Retrying is practice, so your score won’t change.',
+    'Done for today',
     'New attempt',
     'Retry these 5',
-    'Done for today',
+    'Retrying is practice, so your score won’t change.',
   ]);
   press('New attempt');
   await screen.findByRole('img', { name: 'Question 1 of 10, 0 answered' });

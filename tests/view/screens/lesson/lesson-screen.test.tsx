@@ -10,6 +10,7 @@ import { deepen } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { sectionIsSaved } from './reader.ts';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 
 const address = '/learn/9.1/two-harbours/';
@@ -204,7 +205,7 @@ test('recall prompts hide their answers at first, and lead to the end of the sec
   await waitFor(() => expect(document.activeElement?.matches('[aria-label=Card] p')).toBe(true));
   seeAnswer();
   press('Missed it');
-  await screen.findByText('1 of 1 section read');
+  await sectionIsSaved();
   await isFocused(/^Two harbours$/);
   expect(screen.getByRole('link', { name: 'Take check 9.1' }).getAttribute('href')).toBe('/check/9.1/');
   await waitFor(async () => expect((await kinds()).slice(-3)).toEqual(['cardGraded', 'cardGraded', 'sectionRead']));
@@ -231,12 +232,12 @@ test('recall prompts can be answered with the keyboard, and going back from the 
     services.pass({ ms: SHORTEST_READING_MS });
     key(grade);
   }
-  await screen.findByText('1 of 1 section read');
+  await sectionIsSaved();
   await isFocused(/^Two harbours$/);
   key('ArrowLeft');
   expect(heading()).toBe('On the water');
   press('Next');
-  await screen.findByText('1 of 1 section read');
+  await sectionIsSaved();
   await waitFor(async () => expect((await kinds()).filter((kind) => kind === 'sectionRead')).toHaveLength(1));
 });
 
@@ -258,14 +259,14 @@ test('after Undo, a recall prompt can be answered again, even the last one', asy
     seeAnswer();
     press('Got it');
   }
-  await screen.findByText('1 of 1 section read');
+  await sectionIsSaved();
   await canUndo();
   key('u');
   expect(await screen.findByText('From memory · 2 of 2')).toBeTruthy();
   expect(screen.getByRole('button', { name: 'Show answer' })).toBeTruthy();
   seeAnswer();
   press('Missed it');
-  await screen.findByText('1 of 1 section read');
+  await sectionIsSaved();
   const rows = () => valueOf(services.progress.rows('card'));
   await waitFor(async () => expect((await kinds()).filter((kind) => kind === 'cardGraded')).toHaveLength(4));
   expect((await kinds()).filter((kind) => kind === 'sectionRead')).toHaveLength(1);

@@ -39,8 +39,12 @@ export async function gradeCards(services: FakeServices, ...grades: readonly str
 export async function finish(services: FakeServices): Promise<void> {
   await press('Go to wrap-up');
   await gradeCards(services, 'Got it', 'Got it');
-  await waitFor(() => expect(screen.getByText(/sections? read$/).getAttribute('aria-hidden')).toBeNull());
+  await sectionIsSaved();
 }
+
+/** The ending's primary button only becomes a link once the log has been written. */
+export const sectionIsSaved = (): Promise<void> =>
+  waitFor(() => expect(document.querySelector('[data-foot] a[data-primary]')).not.toBeNull());
 
 export function unfold(summary: string): HTMLDetailsElement {
   const fold = screen.getByText(summary).closest('details')!;

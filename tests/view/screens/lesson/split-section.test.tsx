@@ -11,7 +11,7 @@ import { fakeServices, type FakeServices } from '#tests/support/fake-services.ts
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { readStanding } from '#services/study/read-standing.ts';
-import { atStep, finish, gradeCards, logOf, openAnew, press, store } from './reader.ts';
+import { atStep, finish, gradeCards, logOf, openAnew, press, sectionIsSaved, store } from './reader.ts';
 
 const content = fixtureContent(inTwoHalves);
 const module = (await content.module('9.1'))!;
@@ -38,7 +38,7 @@ test('whoever has finished the whole section has finished both halves, even whil
   await openAnew(services);
   await press('Go to step 4', 'Show answer', 'Next');
   await gradeCards(services, 'Got it', 'Got it');
-  await screen.findByText('2 of 2 sections read');
+  await sectionIsSaved();
   expect(await sectionsRead()).toBe(2);
 });
 

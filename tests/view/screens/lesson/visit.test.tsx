@@ -6,7 +6,7 @@ import { deepen } from '#tests/authoring/fixture.ts';
 import { withSummary } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { atStep, finish, gradeCards, openAnew, press, reload, store } from './reader.ts';
+import { atStep, finish, gradeCards, openAnew, press, reload, sectionIsSaved, store } from './reader.ts';
 
 const content = fixtureContent(withSummary);
 const ids = { section: 'two-harbours', module: '9.1' };
@@ -83,10 +83,9 @@ test('the cards go on where they were left, without Undo, and the ending survive
   await screen.findByText('From memory · 2 of 2');
   expect(screen.queryByRole('button', { name: /Undo/ })).toBeNull();
   await press('Got it');
-  const isAtEnd = () => screen.findByText('1 of 1 section read');
-  await isAtEnd();
+  await sectionIsSaved();
   await reload(services);
-  await isAtEnd();
+  await sectionIsSaved();
   await openAnew(services);
   await atStep(1);
 });
@@ -127,7 +126,7 @@ test('the missed steps come back, on the ending and in their round', async () =>
   await openAnew(services);
   await screen.findByText('Retry: 1 of 1', { selector: 'header *' });
   await press('Two', 'Next');
-  await screen.findByText('1 of 1 section read');
+  await sectionIsSaved();
 });
 
 test('the one page comes back at the step that was at its top', async () => {

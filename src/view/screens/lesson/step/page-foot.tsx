@@ -1,9 +1,8 @@
 import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
 import { PinnedActions, type FigureAction } from '#figures/player/main-action.tsx';
 import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
+import { StudyFoot } from '#ui/layout/study-foot.tsx';
 import type { LessonModel } from '../lesson-model.ts';
-import styles from '../lesson-screen.module.css';
 import type { StepsBack } from '../use-steps-back.ts';
 import type { Exits } from './step-frame.tsx';
 
@@ -23,23 +22,20 @@ export function PageFoot({ model, stepsBack, exits: { onNext: onForward, onBack 
     if (!stepsBack.undoMove()) onBack?.();
   };
   return (
-    <Foot isOneRow>
-      <div class={`buttons ${styles.pinned}`}>
-        <Button onClick={goBack}>Back</Button>
-        {(isOwed || !actions) && (
-          <Button variant={isOwed ? 'quiet' : nextVariant} onClick={onForward}>
-            {isOwed ? 'Skip' : 'Next'}
-          </Button>
-        )}
-        {actions && (
-          <PinnedButton
-            action={actions.value.toSorted(inPageOrder)[0]}
-            onMove={stepsBack.noteMove}
-            onNext={isOwed ? undefined : onForward}
-          />
-        )}
-      </div>
-    </Foot>
+    <StudyFoot onBack={goBack}>
+      {(isOwed || !actions) && (
+        <Button variant={isOwed ? 'quiet' : nextVariant} onClick={onForward}>
+          {isOwed ? 'Skip' : 'Next'}
+        </Button>
+      )}
+      {actions && (
+        <PinnedButton
+          action={actions.value.toSorted(inPageOrder)[0]}
+          onMove={stepsBack.noteMove}
+          onNext={isOwed ? undefined : onForward}
+        />
+      )}
+    </StudyFoot>
   );
 }
 

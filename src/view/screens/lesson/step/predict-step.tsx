@@ -4,7 +4,7 @@ import { plainText } from '#content/markup.ts';
 import type { AskOf } from '#content/step.ts';
 import { UNIT_PX } from '#figures/pictures/sketch.ts';
 import { useRunPlayer } from '#figures/player/use-run-player.ts';
-import { Button } from '#ui/controls/button.tsx';
+import { FootAction } from '#ui/layout/study-foot.tsx';
 import { scrollBehavior } from '#ui/layout/bring-into-view.ts';
 import { Deferred } from '#ui/layout/deferred.tsx';
 import { SpaceTimeDiagram } from '#ui/space-time/space-time-diagram.tsx';
@@ -51,7 +51,7 @@ function PredictStep(props: WidgetProps<AskOf<'predict'>, Picked>) {
             </ol>
           </div>
         }
-        more={<Button onClick={() => setLookedAt(true)}>Replay</Button>}
+        more={<FootAction onClick={() => setLookedAt(true)}>Replay</FootAction>}
       />
       {isLookedAt && <Deferred load={loadRunDialog} props={{ run, title, onClose: () => setLookedAt(false) }} />}
     </>

@@ -1,12 +1,12 @@
 /** What all kinds of step share: where the picture, the words, the verdict and the controls stand, and the buttons. */
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { useId, useRef } from 'preact/hooks';
 import { isJudged } from '#content/step-answers.ts';
 import { Prose } from '#figures/prose.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { IconButton } from '#ui/controls/icon-button.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
-import { Foot } from '#ui/layout/foot.tsx';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { usePinnedPicture } from './keep-in-view.ts';
 import css from './step.module.css';
 import { AnswerVerdict, type Judged, MissVerdict } from './verdicts.tsx';
@@ -48,7 +48,7 @@ export interface StepFrameProps extends StepProps {
   readonly confirm?: ComponentChildren;
   /** A `form` that is still open. It can be skipped, but not by the primary button, which Enter presses. */
   readonly isUnfinished?: boolean;
-  /** A further button after the answer. */
+  /** A further `FootAction` after the answer. */
   readonly more?: ComponentChildren;
 }
 
@@ -58,10 +58,17 @@ export function StepFrame(props: StepFrameProps) {
   const hasVerdict = answer !== undefined || mistake !== undefined;
   const pinned = useRef<HTMLDivElement>(null);
   usePinnedPicture(pinned);
+  const isOpen = ask !== undefined && !answer;
   const state = answer && (answer.isRight === null ? 'shown' : 'answered');
   return (
     <>
-      <article class={css.step} data-layout={layout} data-step={step.ask?.kind ?? 'read'} data-state={ask && state}>
+      <article
+        class={css.step}
+        data-layout={layout}
+        data-step={step.ask?.kind ?? 'read'}
+        data-state={ask && state}
+        data-unanswered={isOpen || undefined}
+      >
         <Words {...props} hasVerdict={hasVerdict} />
         <div class={css.picture} data-diagram={picture ? diagram : undefined} ref={pinned}>
           {picture}
@@ -74,7 +81,7 @@ export function StepFrame(props: StepFrameProps) {
           </div>
         )}
       </article>
-      <Foot isOneRow>{ask && !answer ? <OpenFoot {...props} /> : <ClosedFoot {...props} />}</Foot>
+      <StepFoot {...props} isOpen={isOpen} />
     </>
   );
 }
@@ -110,35 +117,27 @@ function Words({ step, hint, layout, hasVerdict }: StepFrameProps & { readonly h
   );
 }
 
-function OpenFoot({ exits: { onBack, onSkipSection, onOnePage }, confirm, mistake, onShowAnswer }: StepFrameProps) {
-  const quiet = (label: string, onClick: (() => void) | undefined) =>
-    onClick && (
-      <Button key={label} variant="quiet" onClick={onClick}>
-        {label}
-      </Button>
-    );
-  return (
-    <div class={css.foot} data-open>
-      {quiet('Back', onBack)}
-      {quiet('Skip section', onSkipSection)}
-      {!confirm && !mistake && quiet('Read as one page', onOnePage)}
-      {quiet('Show answer', onShowAnswer)}
-      {confirm && <div class={css.main}>{confirm}</div>}
-    </div>
+/** Show answer goes below the answers, where Next will be, unless Submit is there. */
+function StepFoot(props: StepFrameProps & { readonly isOpen: boolean }): VNode {
+  const { exits, answer, confirm, more, isOpen, isUnfinished } = props;
+  const showAnswer = <FootAction onClick={props.onShowAnswer}>Show answer</FootAction>;
+  const next = (
+    <Button key="next" variant={isUnfinished ? 'plain' : 'go'} onClick={exits.onNext}>
+      Next
+    </Button>
   );
-}
-
-function ClosedFoot({ answer, exits, more, onAgain, isUnfinished }: StepFrameProps) {
-  return (
-    <div class={css.foot}>
-      {exits.onBack && <Button onClick={exits.onBack}>Back</Button>}
-      {answer && <IconButton icon="undo" label="Ask me again" onClick={onAgain} />}
+  const secondary = (
+    <>
+      {exits.onSkipSection && <FootAction onClick={exits.onSkipSection}>Skip section</FootAction>}
+      <FootAction onClick={exits.onOnePage}>Read as one page</FootAction>
+      {isOpen && confirm && showAnswer}
+      {answer && <IconButton icon="undo" label="Ask me again" onClick={props.onAgain} />}
       {answer && more}
-      <div class={css.main}>
-        <Button variant={isUnfinished ? 'plain' : 'go'} onClick={exits.onNext}>
-          Next
-        </Button>
-      </div>
-    </div>
+    </>
+  );
+  return (
+    <StudyFoot onBack={exits.onBack} secondary={secondary}>
+      {isOpen ? confirm || showAnswer : next}
+    </StudyFoot>
   );
 }
