@@ -18,7 +18,7 @@ test('a fold that is opened with the keyboard gives the focus to its first words
   page,
 }) => {
   await open(page, 'lab/#protocol=raft&seed=1');
-  await page.getByRole('button', { name: 'Again, with one change' }).tap();
+  await page.getByRole('button', { name: 'Compare' }).tap();
   const fold = page.locator('summary', { hasText: 'Break a rule' });
   await fold.press('Enter');
   await expectFocusOn(page, 'A server that restarts has forgotten');

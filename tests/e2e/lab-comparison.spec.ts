@@ -15,7 +15,7 @@ test('a learner says which side new servers join, taps a moment, and sends the c
 }) => {
   const split = [0, 1, 4].flatMap((one) => [2, 3].map((other) => `600~cut~${one}~${other}`)).join('_');
   await open(page, `${raft}&size=4&faults=${split}&time=700`);
-  await button(page, 'Again, with one change').tap();
+  await button(page, 'Compare').tap();
   await page.getByText('Change a number').tap();
   await expect(button(page, 'Servers: 5 instead of 4')).toBeVisible();
   await button(page, 'Servers: 6 instead of 4').tap();
@@ -24,7 +24,7 @@ test('a learner says which side new servers join, taps a moment, and sends the c
   await expectFocusOn(page, 'Which side does F join?');
   await button(page, 'F joins the client, A and B').tap();
   const finding =
-    'At 600 ms the runs part. In yours, the cluster cannot commit. In the changed one, the cluster can commit.';
+    'At 600 ms the runs diverge. In your run, the cluster can’t commit. In the changed run, the cluster can commit.';
   await expectFocusOn(page, finding);
   await expect(button(page, 'See that moment')).toBeInViewport({ ratio: 1 });
   expect(await page.getByRole('dialog').evaluate((dialog) => dialog.scrollWidth - dialog.clientWidth)).toBe(0);
@@ -35,7 +35,7 @@ test('a learner says which side new servers join, taps a moment, and sends the c
   await changed.tap({ position: { x: 70, y: 30 } });
   await expectAnnounced(page, 'Changed run, at 600 ms.');
   await expect(labNode(page, 'F')).toContainText('cut off from C, D');
-  await button(page, 'Back to the comparison').tap();
+  await button(page, 'Comparison').tap();
   await button(page, 'See that moment').tap();
   await expect(labNode(page, 'F')).toHaveCount(0);
   await expect(page.locator('[data-narration]')).toContainText('cannot commit');
@@ -45,7 +45,7 @@ test('a learner says which side new servers join, taps a moment, and sends the c
   await open(other, link);
   await expectFocusOn(other, finding);
   await other.keyboard.press('Escape');
-  await expect(button(other, 'Again, with one change')).toBeVisible();
+  await expect(button(other, 'Compare')).toBeVisible();
   await context.close();
 });
 
@@ -68,18 +68,18 @@ test('an unsafe change says so first, shows the run that breaks it, and leads ba
   page,
 }) => {
   await open(page, register);
-  await button(page, 'Again, with one change').tap();
+  await button(page, 'Compare').tap();
   await button(page, 'Turn off “A read writes its value back before it returns”').tap();
   await expectFocusOn(page, 'Unsafe: Reads do not write back');
   await expect(button(page, 'Show the run that breaks it')).toBeInViewport({ ratio: 1 });
   await button(page, 'Show the run that breaks it').tap();
   await expectAnnounced(page, 'The run that breaks it starts here.');
   await button(page, 'Run').tap();
-  await expect(page.getByRole('region', { name: 'What is checked' })).toContainText(
+  await expect(page.getByRole('region', { name: 'Safety check' })).toContainText(
     'A read returned nothing, although an earlier read had already returned x.',
     { timeout: 60_000 },
   );
-  await button(page, 'Back to the comparison').tap();
+  await button(page, 'Comparison').tap();
   await expectFocusOn(page, 'Unsafe: Reads do not write back');
   await button(page, 'Another change').tap();
   await expect(button(page, 'Turn off “A read writes its value back before it returns”')).toBeVisible();
@@ -89,15 +89,15 @@ test('a broken rule that did no harm in this run is unsafe too, and a search fin
   await open(page, 'lab/#protocol=lease-lock&seed=1&loss=0&copies=0&change=without~noFencingToken');
   await expectFocusOn(page, 'Unsafe: With the rule broken');
   await button(page, 'Watch it').tap();
-  const verdict = page.getByRole('region', { name: 'What is checked' });
-  await expect(verdict).toContainText('So far, this has done no harm.');
-  await button(page, 'Back to the comparison').tap();
+  const verdict = page.getByRole('region', { name: 'Safety check' });
+  await expect(verdict).toContainText('It hasn’t done any harm so far.');
+  await button(page, 'Comparison').tap();
   await button(page, 'Show the run that breaks it').tap();
-  await expect(verdict).toContainText('Run it to see what that leads to.');
-  await expect(button(page, 'Back to the comparison')).toBeVisible();
+  await expect(verdict).toContainText('Step through the run to see what goes wrong.');
+  await expect(button(page, 'Comparison')).toBeVisible();
 });
 
 test('a change that makes no difference says why', async ({ page }) => {
   await open(page, `${raft}&size=5&faults=900~cut~3_2000~heal~3&change=checkQuorum~true`);
-  await expectFocusOn(page, 'It takes Pre-Vote to stop a cut-off server from raising its term');
+  await expectFocusOn(page, 'You need Pre-Vote to stop a cut-off server from raising its term');
 });

@@ -20,7 +20,7 @@ async function openLab(page: Page): Promise<void> {
 
 const kinds = [
   { name: 'a node', opener: (page: Page) => labNode(page, 'A'), words: 'On disk', move: 'Crash', told: 'A crashes' },
-  { name: 'the messages', opener: messagesButton, words: 'Messages on their way', move: 'Lose', told: 'is lost' },
+  { name: 'the messages', opener: messagesButton, words: 'Messages in flight', move: 'Lose', told: 'is lost' },
 ] as const;
 
 /** The names of what Chromium gives to a screen reader in this role. Playwright's own roles ignore that a page is inert. */
@@ -126,7 +126,7 @@ test('after a tap on a drawn message, which cannot take the focus, the focus goe
   await openLab(page);
   await button(page, 'Step').blur();
   await page.locator('[data-message]:not([data-state=cause], [data-state=lost])').first().dispatchEvent('click');
-  await expectFocusOn(page, 'Messages on their way');
+  await expectFocusOn(page, 'Messages in flight');
   await page.keyboard.press('Escape');
   await expect(dialogOf(page)).toHaveCount(0);
   await expect(page.getByRole('heading', { level: 1 })).toBeFocused();

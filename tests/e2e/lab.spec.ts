@@ -74,20 +74,18 @@ test('a link that half fails can be made and cured with the keyboard alone, and 
     await page.keyboard.press('ArrowRight');
     expect(await heard.textContent()).toMatch(/^B steps down, because it sees A’s higher term/);
   }).toPass({ intervals: [0] });
-  await press('Again, with one change');
+  await press('Compare');
   await press('Turn on Pre-Vote and CheckQuorum');
-  await expect(page.locator(':focus')).toContainText(/no write can be committed falls from \d+ ms to 0 ms\./);
+  await expect(page.locator(':focus')).toContainText(/unable to commit a write falls from \d+ ms to 0 ms\./);
   await expect(page.getByRole('dialog')).toContainText(
-    'In yours, the cluster cannot commit. In the changed one, the cluster can commit.',
+    'In your run, the cluster can’t commit. In the changed run, the cluster can commit.',
   );
   await expect(page.getByRole('row', { name: /^Leaders that stepped down [1-9]\d* 0$/ })).toBeVisible();
   await press('Watch: Changed run');
   await expect(page.locator('main header').first()).toContainText('Raft + Pre-Vote + CheckQuorum');
   await expect(async () => {
     await page.keyboard.press('ArrowRight');
-    expect(await heard.textContent()).toMatch(
-      /^A ignores C’s request for a vote, because it has just heard from the leader/,
-    );
+    expect(await heard.textContent()).toMatch(/^A ignores C’s vote request, because it has just heard from the leader/);
   }).toPass({ intervals: [0] });
   await expect(labNode(page, 'B')).toHaveText('B, leader, term 1, cut off from C');
 });
@@ -95,7 +93,7 @@ test('a link that half fails can be made and cured with the keyboard alone, and 
 test('the set-up refuses an impossible quorum, and offers the run that breaks an unsafe one', async ({ page }) => {
   await open(page, 'lab/');
   await expect(page.locator('main header').first()).toContainText('Raft');
-  await expect(page.getByRole('list', { name: 'What is wrong now' })).toHaveCount(0);
+  await expect(page.getByRole('list', { name: 'Active faults' })).toHaveCount(0);
   await button(page, 'Configure').tap();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('combobox', { name: /^Protocol/ }).selectOption('quorum-register');
@@ -111,8 +109,8 @@ test('the set-up refuses an impossible quorum, and offers the run that breaks an
   await type(/^R:/, '2');
   await dialog.getByRole('button', { name: 'Show the run that breaks it' }).tap();
   await expect(page.locator('main header').first()).toContainText('Quorum register');
-  await expect(page.getByText(/^Unsafe: R \+ W = 5 is not more than N = 5.* Run it/)).toBeVisible();
-  const broken = page.getByRole('region', { name: 'What is checked' }).getByText(/That breaks the rule/);
+  await expect(page.getByText(/^Unsafe: R \+ W = 5 is not more than N = 5.* Step through/)).toBeVisible();
+  const broken = page.getByRole('region', { name: 'Safety check' }).getByText(/That violates/);
   while ((await broken.count()) === 0) await button(page, 'Step').tap();
   await expect(broken).toContainText('Linearizability');
 });

@@ -281,7 +281,7 @@ test('moves are made on the stage by touch, and a miss is told where it went wro
   await expect(page.getByRole('article').getByText('2 moves left.')).toBeVisible();
   await expect(page.locator('main :focus')).toBeAttached();
   await button(page, 'Show answer').click();
-  await expect(page.getByText(/now leads term 2/).first()).toBeVisible();
+  await expect(page.getByText(/becomes leader in term 2/).first()).toBeVisible();
 });
 
 test('on a laptop, the picture stands beside the words', async ({ page }) => {

@@ -182,7 +182,7 @@ test('Orca tells each event of the lab with its cause, and what a cure has chang
   await hear('On disk');
   await press('Crash');
   await hear('B crashes');
-  await press('Again, with one change');
+  await press('Compare');
   await press('Turn on Pre-Vote');
   await hear('Turn on Pre-Vote.');
   await press('Watch: Changed run');

@@ -44,8 +44,8 @@ test.each(hashesOf('/lab/').filter((hash) => !hasChanged(hash)))('the lab link %
 test.each([
   ['hand=lab.raft.0-14.00000000', 'The lab has changed'],
   ['hand=lab.raft.0-9999.f3aca335', 'The lab has changed'],
-  ['hand=lab.raft.0-14.f3a', 'damaged or cut off'],
-  ['at=0.7ea12b20.0~0_0~', 'damaged or cut off'],
+  ['hand=lab.raft.0-14.f3a', 'invalid or incomplete'],
+  ['at=0.7ea12b20.0~0_0~', 'invalid or incomplete'],
 ])('a lab link with %s says why its moves cannot be made', (part, words) => {
   expect(openLab(`protocol=raft&seed=1&${part}`)).toEqual({ error: expect.stringContaining(words), movesByHand: 0 });
 });

@@ -17,11 +17,11 @@ export const labScenes: readonly Scene[] = [
   { name: 'lab-server', path: lab, act: (page) => tapNode(page, 'D', 'Split the network'), shows: 'Who stays with D?' },
   { name: 'lab-question', path: lab, act: pressing('What if?', 'Cut off two of five'), shows: 'Yes' },
   { name: 'lab-history', path: lab, act: pressing('History'), shows: 'Copy a link to this moment' },
-  { name: 'lab-set-up', path: lab, act: pressing('Configure'), shows: 'Another seed' },
+  { name: 'lab-set-up', path: lab, act: pressing('Configure'), shows: 'New seed' },
   {
     name: 'lab-again',
     path: `${lab}&faults=600~cut~1~2`,
-    act: pressing('Again, with one change', 'Turn on Pre-Vote'),
+    act: pressing('Compare', 'Turn on Pre-Vote'),
     shows: 'Another change',
   },
   { name: 'lab-leases', path: 'lab/#protocol=lease-lock&seed=1&faults=1~pause~3&time=6', shows: 'time left' },
@@ -29,6 +29,6 @@ export const labScenes: readonly Scene[] = [
   {
     name: 'lab-broken-rule',
     path: 'lab/#protocol=quorum-register&without=versionIsNotAsked&seed=1&rounds=3&time=500',
-    shows: /That breaks the rule/,
+    shows: /That violates/,
   },
 ];

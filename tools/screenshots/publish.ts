@@ -18,7 +18,7 @@ const election: Scene = {
     for (const server of ['A', 'C']) await action(page, `${server} times out`).click();
     await waitingMessages(page).and(page.locator('[data-lane="1"]')).first().click();
   },
-  shows: /now leads term 1/,
+  shows: /becomes leader in term 1/,
 };
 
 /** The pictures that the manifest and the README show. */

@@ -34,9 +34,7 @@ export function activeFaults(
           { text: `${names[node]} is down`, repair: `Restart ${names[node]}`, moves: [{ kind: 'restart', node }] },
         ];
       if (status !== 'paused') return [];
-      return [
-        { text: `${names[node]} is paused`, repair: `Continue ${names[node]}`, moves: [{ kind: 'resume', node }] },
-      ];
+      return [{ text: `${names[node]} is paused`, repair: `Resume ${names[node]}`, moves: [{ kind: 'resume', node }] }];
     }),
     ...cutOff.map((node) => ({
       text: `${names[node]} is cut off`,
@@ -60,9 +58,9 @@ export function activeFaults(
 /** "Messages: 2% lost, 1% arrive twice". */
 function networkFault(ends: readonly NetworkFault[], shares: Readonly<Record<NetworkFault, number>>): ActiveFault[] {
   const parts = ends.map(
-    (fault) => `${Number((shares[fault] * 100).toPrecision(2))}% ${fault === 'loss' ? 'lost' : 'arrive twice'}`,
+    (fault) => `${Number((shares[fault] * 100).toPrecision(2))}% ${fault === 'loss' ? 'lost' : 'duplicated'}`,
   );
   return ends.length === 0
     ? []
-    : [{ text: `Messages: ${parts.join(', ')}`, repair: 'Let every message arrive once', moves: [], ends }];
+    : [{ text: `Messages: ${parts.join(', ')}`, repair: 'Deliver every message once', moves: [], ends }];
 }

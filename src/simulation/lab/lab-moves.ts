@@ -54,6 +54,7 @@ export const splitting = ({ order }: LabSetUp, world: AnyWorld, side: readonly N
   );
 
 function single({ config }: LabSetUp, world: AnyWorld, move: AnyMove): LabMove {
+  if (move.kind === 'resume') return { verb: 'Resume', moves: [move] };
   const [handle] = handlesOf(config, world, move);
   return { verb: handle && 'verb' in handle ? handle.verb : move.kind, moves: [move] };
 }

@@ -53,13 +53,13 @@ export function runAt(
   if (position && !hasDigest(systemOf(setUp.config), run.world(), position.end)) {
     const cause =
       position.end === ''
-        ? 'The moves in this link are damaged or cut off'
+        ? 'The moves in this link are invalid or incomplete'
         : 'The lab has changed since this link was made';
-    error = `${cause}, so the run starts from its beginning.`;
+    error = `${cause}, so the run starts from the beginning.`;
     run = createLabRun(setUp);
   }
   if (script && !playScript(setUp, run, script))
-    error = 'The lab has changed since this link was made, so not all of its moves could be made.';
+    error = 'The lab has changed since this link was made, so some of its moves couldn’t be replayed.';
   if (time !== undefined && !(position && error)) takeTo(run, time);
   return { run, error };
 }

@@ -58,5 +58,5 @@ function historyViolation(world: AnyWorld): HistoryViolation | null {
 
 const sequence = (prefix: readonly Operation<RegisterOp>[]): string =>
   prefix.length === 0
-    ? 'A single copy would have done nothing yet.'
-    : `A single copy could have answered these in turn: ${prefix.map(operationText).join(', then ')}.`;
+    ? 'A single copy wouldn’t have done anything yet.'
+    : `A single copy could have served these in order: ${prefix.map(operationText).join(', then ')}.`;

@@ -46,7 +46,7 @@ export const faultWords: Readonly<Record<LabFaultKind, string>> = {
   crash: 'crashes',
   restart: 'restarts',
   pause: 'pauses',
-  resume: 'continues',
+  resume: 'resumes',
   cut: 'is cut off',
   heal: 'is reconnected',
 };
@@ -56,7 +56,7 @@ export function faultText({ at, kind, node, other }: LabFault, { names, entry }:
   const name = names[node] ?? '';
   return other === undefined
     ? `At ${timeText(at, entry)}: ${name} ${faultWords[kind]}`
-    : `At ${timeText(at, entry)}: the link between ${name} and ${names[other] ?? ''} ${kind === 'cut' ? 'is cut' : 'works again'}`;
+    : `At ${timeText(at, entry)}: the link between ${name} and ${names[other] ?? ''} ${kind === 'cut' ? 'is cut' : 'is restored'}`;
 }
 
 export interface OperationLine {
@@ -97,7 +97,7 @@ export function operationLines(
 export const operationLabel = ({ op, returnedAt }: Operation<RegisterOp>): string => {
   if (op.kind === 'write') return `write ${op.value ?? 'nothing'}`;
   if (op.kind === 'read') return returnedAt === null ? 'read' : `read ${op.value ?? 'nothing'}`;
-  return 'exchange';
+  return 'swap';
 };
 
 /** Makes a sentence of the reason that an invariant gives. Names such as etcd and db-0 and values such as x keep their small letter. */

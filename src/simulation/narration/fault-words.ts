@@ -2,15 +2,15 @@
 export const nodeFaultWords = {
   crash: {
     verbs: ['crashes', 'crash'],
-    meanings: [', and keeps only what is on its disk', ', and keep only what is on their disks'],
+    meanings: [', and keeps only what’s on disk', ', and keep only what’s on disk'],
   },
   restart: {
     verbs: ['restarts', 'restart'],
-    meanings: [' with what it had on its disk', ' with what they had on their disks'],
+    meanings: [' with what it had on disk', ' with what they had on disk'],
   },
   pause: {
     verbs: ['pauses', 'pause'],
     meanings: [', so its messages and timers have to wait', ', so their messages and timers have to wait'],
   },
-  resume: { verbs: ['continues', 'continue'], meanings: [' where it had stopped', ' where they had stopped'] },
+  resume: { verbs: ['resumes', 'resume'], meanings: [' where it left off', ' where they left off'] },
 } as const;

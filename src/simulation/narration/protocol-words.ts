@@ -71,4 +71,4 @@ export const ignores = ({ name, mail }: Pick<NodeMove, 'name' | 'mail'>, reason:
 
 /** For an answer that comes too late, or for a second time. */
 export const ignoresLateAnswer = (step: Pick<NodeMove, 'name' | 'mail'>): Told =>
-  ignores(step, 'it is no longer needed');
+  ignores(step, 'it’s no longer needed');

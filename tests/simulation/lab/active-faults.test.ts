@@ -7,9 +7,9 @@ test('loss and duplication are each listed until they are repaired', async () =>
   const setUp = await setUpOf({ protocol: 'raft', seed: 1, loss: 0.1, duplication: 0.25 });
   const run = createLabRun(setUp);
   const listed = () => activeFaults(setUp, run.world(), run.past()).map(({ text }) => text);
-  expect(listed()).toEqual(['Messages: 10% lost, 25% arrive twice']);
+  expect(listed()).toEqual(['Messages: 10% lost, 25% duplicated']);
   run.repairNetwork('loss');
-  expect(listed()).toEqual(['Messages: 25% arrive twice']);
+  expect(listed()).toEqual(['Messages: 25% duplicated']);
   run.repairNetwork('duplication');
   expect(listed()).toEqual([]);
 });

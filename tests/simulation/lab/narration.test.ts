@@ -59,19 +59,21 @@ test.each(Object.keys(catalog))('%s is told in whole sentences, and its guide na
 
 test('when a server returns with a higher term, the lab says that the leader steps down, and why', async () => {
   const sentences = told(await ran(awayAndBack(2, 600, 3000), 4500));
-  expect(sentences.filter((text) => /now leads|steps down|is cut off|is reconnected/.test(text)).slice(0, 5)).toEqual([
-    expect.stringMatching(/^B now leads term 1, because it has the votes of .*, and 3 of 5 are a majority\.$/),
+  expect(
+    sentences.filter((text) => /becomes leader|steps down|is cut off|is reconnected/.test(text)).slice(0, 5),
+  ).toEqual([
+    expect.stringMatching(/^B becomes leader in term 1, because .* voted for it, and 3 of 5 are a majority\.$/),
     expect.stringMatching(/^C is cut off\. B can commit/),
     'C is reconnected.',
     expect.stringMatching(/^B steps down, because it sees C’s higher term: \d+ against its own 1\.$/),
-    expect.stringMatching(/^[A-E] now leads/),
+    expect.stringMatching(/^[A-E] becomes leader/),
   ]);
 });
 
 test('a leader that learns a higher term from a bystander names the server that began it', async () => {
   const sentences = told(await ran({ ...firstSettings, faults: [{ at: 900, kind: 'cut', node: 1, other: 2 }] }, 1500));
   expect(sentences.find((text) => text.includes('steps down'))).toMatch(
-    /^B steps down, because it sees [ADE]’s higher term 2, which comes from an election that C began\.$/,
+    /^B steps down, because it sees [ADE]’s higher term 2, from an election that C started\.$/,
   );
 });
 

@@ -37,15 +37,15 @@ function measuresOf({ setUp, span }: Comparison): readonly Measure[] {
   const { badTime } = topicOf(setUp);
   const time = (value: number): string => timeText(value, entry);
   const answers: Measure = {
-    name: 'Requests answered',
-    subject: 'The number of answered requests',
+    name: 'Responses received',
+    subject: 'The number of responses received',
     kind: 'felt',
     text: String,
     of: ({ requests }) => requests.filter(({ answeredAt }) => answeredAt !== null).length,
   };
   const wait: Measure = {
-    name: 'Longest wait that got an answer',
-    subject: 'The longest wait for an answer',
+    name: 'Slowest response',
+    subject: 'The longest response time',
     kind: 'felt',
     text: time,
     of: ({ requests }) => Math.max(0, ...requests.map(({ at, answeredAt }) => (answeredAt ?? at) - at)),

@@ -65,7 +65,7 @@ function keepsFaults(original: Original, kept: readonly string[]): boolean {
 
 const mending: Offer = {
   id: 'mend',
-  name: 'Switch the broken rule back on',
+  name: 'Restore the broken rule',
   group: 'switch',
   part: { broken: undefined },
 };
@@ -117,7 +117,7 @@ function sizeOffers({ entry, settings }: LabSetUp): readonly Offer[] {
         id: `size~${to}`,
         name: `${entry.sizeLabel ?? 'Servers'}: ${to} instead of ${size}`,
         group: 'number',
-        note: following.length > 0 ? `With that, ${listed(following)}.` : undefined,
+        note: following.length > 0 ? `As a result, ${listed(following)}.` : undefined,
         part: { size: to },
       };
     });
@@ -127,7 +127,7 @@ function networkOffers({ timed }: LabSetUp): readonly Offer[] {
   const { latency, loss } = timed.link;
   const losing: Offer =
     loss > 0
-      ? { id: 'loss~0', name: 'Lose no messages', group: 'number', part: { loss: 0 } }
+      ? { id: 'loss~0', name: 'Don’t lose any messages', group: 'number', part: { loss: 0 } }
       : { id: 'loss~0.1', name: 'Lose one message in ten', group: 'number', part: { loss: 0.1 } };
   const slower = [latency[0] * 3, latency[1] * 3] as const;
   if (slower[1] === 0 || slower[1] > limits.latency[1]) return [losing];

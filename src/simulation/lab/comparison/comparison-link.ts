@@ -27,7 +27,7 @@ export function startCompared(
     return {
       ...start,
       comparison: null,
-      error: 'The change in this link cannot be made, so this is the run without it.',
+      error: 'The change in this link can’t be applied, so this is the run without it.',
     };
   const comparison = compare(original, change, joins);
   if (wanted.changed === undefined) return { ...start, comparison };

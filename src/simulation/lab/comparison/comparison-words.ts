@@ -39,7 +39,7 @@ export function findingOf(comparison: Comparison): Finding {
   return { ...finding, sentence: joined(UNFAIR, finding.sentence) };
 }
 
-const UNFAIR = 'This comparison is not fair, because the nodes have other roles when your first fault comes.';
+const UNFAIR = 'This comparison isn’t fair, because the nodes have different roles when your first fault happens.';
 
 function differenceOf(comparison: Comparison): Finding {
   const { parting } = comparison;
@@ -62,8 +62,8 @@ function brokenRuleOf({ own, changed, setUp }: Comparison): Finding | null {
   const when = ({ at }: Mark): string => `at ${timeText(at, setUp.entry)}`;
   const sentence =
     own.violation && changed.violation
-      ? `The change does not help, because the changed run breaks the rule “${violation.invariant}” ${when(violation)}, and yours breaks ${own.violation.invariant === violation.invariant ? 'it' : `“${own.violation.invariant}”`} ${when(own.violation)}.`
-      : `Only ${inRun[side]} breaks the rule “${violation.invariant}”, ${when(violation)}.`;
+      ? `The change doesn’t help, because the changed run violates “${violation.invariant}” ${when(violation)}, and yours violates ${own.violation.invariant === violation.invariant ? 'it' : `“${own.violation.invariant}”`} ${when(own.violation)}.`
+      : `Only ${inRun[side]} violates “${violation.invariant}”, ${when(violation)}.`;
   return { sentence, cause: sentenceOf(violation.why), side, mark: violation };
 }
 
@@ -94,7 +94,7 @@ const storyOf = ({ lanes }: Timeline): string =>
 function partingText({ setUp }: Comparison, { at, endsAt, own, changed }: Parting): string {
   const time = (value: number): string => timeText(value, setUp.entry);
   const length = endsAt === null ? '' : ` for ${time(endsAt - at)}`;
-  return `At ${time(at)} the runs part${length}. In yours, ${own.clause}. In the changed one, ${changed.clause}.`;
+  return `At ${time(at)} the runs diverge${length}. In your run, ${own.clause}. In the changed run, ${changed.clause}.`;
 }
 
 const endAlike = ({ own, changed }: Comparison): boolean =>
@@ -104,7 +104,7 @@ const endAlike = ({ own, changed }: Comparison): boolean =>
   });
 
 function noEffect(comparison: Comparison): string {
-  const same = comparison.parting === null ? 'The result is the same' : 'The result is much the same';
+  const same = comparison.parting === null ? 'The result is the same' : 'The result is about the same';
   return `${same}${commonResult(comparison)}. ${whyNoEffect(comparison)}`;
 }
 
@@ -115,7 +115,7 @@ function commonResult(comparison: Comparison): string {
   if (badTime) {
     const [before, after] = [badTime.own, badTime.changed].map(badTime.text);
     const lengths =
-      before === after ? `${before} in both runs` : `${before} in your run and ${after} in the changed one`;
+      before === after ? `${before} in both runs` : `${before} in your run and ${after} in the changed run`;
     return `: ${badTime.subject.toLowerCase()} is ${lengths}`;
   }
   const holders = own.lanes.filter(
@@ -135,7 +135,7 @@ export function caveatsOf({ original, change, joins, otherRoles, missedMoves }: 
   const sides = nodeGroupsOf(original);
   const newcomers = joins.map(
     (host, index) =>
-      `${change.added[index]} is on the side of ${nodesText(original.setUp, sides.find((side) => side.includes(host)) ?? [])}.`,
+      `${change.added[index]} is on the same side as ${nodesText(original.setUp, sides.find((side) => side.includes(host)) ?? [])}.`,
   );
   const who = (names: readonly string[]): string => `${listed(names) || 'nobody'} ${names.length > 1 ? 'are' : 'is'}`;
   return [
@@ -143,12 +143,12 @@ export function caveatsOf({ original, change, joins, otherRoles, missedMoves }: 
     ...(change.group === 'number' && change.note ? [change.note] : []),
     ...(otherRoles
       ? [
-          `The first fault hits other roles, because ${who(otherRoles.own)} in charge in your run at that time, and ${who(otherRoles.changed)} in the changed one.`,
+          `The first fault hits nodes in different roles, because ${who(otherRoles.own)} in charge in your run at that time, and ${who(otherRoles.changed)} in the changed run.`,
         ]
       : []),
     ...(missedMoves > 0
       ? [
-          `${missedMoves === 1 ? 'One of your moves was' : `${missedMoves} of your moves were`} not possible in the changed run.`,
+          `${missedMoves === 1 ? 'One of your moves wasn’t' : `${missedMoves} of your moves weren’t`} possible in the changed run.`,
         ]
       : []),
   ];
@@ -170,7 +170,7 @@ function linkClauses(setUp: LabSetUp, moves: readonly TimedMove['move'][], kind:
     const [few = [], many = []] = sides.toSorted((one, other) => one.length - other.length);
     if (few.length === 1 && many.length > 1 && many.length === setUp.order.length - 1)
       return `${nodesText(setUp, few)} ${faultWords[kind]}`;
-    return `${nodesText(setUp, few)} can ${kind === 'cut' ? 'no longer' : 'again'} reach ${nodesText(setUp, many)}`;
+    return `${nodesText(setUp, few)} can ${kind === 'cut' ? 'no longer' : 'once again'} reach ${nodesText(setUp, many)}`;
   });
 }
 
@@ -186,7 +186,7 @@ export function comparedTotals(comparison: Comparison): readonly Total[] {
   const unsafe = (each: LabSetUp): string => (dangerOf(each) === null ? 'no' : 'yes');
   const broken = ({ violation }: Timeline): string => violation?.invariant ?? 'none';
   const safety = { name: 'Known to be unsafe', own: unsafe(original.setUp), changed: unsafe(setUp) };
-  const rule = { name: 'Rule broken', own: broken(own), changed: broken(changed) };
+  const rule = { name: 'Guarantee violated', own: broken(own), changed: broken(changed) };
   return [
     ...(safety.own === 'yes' || safety.changed === 'yes' ? [safety] : []),
     ...(own.violation || changed.violation ? [rule] : []),
@@ -215,9 +215,9 @@ export function timelineEntries(
     ...faults.map((mark) => ({ ...mark, text: faultsText(original, mark.at) })),
     ...crowns
       .filter(({ at }) => at >= from)
-      .map((mark) => ({ ...mark, text: `${nounOf(setUp, setUp.names.indexOf(mark.name))} takes charge` })),
+      .map((mark) => ({ ...mark, text: `${nounOf(setUp, setUp.names.indexOf(mark.name))} takes over` })),
     ...shown.map(({ at, steps, clause }) => ({ at, steps, text: clause })),
-    ...(violation ? [{ ...violation, text: `the rule “${violation.invariant}” is broken` }] : []),
+    ...(violation ? [{ ...violation, text: `“${violation.invariant}” is violated` }] : []),
   ];
   const byTime = new Map<number, Entry>();
   for (const { at, steps, text } of parts.toSorted((one, other) => one.at - other.at)) {

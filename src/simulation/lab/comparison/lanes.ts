@@ -43,13 +43,13 @@ export function topicOf(setUp: LabSetUp): Topic {
     return {
       title: 'When the cluster can commit',
       lanes: [{ name: '', stateIn: (world) => commitState(setUp, world) }],
-      badTime: { name: 'Unable to commit a write', subject: 'The time in which no write can be committed' },
+      badTime: { name: 'Unable to commit a write', subject: 'The time spent unable to commit a write' },
     };
   if (locks.includes(entry.id))
     return {
-      title: 'Who believes that it is in charge',
+      title: 'Which nodes believe they’re in charge',
       lanes: [{ name: '', stateIn: (world) => chargeState(setUp, world) }],
-      badTime: { name: 'More than one in charge', subject: 'The time with more than one in charge' },
+      badTime: { name: 'More than one node in charge', subject: 'The time with more than one node in charge' },
     };
   const isReplicated = guide.picture === 'replicas' || guide.picture === 'logs';
   const nodes = isReplicated ? order.filter((node) => !clients.includes(node)) : order;
@@ -75,10 +75,10 @@ function commitState(setUp: LabSetUp, world: AnyWorld): LaneState {
   const able = inCharge(setUp, world).filter(
     (leader) => isUp(leader) && servers.filter((node) => follows(node, leader)).length >= needed,
   );
-  if (able.length === 0) return { label: 'cannot commit', clause: 'the cluster cannot commit', tone: 'bad' };
+  if (able.length === 0) return { label: 'can’t commit', clause: 'the cluster can’t commit', tone: 'bad' };
   const reached = able.find((leader) => clients.length === 0 || clients.some((node) => !isCut(world, node, leader)));
   return reached === undefined
-    ? { label: 'no client reaches it', clause: 'no client reaches the leader of the majority', tone: 'bad' }
+    ? { label: 'no client reaches it', clause: 'no client can reach the majority’s leader', tone: 'bad' }
     : { label: `${names[reached]} can commit`, clause: 'the cluster can commit', tone: 'good' };
 }
 
@@ -88,7 +88,7 @@ function chargeState(setUp: LabSetUp, world: AnyWorld): LaneState {
   const label = listed(holders);
   return holders.length === 1
     ? { label, clause: `${label} is in charge`, tone: 'held' }
-    : { label, clause: `${label} each believe that they are in charge`, tone: 'bad' };
+    : { label, clause: `${label} each believe they’re in charge`, tone: 'bad' };
 }
 
 function nodeState(setUp: LabSetUp, world: AnyWorld, node: NodeId): LaneState {

@@ -4,20 +4,20 @@ import type { Comparison } from './compare.ts';
 
 export function whyNoEffect(comparison: Comparison): string {
   const { change, original } = comparison;
-  if ('broken' in change.part) return 'The rule only matters in an order of events that did not come up here.';
+  if ('broken' in change.part) return 'The rule only matters for an ordering of events that didn’t come up here.';
   if (change.part.loss !== undefined) return whyLossHasNoEffect(comparison);
   if (change.part.latency !== undefined)
-    return 'A slower network only delays the messages, and here that has not changed how the run ends.';
+    return 'A slower network only delays messages, and here that didn’t change how the run ends.';
   const effects = changedSettings(comparison).flatMap((setting) => original.setUp.guide.effects?.[setting] ?? []);
-  return effects.join(' ') || 'Nothing that the timelines show has depended on this setting.';
+  return effects.join(' ') || 'Nothing on the timelines depended on this setting.';
 }
 
 function whyLossHasNoEffect({ change, own, changed, parting }: Comparison): string {
   const [{ losses }, run] = change.part.loss === 0 ? [own, 'Your run'] : [changed, 'The changed run'];
-  if (losses === 0) return `${run} happens to lose no message.`;
+  if (losses === 0) return `${run} doesn’t happen to lose any messages.`;
   const [lost, them] = losses === 1 ? ['one message', 'it'] : [`${losses} messages`, 'them'];
   if (parting !== null) return `${run} loses ${lost}, but the protocol makes up for ${them}.`;
-  return `${run} loses ${lost}, but nothing that the timelines show has depended on ${them}.`;
+  return `${run} loses ${lost}, but nothing on the timelines depended on ${them}.`;
 }
 
 function changedSettings({ change, original, setUp }: Comparison): readonly string[] {

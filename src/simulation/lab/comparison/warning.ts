@@ -14,11 +14,11 @@ export interface Warning {
 export function warningOf({ original, setUp, own, changed }: Comparison): Warning | null {
   const [before, after] = [dangerOf(original.setUp), dangerOf(setUp)];
   if (after !== null) {
-    const luck = changed.violation === null ? ' The changed run below happens not to show it.' : '';
+    const luck = changed.violation === null ? ' The changed run below just doesn’t happen to trigger it.' : '';
     return { label: before === null ? 'Unsafe' : 'Still unsafe', text: after + luck, tone: 'bad', unsafe: setUp };
   }
   if (before !== null) {
-    const luck = own.violation === null ? ' Your run happens not to show it.' : '';
+    const luck = own.violation === null ? ' Your run just doesn’t happen to trigger it.' : '';
     return { label: 'Unsafe without this change', text: before + luck, tone: 'plain', unsafe: original.setUp };
   }
   if (setUp.assessment?.kind !== 'stalls') return null;
@@ -29,6 +29,6 @@ export function warningOf({ original, setUp, own, changed }: Comparison): Warnin
 /** Why a set-up is known to be unsafe, or `null` if it is not. Every rule that can be broken has a run that shows the harm. */
 export function dangerOf({ settings, assessment }: LabSetUp): string | null {
   if (settings.broken !== undefined)
-    return 'With the rule broken, a search of the example cluster finds a run that goes wrong.';
+    return 'With the rule broken, the solver finds a run that goes wrong in the example cluster.';
   return assessment?.kind === 'unsafe' ? assessment.text : null;
 }

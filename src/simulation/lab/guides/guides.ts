@@ -11,19 +11,19 @@ import { raftGuide } from './raft-guide.ts';
 export const guideOf = (protocol: string): Guide => guides[protocol] ?? { picture: 'holdings' };
 
 const ofOwnReplicas = {
-  size: 'Each replica answers by itself, so their number only decides how many have to hear of an update.',
+  size: 'Each replica responds on its own, so the number of replicas only decides how many an update has to reach.',
 };
 
 const counter: Guide = {
   picture: 'replicas',
-  about: 'Each replica counts by itself, and from time to time it sends its whole state to the others.',
+  about: 'Each replica counts independently, and periodically sends its whole state to the others.',
   effects: ofOwnReplicas,
   columns: { value: 'value' },
   kinds: { state: 'sync' },
 };
 const set: Guide = {
   picture: 'replicas',
-  about: 'Each replica can be edited by itself, and from time to time it sends its whole state to the others.',
+  about: 'Each replica can be edited independently, and periodically sends its whole state to the others.',
   effects: ofOwnReplicas,
   kinds: { state: 'sync' },
 };
@@ -32,10 +32,10 @@ const guides: Readonly<Record<string, Guide>> = {
   raft: raftGuide,
   'request-response': {
     picture: 'holdings',
-    about: 'A customer pays a shop over a network that can lose the request, or the answer to it.',
+    about: 'A customer pays a shop over a network that can lose the request or the response.',
     effects: {
-      retries: 'The number of retries only matters if all earlier tries of a payment go unanswered.',
-      answersLater: 'The second step only matters if the shop crashes or pauses between the charge and the answer.',
+      retries: 'The number of retries only matters if none of a payment’s earlier attempts gets a response.',
+      answersLater: 'The second step only matters if the shop crashes or pauses between the charge and the response.',
     },
     kinds: { pay: 'question' },
   },
@@ -53,16 +53,16 @@ const guides: Readonly<Record<string, Guide>> = {
     picture: 'holdings',
     about: 'A shop serves one request at a time, and customers who wait too long try again.',
     effects: {
-      work: 'The length of the work only matters if it decides whether an answer comes before its customer gives up.',
-      patience: 'Patience only matters if an answer takes longer than a customer waits.',
-      retries: 'The number of retries only matters if all earlier tries of a customer go unanswered.',
-      size: 'Another customer only matters to those who have to queue behind that customer.',
+      work: 'Processing time only matters if it decides whether a response arrives before the customer gives up.',
+      patience: 'Patience only matters if a response takes longer than a customer waits.',
+      retries: 'The number of retries only matters if none of a customer’s earlier attempts gets a response.',
+      size: 'An extra customer only affects the customers queued behind them.',
     },
     kinds: { ask: 'question', answer: 'answer' },
   },
   heartbeats: {
     picture: 'leases',
-    about: 'B sends heartbeats, and A suspects B when none has come for too long. Tap B to crash or pause it.',
+    about: 'B sends heartbeats, and A suspects B if it goes too long without one. Tap B to crash or pause it.',
     effects: {
       timeout: 'The timeout only matters if a silence lasts longer than the shorter of the two timeouts.',
     },
@@ -91,30 +91,30 @@ const guides: Readonly<Record<string, Guide>> = {
   },
   'quorum-register': {
     picture: 'replicas',
-    about: 'Clients send each read and write to the replicas, and go on as soon as enough of them have answered.',
+    about: 'Clients send each read and write to the replicas, and continue as soon as enough have responded.',
     effects: {
-      r: 'R only decides how many answers a read waits for, which matters when replicas are silent or behind.',
-      w: 'W only decides how many answers a write waits for, because the write is sent to every replica anyway.',
-      standIns: 'Spare nodes only take a write when a replica does not answer in time.',
-      writesBack: 'Writing back only matters if a read finds a value that some replicas do not have yet.',
+      r: 'R only decides how many responses a read waits for, which matters when replicas are silent or behind.',
+      w: 'W only decides how many responses a write waits for, because the write is sent to every replica anyway.',
+      standIns: 'Spare nodes only accept a write when a replica doesn’t respond in time.',
+      writesBack: 'Writing back only matters if a read finds a value that some replicas don’t have yet.',
       asksVersion: 'Asking for the version only matters if another client has written a newer one.',
-      size: 'The number of replicas only matters if a fault leaves one cluster with enough answers and the other without.',
+      size: 'The number of replicas only matters if a fault leaves one cluster with enough responses and the other without.',
     },
     columns: { value: 'holds', detail: 'version' },
   },
   'primary-backup': {
     picture: 'logs',
-    about: 'A primary takes all writes, and copies its log to the backups.',
+    about: 'A primary handles all writes, and replicates its log to the backups.',
     kinds: { replicate: 'sync', replicated: 'routine' },
     change: ({ durable: was }, { durable: is }) =>
       JSON.stringify(was.log) === JSON.stringify(is.log) ? null : logChange(was.log, is.log, ({ value }) => value),
   },
   paxos: {
     picture: 'replicas',
-    about: 'Several nodes propose a value, and they have to agree on a single one.',
+    about: 'Several nodes propose values, and they have to agree on just one.',
     effects: {
       hasLeader: 'A single proposer only helps when several nodes would otherwise interrupt each other’s ballots.',
-      size: 'The size only matters if a fault leaves one cluster with a majority and the other without.',
+      size: 'Cluster size only matters if a fault leaves one cluster with a majority and the other without.',
     },
     columns: { detail: 'promised', state: 'accepted' },
   },
@@ -125,15 +125,15 @@ const guides: Readonly<Record<string, Guide>> = {
   },
   'lease-lock': {
     picture: 'leases',
-    about: 'Clients take turns with a lock that expires, and write to a store while they believe that they hold it.',
+    about: 'Clients take turns holding a lock that expires, and write to a store while they believe they hold it.',
     effects: {
-      duration: 'The length of a lease only decides when the lock passes on from a holder that has not given it back.',
+      duration: 'The lease duration only decides when the lock is taken from a holder that hasn’t released it.',
     },
     kinds: { Acquire: 'routine' },
     bars: {
       span: 8,
       label: ({ durable: { lease, written }, volatile, clock }, self, names) => {
-        if (self === lockService) return lease && `lent to ${names[lease.client]}`;
+        if (self === lockService) return lease && `granted to ${names[lease.client]}`;
         if (self === store) return written?.value ?? null;
         const isHolding = volatile?.phase === 'writing' || (volatile?.phase === 'holding' && clock < volatile.ends);
         return isHolding ? `token ${volatile.token}` : null;
@@ -186,7 +186,7 @@ const guides: Readonly<Record<string, Guide>> = {
     picture: 'holdings',
     about: 'A controller replaces missing pods, but it sees them only through a cache that lags behind.',
     effects: {
-      pods: 'The controller only compares the pods that exist with those that are wanted, wherever it starts from.',
+      pods: 'The controller only compares the actual pods with the desired number, however many it starts with.',
     },
     kinds: {
       read: 'routine',
@@ -203,7 +203,7 @@ const guides: Readonly<Record<string, Guide>> = {
   },
   'kubernetes-lease': {
     picture: 'leases',
-    about: 'Copies of a controller compete for one Lease, and the winner leads for as long as it renews it.',
+    about: 'Instances of a controller compete for one Lease, and the winner is leader for as long as it renews it.',
     kinds: {
       get: 'routine',
       lease: 'routine',
@@ -214,18 +214,18 @@ const guides: Readonly<Record<string, Guide>> = {
   },
   'last-writer-wins': {
     picture: 'replicas',
-    about: 'Every replica takes writes and gives them a timestamp, which decides between two values.',
+    about: 'Every replica accepts writes and timestamps them, and the timestamps resolve conflicts.',
     columns: { value: 'value', detail: 'timestamp' },
     kinds: { copy: 'sync' },
   },
   'session-reads': {
     picture: 'logs',
-    about: 'Ann and Ben read from followers, which may not have the latest post yet.',
+    about: 'Ann and Ben read from followers, which might not have the latest post yet.',
     kinds: { log: 'sync' },
   },
   'version-vectors': {
     picture: 'replicas',
-    about: 'Users write one key on different replicas, which have to tell old values from concurrent ones.',
+    about: 'Users write one key on different replicas, which have to tell stale values from concurrent ones.',
     columns: { detail: 'has seen' },
     kinds: { siblings: 'sync' },
   },
@@ -236,14 +236,14 @@ const guides: Readonly<Record<string, Guide>> = {
   'shared-text': set,
   'operation-counter': {
     picture: 'replicas',
-    about: 'Each replica counts at once, and then tells the other one about each single increment.',
+    about: 'Each replica applies an increment immediately, and then sends that increment to the other replica.',
     columns: { value: 'value' },
   },
   gossip: {
     picture: 'replicas',
-    about: 'One node knows a rumour, and whoever has heard it passes it on to others.',
+    about: 'One node knows a rumour, and every node that hears it passes it on to others.',
     effects: {
-      size: 'The number of nodes only decides how many have to be told, and so how long the rumour travels.',
+      size: 'The number of nodes only decides how many have to be told, and so how long the rumour takes to spread.',
     },
     columns: { state: 'the rumour', detail: 'spreads it' },
     kinds: { rumour: 'sync', known: 'routine' },

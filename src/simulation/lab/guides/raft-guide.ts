@@ -6,19 +6,20 @@ const timeoutEffect =
 
 export const raftGuide: Guide<Raft> = {
   picture: 'logs',
-  about: 'No server leads yet. The first one whose election timer runs out will ask the others for their votes.',
+  about: 'There’s no leader yet. The first server whose election timer fires will ask the others for their votes.',
   switches: {
-    preVote: 'A server first asks whether it could win, so one whose log is behind no longer raises the term.',
-    checkQuorum: 'A leader that no majority answers steps down, and a server that hears its leader ignores candidates.',
+    preVote: 'A server first asks whether it could win, so a server whose log is behind no longer raises the term.',
+    checkQuorum:
+      'A leader steps down if it doesn’t hear from a majority, and a server that hears from its leader ignores candidates.',
   },
   effects: {
     preVote:
-      'Pre-Vote only stops elections that a server cannot win, so it does not help once the leader or the majority is lost. Without CheckQuorum, a follower with a complete log can still win.',
+      'Pre-Vote only stops elections that a server can’t win, so it doesn’t help once the leader or the majority is lost. Without CheckQuorum, a follower with a complete log can still win.',
     checkQuorum:
-      'CheckQuorum only removes a leader that cannot commit anyway, and lets servers that hear their leader ignore candidates. It takes Pre-Vote to stop a cut-off server from raising its term, which deposes the leader when that server returns.',
+      'CheckQuorum only removes a leader that can’t commit anyway, and lets servers that hear from their leader ignore candidates. You need Pre-Vote to stop a cut-off server from raising its term, which deposes the leader when that server returns.',
     shortestTimeout: timeoutEffect,
     longestTimeout: timeoutEffect,
-    size: 'The size only matters if a fault leaves one cluster with a majority and the other without.',
+    size: 'Cluster size only matters if a fault leaves one cluster with a majority and the other without.',
   },
   kinds: {
     AppendEntries: ({ message }) => ('entries' in message && message.entries.length > 0 ? 'data' : 'routine'),

@@ -54,11 +54,12 @@ function linkWords(
   const alone = more?.filter((node) => !fewer?.includes(node)) ?? [];
   if (alone.length > 0 && links.every((link) => link.some((node) => alone.includes(node))))
     return `${list(alone)} ${alone.length === 1 ? 'is' : 'are'} ${isCutting ? 'cut off' : 'reconnected'}`;
-  if (links.length === 1) return `The link between ${list(links[0] ?? [])} ${isCutting ? 'is cut' : 'works again'}`;
+  if (links.length === 1) return `The link between ${list(links[0] ?? [])} ${isCutting ? 'is cut' : 'is restored'}`;
   const [split, ...further] = splitsAmong({ cuts: links }, order);
-  if (split === undefined || further.length > 0) return `${links.length} links ${isCutting ? 'are cut' : 'work again'}`;
+  if (split === undefined || further.length > 0)
+    return `${links.length} links ${isCutting ? 'are cut' : 'are restored'}`;
   const [ones, others] = split.sides;
-  return `${list(ones)} can ${isCutting ? 'no longer' : 'again'} reach ${list(others)}`;
+  return `${list(ones)} can ${isCutting ? 'no longer' : 'once again'} reach ${list(others)}`;
 }
 
 export function lossEvent(

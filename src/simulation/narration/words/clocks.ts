@@ -14,8 +14,8 @@ export const clocksWords: ProtocolWords<Clocks> = {
     const theirs = `the message’s ${timestampText(kind, message.stamp)}`;
     if (kind === 'physical') return `${stamps}, because it reads its own clock and ignores ${theirs}`;
     return compareTimestamps(kind, stamp, message.stamp) === 'after'
-      ? `${stamps}, so that it comes after ${theirs} and after its own events`
-      : `${stamps}, because it does not move its clock past ${theirs}`;
+      ? `${stamps}, so it comes after ${theirs} and after its own events`
+      : `${stamps}, because it doesn’t move its clock past ${theirs}`;
   },
-  request: (step) => `${step.sentence}, with the timestamp ${timestampText(kindOf(step), step.is.volatile.stamp)}`,
+  request: (step) => `${step.sentence}, with timestamp ${timestampText(kindOf(step), step.is.volatile.stamp)}`,
 };

@@ -15,7 +15,7 @@ import { twoPhaseSet, type SetUpdate, type TwoPhaseSetState } from '#protocols/t
 import { ignoresLateAnswer, routine, type NodeMove, type ProtocolWords, type Told } from '#narration/protocol-words.ts';
 
 const nothingNew = ({ name, sender }: Pick<NodeMove, 'name' | 'sender'>): Told =>
-  routine(`${name} shows the same as before, because ${sender}’s state holds nothing that changes it`);
+  routine(`${name} keeps its value, because nothing in ${sender}’s state changes it`);
 
 function counterWords<State, Update>({
   value,
@@ -31,7 +31,7 @@ function counterWords<State, Update>({
         ? routine(`${name} stays at ${count} after merging ${sender}’s state, because ${reason}`)
         : `${name} now counts ${count}, because ${reason}`;
     },
-    request: ({ name, is }) => `${name} now counts ${Number(value(is.durable.state))}, after an update of its own`,
+    request: ({ name, is }) => `${name} now counts ${Number(value(is.durable.state))}, after a local update`,
   };
 }
 
@@ -51,7 +51,7 @@ function setWords<State extends { readonly removed: readonly string[] }>(
         return `${name} drops ${lost}${gained && ` and adds ${gained}`}, because ${sender}’s state marks ${lost} as removed`;
       if (gained) return `${name} adds ${gained}, because ${sender} has an add that ${name} knows no removal for`;
       if (is.durable.state.removed.length > was.durable.state.removed.length)
-        return `${name} shows the same as before, but now keeps a tombstone, because ${sender}’s state has a removal`;
+        return `${name} keeps its value, but adds a tombstone, because ${sender}’s state has a removal`;
       return JSON.stringify(is.durable.state).length > JSON.stringify(was.durable.state).length
         ? routine(
             `${name} shows the same as before, but now knows of another addition, because ${sender}’s state has it`,
@@ -72,9 +72,9 @@ export const gCounterWords = counterWords(gCounter());
 export const pnCounterWords = counterWords(pnCounter());
 export const twoPhaseSetWords = setWords<TwoPhaseSetState>(
   twoPhaseSet(),
-  (element) => `the tombstone of ${element} wins over every add`,
+  (element) => `${element}’s tombstone wins over every add`,
 );
-export const orSetWords = setWords<OrSetState>(orSet(), () => 'the add gets a tag that is already marked as removed');
+export const orSetWords = setWords<OrSetState>(orSet(), () => 'the add gets a tag that’s already marked as removed');
 
 const textAt = ({ broken, is }: NodeMove<CrdtProtocol<TextState, TextUpdate>>): string =>
   `“${String(textCrdt(broken as SharedTextBrokenRule | undefined).value(is.durable.state))}”`;
@@ -83,8 +83,8 @@ export const sharedTextWords: ProtocolWords<CrdtProtocol<TextState, TextUpdate>>
   message: (step) =>
     step.is.durable.state.length === step.was.durable.state.length
       ? nothingNew(step)
-      : `${step.name} now shows ${textAt(step)}, because it merges the changes from ${step.sender}`,
-  request: (step) => `${step.name} now shows ${textAt(step)}, after an edit of its own`,
+      : `${step.name} now shows ${textAt(step)}, because it merges ${step.sender}’s changes`,
+  request: (step) => `${step.name} now shows ${textAt(step)}, after a local edit`,
 };
 
 export const operationCounterWords: ProtocolWords<OperationCounter> = {
@@ -93,13 +93,13 @@ export const operationCounterWords: ProtocolWords<OperationCounter> = {
     if (kind === 'acknowledge')
       return is.durable === was.durable
         ? ignoresLateAnswer(step)
-        : routine(`${name} will not resend increment no. ${number}, because ${sender} has confirmed it`);
-    if (sent.length === 0) return routine(`${name} does not count ${mail} yet, because an earlier one is missing`);
+        : routine(`${name} won’t resend increment no. ${number}, because ${sender} acknowledged it`);
+    if (sent.length === 0) return routine(`${name} doesn’t count ${mail} yet, because an earlier one is missing`);
     if (is.durable.value === was.durable.value)
       return routine(`${name} skips ${mail}, because it recognises the number`);
     return number > (was.durable.delivered[from] ?? 0)
       ? `${name} now counts ${is.durable.value}, because ${mail} is new to it`
-      : `${name} now counts ${is.durable.value}, because it does not notice that it has counted ${mail} before`;
+      : `${name} now counts ${is.durable.value}, because it doesn’t notice it already counted ${mail}`;
   },
-  request: ({ name, is }) => `${name} now counts ${is.durable.value}, after an increment of its own`,
+  request: ({ name, is }) => `${name} now counts ${is.durable.value}, after a local increment`,
 };

@@ -16,33 +16,33 @@ export const etcdLeaseWords: ProtocolWords<EtcdLease> = {
         );
       case 'keep-alive':
         return lock?.revision === message.revision
-          ? routine(`${name} renews ${sender}’s lease, because the keep-alive has come in time`)
+          ? routine(`${name} renews ${sender}’s lease, because the keep-alive arrived in time`)
           : ignores(step, 'that lock is gone');
       case 'write':
         if (results.includes(message.revision))
-          return routine(`${name} only confirms ${sender}’s result, because it has already stored it`);
+          return routine(`${name} just acknowledges ${sender}’s result, because it’s already stored`);
         if (is.durable.results === results)
           return recurring(
-            `${name} refuses ${sender}’s result, because the lock is no longer at revision ${message.revision}`,
+            `${name} rejects ${sender}’s result, because the lock is no longer at revision ${message.revision}`,
           );
         if (broken !== undefined)
-          return `${name} stores ${sender}’s result, because the write does not ask who holds the lock`;
+          return `${name} stores ${sender}’s result, because the write doesn’t check who holds the lock`;
         return `${name} stores ${sender}’s result and frees the lock, because the lock is still at revision ${message.revision}`;
       case 'locked':
         return is.volatile === was.volatile
           ? ignoresLateAnswer(step)
-          : `${name} starts to work, because ${sender} has granted it the lock at revision ${message.revision}`;
+          : `${name} starts work, because ${sender} granted it the lock at revision ${message.revision}`;
       case 'wrote':
         if (response === undefined) return ignoresLateAnswer(step);
         return message.succeeded
           ? `${name} is done, because ${sender} has stored its result`
-          : `${name} learns that it has lost the lock, because ${sender} has refused its result`;
+          : `${name} learns it has lost the lock, because ${sender} rejected its result`;
     }
   },
   timer: ({ name, names, was }, timer) => {
     const { lock } = was.durable;
     return timer === 'ttl' && lock
-      ? `${name} deletes the lock of ${names[lock.owner]} without telling it, because its lease has expired`
+      ? `${name} deletes ${names[lock.owner]}’s lock without telling it, because its lease has expired`
       : null;
   },
 };

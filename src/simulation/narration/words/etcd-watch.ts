@@ -12,7 +12,7 @@ export const etcdWatchWords: ProtocolWords<EtcdWatch> = {
       case 'watch':
         if (reply?.kind !== 'events')
           return recurring(
-            `${name} refuses to watch from revision ${message.from}, because it has compacted its history up to revision ${is.durable.compactedTo}`,
+            `${name} rejects a watch from revision ${message.from}, because it has compacted its history up to revision ${is.durable.compactedTo}`,
           );
         return routine(
           reply.puts.length === 0
@@ -25,22 +25,21 @@ export const etcdWatchWords: ProtocolWords<EtcdWatch> = {
         );
       case 'events':
         if (isNews)
-          return `${name} now sees ${view}, because ${sender} reports that change, and watches on from revision ${next}`;
-        return routine(`${name} keeps its value, because ${sender}’s answer has no change that it is waiting for`);
+          return `${name} now sees ${view}, because ${sender} reports that change, and watches from revision ${next}`;
+        return routine(`${name} keeps its value, because ${sender}’s response has no change it’s waiting for`);
       case 'compacted':
-        if (reply)
-          return recurring(`${name} asks for the current value, because the changes that it has missed are gone`);
+        if (reply) return recurring(`${name} asks for the current value, because the changes it missed are gone`);
         return isNews
           ? `${name} skips to revision ${next} without reading the value, because the changes before it are gone`
           : ignores(step, 'it has already caught up');
       case 'value':
         return isNews
-          ? `${name} now sees ${view} and watches on from revision ${next}, because the value includes all earlier changes`
+          ? `${name} now sees ${view} and watches from revision ${next}, because the value includes all earlier changes`
           : ignores(step, 'it has already seen that revision');
     }
   },
   request: ({ sentence, is }, { kind }) =>
     kind === 'put'
-      ? `${sentence}, which makes revision ${is.durable.revision}`
+      ? `${sentence}, creating revision ${is.durable.revision}`
       : `${sentence}, so nobody can watch from before revision ${is.durable.compactedTo} any more`,
 };

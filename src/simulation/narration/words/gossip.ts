@@ -6,11 +6,11 @@ export const gossipWords: ProtocolWords<Gossip> = {
     const { name, sender, was } = step;
     if (kind === 'known')
       return was.volatile.tells
-        ? `${name} stops spreading the rumour, because ${sender} knew it already`
+        ? `${name} stops spreading the rumour, because ${sender} already knew it`
         : ignores(step, 'it has already stopped spreading the rumour');
     return was.durable.knows
-      ? routine(`${name} learns nothing from ${sender}, because it knows the rumour already`)
-      : `${name} hears the rumour from ${sender}, so it starts to spread it too`;
+      ? routine(`${name} learns nothing from ${sender}, because it already knows the rumour`)
+      : `${name} hears the rumour from ${sender}, so it starts spreading it too`;
   },
   timer: ({ sentence }) => routine(sentence),
 };

@@ -17,20 +17,20 @@ export const replicaSetWords: ProtocolWords<ReplicaSet> = {
     switch (message.kind) {
       case 'list':
         return routine(
-          `${name} lists ${counted(is.durable.store?.objects.length ?? 0, 'pod')}, because that is what exists right now`,
+          `${name} lists ${counted(is.durable.store?.objects.length ?? 0, 'pod')}, because that’s what exists right now`,
         );
       case 'write':
         return is.durable.store === was.durable.store
-          ? routine(`${name} only confirms the request, because ${message.pod} is already ${message.verb}d`)
-          : `${name} ${message.verb}s ${message.pod}, because ${sender} asks for it, and sends the news to the cache`;
+          ? routine(`${name} just acknowledges the request, because ${message.pod} is already ${message.verb}d`)
+          : `${name} ${message.verb}s ${message.pod}, because ${sender} asked it to, and notifies the cache`;
       case 'read':
         return routine(
-          `${name} answers “${podsText(cache)}”, because it only knows its own copy, which is at version ${cache?.version}`,
+          `${name} returns “${podsText(cache)}”, because it only knows its own copy, which is at version ${cache?.version}`,
         );
       case 'listed':
       case 'event':
         if (sent[0]?.kind === 'list')
-          return `${name} asks for the full list, because a gap in the versions shows that it has missed some news`;
+          return `${name} asks for the full list, because a gap in the versions shows it missed an update`;
         if (cache === was.volatile.cache) return ignores(step, 'its copy is at least as new');
         if (message.kind === 'listed')
           return `${name} now has ${podsText(cache)}, because ${sender}’s list is newer than its copy`;
@@ -40,7 +40,7 @@ export const replicaSetWords: ProtocolWords<ReplicaSet> = {
       case 'news':
         return sent.length > 0
           ? `${name} asks to create ${writing?.pod}, because it has heard that a pod was deleted`
-          : `${name} will replace the pod later, because it is still waiting for its last write`;
+          : `${name} will replace the pod later, because it’s still waiting for its last write`;
       case 'written':
         if (is.volatile === was.volatile) return ignoresLateAnswer(step);
         return writing
@@ -49,7 +49,7 @@ export const replicaSetWords: ProtocolWords<ReplicaSet> = {
     }
   },
   request: ({ sentence, sent: [news] }) =>
-    news?.kind === 'event' ? `${sentence}, so the API server sends the news that ${news.pod} is gone` : null,
+    news?.kind === 'event' ? `${sentence}, so the API server reports that ${news.pod} is gone` : null,
 };
 
 const podsText = (list: PodList | null): string => counted(list?.pods.length ?? 0, 'pod');
@@ -58,8 +58,8 @@ function reconciles({ name, sender, was, sent: [write], broken }: NodeMove<Repli
   const shows = `${sender} shows ${podsText(list)}`;
   if (write?.kind === 'write')
     return `${name} asks to ${write.verb} ${write.pod}, because ${shows}, and it wants ${write.verb === 'create' ? 'more' : 'fewer'}`;
-  if (was.volatile.writing) return routine(`${name} does nothing yet, because it is still waiting for its last write`);
+  if (was.volatile.writing) return routine(`${name} does nothing yet, because it’s still waiting for its last write`);
   if (list.version < was.volatile.wrote && broken !== 'readsOldCache')
-    return routine(`${name} does nothing yet, because ${sender}’s answer is older than its own last write`);
+    return routine(`${name} does nothing yet, because ${sender}’s reply is older than its own last write`);
   return routine(`${name} does nothing, because ${shows}, which is what it wants`);
 }

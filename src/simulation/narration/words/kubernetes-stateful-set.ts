@@ -11,7 +11,7 @@ export const statefulSetWords: ProtocolWords<StatefulSet> = {
         : `${name} ${creates(step)}, because ${sender} confirms that the old pod has stopped`;
     if (message.kind === 'heartbeat') {
       if (db0?.node !== from)
-        return routine(`${name} tells ${sender} to run nothing, because db-0 is not assigned to it`);
+        return routine(`${name} tells ${sender} not to run a pod, because db-0 isn’t assigned to it`);
       if (db0 !== was.durable.db0)
         return `${name} assigns db-0 #${db0.uid} to ${sender}, because it can reach that node again`;
       return routine(
@@ -20,11 +20,11 @@ export const statefulSetWords: ProtocolWords<StatefulSet> = {
           : `${name} tells ${sender} to run db-0 #${db0.uid}, because the pod is assigned to that node`,
       );
     }
-    if (is.volatile === was.volatile) return ignores(step, 'that order is out of date');
+    if (is.volatile === was.volatile) return ignores(step, 'that instruction is stale');
     const [ran, runs] = [was.volatile.runs, is.volatile.runs];
     if (runs === ran)
       return routine(
-        `${name} goes on running ${runs === null ? 'nothing' : `db-0 #${runs}`}, because ${sender} asks for nothing else`,
+        `${name} ${runs === null ? 'stays idle' : `keeps running db-0 #${runs}`}, because ${sender} requests no change`,
       );
     return `${name} ${runs === null ? `stops db-0 #${ran}` : `starts db-0 #${runs}`}, because ${sender} tells it to`;
   },
@@ -32,8 +32,8 @@ export const statefulSetWords: ProtocolWords<StatefulSet> = {
     const { sentence, was, is } = step;
     if (timer === 'heartbeat') return null;
     return is.durable.db0 === was.durable.db0
-      ? `${sentence}, because no heartbeat has come in time`
-      : `${sentence}, so it marks db-0 for deletion, but starts no new pod before the old one has stopped`;
+      ? `${sentence}, because no heartbeat arrived in time`
+      : `${sentence}, so it marks db-0 for deletion, but won’t start a new pod until the old one stops`;
   },
   request: (step) => {
     const { name, names, sentence, was, is } = step;
@@ -41,7 +41,7 @@ export const statefulSetWords: ProtocolWords<StatefulSet> = {
     if (!db0) return null;
     return db0.uid === was.durable.db0?.uid
       ? `${sentence}, but ${name} waits until ${names[db0.node ?? 0]} confirms that the pod has stopped`
-      : `${sentence}, so ${name} ${creates(step)} without waiting for anybody`;
+      : `${sentence}, so ${name} ${creates(step)} without waiting for anyone`;
   },
 };
 

@@ -16,13 +16,13 @@ export const lastWriterWinsWords: ProtocolWords<LastWriterWins> = {
     if (response?.kind === 'read') return `${sentence}, and gets ${response.value ?? 'nothing'}`;
     if (register === null) return null;
     return register === was.durable.register
-      ? `${sentence}, but ${name} keeps ${register.value}, because its clock gives the new write no later timestamp than ${stampText(register.stamp)}`
-      : `${sentence}, and ${name} stores it with the timestamp ${stampText(register.stamp)}`;
+      ? `${sentence}, but ${name} keeps ${register.value}, because its clock doesn’t stamp the new write later than ${stampText(register.stamp)}`
+      : `${sentence}, and ${name} stores it with timestamp ${stampText(register.stamp)}`;
   },
 };
 
 function whyWins({ stamp }: Stamped, { stamp: loser }: Stamped): string {
   return stamp[0] === loser[0] && stamp[1] === loser[1]
-    ? `both have the timestamp ${stampText(stamp)}, and then the writer with the later name wins`
-    : `the timestamp ${stampText(stamp)} is later than ${stampText(loser)}`;
+    ? `both have timestamp ${stampText(stamp)}, and ties go to the writer whose name sorts last`
+    : `timestamp ${stampText(stamp)} is later than ${stampText(loser)}`;
 }

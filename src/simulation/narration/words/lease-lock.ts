@@ -18,46 +18,43 @@ export const leaseLockWords: ProtocolWords<LeaseLock> = {
       case 'Release':
         return was.durable.lease !== null && is.durable.lease === null
           ? `${name} frees the lock, because ${sender} has released it`
-          : ignores(step, 'that lease is already over');
+          : ignores(step, 'that lease has already ended');
       case 'Write':
         return askedToWrite(step, message.value, message.token);
       case 'Granted':
         if (is.volatile === was.volatile) return ignoresLateAnswer(step);
         return is.clock < is.volatile.ends
-          ? `${name} believes that it holds the lock until its clock shows ${is.volatile.ends}, because it has got the lease with token ${message.token}`
-          : `${name} cannot use the lease with token ${message.token}, because by its own clock the lease is already over`;
+          ? `${name} believes it holds the lock until its clock shows ${is.volatile.ends}, because it got the lease with token ${message.token}`
+          : `${name} can’t use the lease with token ${message.token}, because by its own clock it has already expired`;
       default:
         if (response === undefined) return ignoresLateAnswer(step);
-        return `${name} releases the lock, because ${sender} has ${response === 'written' ? 'accepted' : 'refused'} its write`;
+        return `${name} releases the lock, because ${sender} ${response === 'written' ? 'accepted' : 'rejected'} its write`;
     }
   },
   timer: ({ name, was, is }, timer) => {
     if (timer !== 'check') return null;
     return is.volatile.phase === 'writing'
       ? `${name} decides to write, because its clock shows ${is.clock} and its lease lasts until ${was.volatile.ends}`
-      : `${name} asks for the lock again, because its clock shows that its lease is over`;
+      : `${name} asks for the lock again, because its clock shows its lease has expired`;
   },
 };
 
 function askedForLock({ name, names, sender, was, is, sent }: NodeMove<LeaseLock>): Telling {
   const { lease, token } = was.durable;
   if (lease && sent.length === 0)
-    return routine(
-      `${name} makes ${sender} wait, because the lease of ${names[lease.client]} lasts until ${lease.ends}`,
-    );
-  if (is.durable.token === token)
-    return routine(`${name} extends ${sender}’s lease, because it is the same request again`);
-  const reason = lease ? `by its clock the lease of ${names[lease.client]} is over` : 'the lock is free';
-  return `${name} lends the lock to ${sender} with token ${is.durable.token}, because ${reason}`;
+    return routine(`${name} makes ${sender} wait, because ${names[lease.client]}’s lease lasts until ${lease.ends}`);
+  if (is.durable.token === token) return routine(`${name} extends ${sender}’s lease, because it’s a duplicate request`);
+  const reason = lease ? `by its clock ${names[lease.client]}’s lease has expired` : 'the lock is free';
+  return `${name} grants the lock to ${sender} with token ${is.durable.token}, because ${reason}`;
 }
 
 function askedToWrite(step: NodeMove<LeaseLock>, value: string, token: number): Telling {
   const { name, sender, was, sent, broken, options } = step;
   const write = `${sender}’s write of ${value} with token ${token}`;
   const { highest } = was.durable;
-  if (sent[0]?.kind === 'Refused') return recurring(`${name} refuses ${write}, because it has seen a higher token`);
+  if (sent[0]?.kind === 'Refused') return recurring(`${name} rejects ${write}, because it has seen a higher token`);
   if (broken === 'noFencingToken' || options['comparesTokens'] === false)
-    return recurring(`${name} accepts ${sender}’s write of ${value}, because it does not check who holds the lock`);
-  const reason = token < highest ? `it has forgotten token ${highest}` : 'it has not seen a higher token';
+    return recurring(`${name} accepts ${sender}’s write of ${value}, because it doesn’t check who holds the lock`);
+  const reason = token < highest ? `it has forgotten token ${highest}` : 'it hasn’t seen a higher token';
   return recurring(`${name} accepts ${write}, because ${reason}`);
 }

@@ -7,29 +7,29 @@ export const outboxWords: ProtocolWords<Outbox> = {
     switch (message.kind) {
       case 'publish':
         return was.durable.events.includes(message.order)
-          ? `${name} stores the event about ${message.order} again, because it does not look for duplicates`
-          : `${name} stores the event about ${message.order}, so that it can deliver it to the warehouse`;
+          ? `${name} stores the event for ${message.order} again, because it doesn’t check for duplicates`
+          : `${name} stores the event for ${message.order}, so it can deliver it to the warehouse`;
       case 'stored':
         return [...was.durable.outbox, ...was.volatile.unpublished].includes(message.order)
-          ? `${name} forgets the event about ${message.order}, because ${sender} has stored it`
+          ? `${name} forgets the event for ${message.order}, because ${sender} has stored it`
           : ignoresLateAnswer(step);
       case 'deliver':
         if (!was.durable.packed.includes(message.order))
           return `${name} packs ${message.order}, because this order is new to it`;
         return is.durable === was.durable
-          ? `${name} does not pack ${message.order} again, because it recognises the order`
-          : `${name} packs ${message.order} again, because it does not look for duplicates`;
+          ? `${name} doesn’t pack ${message.order} again, because it recognises the order`
+          : `${name} packs ${message.order} again, because it doesn’t check for duplicates`;
       case 'done':
         return is.durable === was.durable
           ? ignoresLateAnswer(step)
-          : `${name} is done with event ${message.place + 1}, because ${sender} confirms it`;
+          : `${name} is done with event ${message.place + 1}, because ${sender} acknowledges it`;
     }
   },
   request: ({ name, sentence, was, is }) => {
     if (is.durable.outbox.length > was.durable.outbox.length)
       return `${sentence}, so ${name} stores the order and its event in one transaction`;
     return is.durable === was.durable
-      ? `${sentence}, and ${name} publishes the event before it has committed the order`
+      ? `${sentence}, and ${name} publishes the event before committing the order`
       : `${sentence}, so ${name} stores the order, but keeps its event only in memory`;
   },
   timer: ({ sentence }, timer) => (timer === 'commit' ? sentence : null),

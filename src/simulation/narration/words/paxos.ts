@@ -24,19 +24,19 @@ export const paxosWords: ProtocolWords<Paxos> = {
         return asProposer(step, message);
       case 'Reject':
         return message.ballot === was.durable.ballot
-          ? `${name} gives up ballot ${message.ballot}, because ${sender} has promised the higher ballot ${message.promised}`
-          : ignores(step, 'it has left that ballot already');
+          ? `${name} abandons ballot ${message.ballot}, because ${sender} has promised the higher ballot ${message.promised}`
+          : ignores(step, 'it has abandoned that ballot');
       case 'Propose':
         if (was.volatile.chosen !== null)
-          return `${name} turns down ${sender}’s ${message.value}, because ${was.volatile.chosen} is already chosen`;
+          return `${name} rejects ${sender}’s ${message.value}, because ${was.volatile.chosen} is already chosen`;
         return was.durable.wants
           ? recurring(
-              `${name} does not take up ${sender}’s request, because it is already working on ${was.durable.wants.value}`,
+              `${name} doesn’t act on ${sender}’s request, because it’s already working on ${was.durable.wants.value}`,
             )
           : `${name} starts ballot ${is.durable.ballot} for ${sender}’s ${message.value}, because only the leader proposes`;
       case 'Chosen':
         return was.volatile.chosen === message.value
-          ? ignores(step, 'it knows that already')
+          ? ignores(step, 'it already knows')
           : `${name} learns that ${message.value} is chosen, because ${sender} announces it`;
     }
   },
@@ -50,8 +50,8 @@ function proposes({ name, sentence, was, is, sent }: NodeMove<Paxos>): Telling |
   if (is.durable.begun > was.durable.begun)
     return is.volatile.chosen === null
       ? `${sentence}, and asks the others for promises in ballot ${is.durable.ballot}`
-      : `${name} counts ${is.volatile.chosen} as chosen at once, because one acceptor is enough here, and it is one itself`;
-  return sent[0]?.kind === 'Propose' ? recurring(`${sentence}, but only tells the leader, who proposes for all`) : null;
+      : `${name} counts ${is.volatile.chosen} as chosen immediately, because its own acceptance is enough here`;
+  return sent[0]?.kind === 'Propose' ? recurring(`${sentence}, but only tells the leader, the sole proposer`) : null;
 }
 
 function asAcceptor(step: NodeMove<Paxos>, message: Extract<PaxosMessage, { kind: 'Prepare' | 'Accept' }>): Telling {
@@ -66,7 +66,7 @@ function asAcceptor(step: NodeMove<Paxos>, message: Extract<PaxosMessage, { kind
       : `because it ${was.volatile.promised === undefined && step.broken === undefined ? 'has made' : 'remembers'} no promise to a higher ballot`;
   if (message.kind === 'Accept') return recurring(`${name} accepts ${message.value} in ${ballot}, ${reason}`);
   const { accepted } = was.durable;
-  const report = accepted ? `, and reports that it has accepted ${accepted.value}` : '';
+  const report = accepted ? `, and reports that it accepted ${accepted.value}` : '';
   return recurring(`${name} gives ${sender} its promise for ballot ${message.ballot}, ${reason}${report}`);
 }
 
@@ -81,11 +81,11 @@ function asProposer(step: NodeMove<Paxos>, message: Extract<PaxosMessage, { kind
   const who = listed([...answers, from].toSorted((one, other) => one - other).map((node) => names[node] ?? ''));
   const request = sent.find((each) => each.kind === 'Accept');
   if (!isPromise || !request)
-    return `${name} knows that ${is.volatile.chosen} is chosen, because ${who} have accepted it, and they are a majority`;
-  const asks = `${who} have promised, so ${name} asks everybody to accept ${request.value}`;
+    return `${name} knows that ${is.volatile.chosen} is chosen, because ${who} accepted it, and they’re a majority`;
+  const asks = `${who} have promised, so ${name} asks everyone to accept ${request.value}`;
   if (!message.accepted && !was.volatile.proposal)
     return `${asks}, its own value, because no promise has reported another`;
   return request.value === was.durable.wants?.value && step.broken === 'proposersIgnorePromisedValues'
-    ? `${asks}, whatever they have accepted before`
-    : `${asks}, the newest value that one of them had accepted`;
+    ? `${asks}, whatever they accepted before`
+    : `${asks}, the newest value any of them had accepted`;
 }

@@ -16,31 +16,31 @@ export const primaryBackupWords: ProtocolWords<PrimaryBackup> = {
     const isAcknowledged = sent.some(({ kind }) => kind === 'written');
     switch (message.kind) {
       case 'write':
-        if (!was.durable.isPrimary) return ignores(step, 'it is not the primary');
+        if (!was.durable.isPrimary) return ignores(step, 'it isn’t the primary');
         if (is.durable.log === was.durable.log)
-          return routine(`${name} does not store ${message.value} again, because it is already in its log`);
+          return routine(`${name} doesn’t store ${message.value} again, because it’s already in its log`);
         return isAcknowledged
-          ? `${name} stores ${message.value} and confirms it at once, because it waits for no backup`
-          : `${name} stores ${message.value} but does not confirm it yet, because it has no other copy so far`;
+          ? `${name} stores ${message.value} and acknowledges it, because it doesn’t wait for backups`
+          : `${name} stores ${message.value} but doesn’t acknowledge it, because no backup has it yet`;
       case 'written':
         return step.response
-          ? `${name} counts ${was.volatile.open?.value} as written, because ${sender} confirms it`
+          ? `${name} counts ${was.volatile.open?.value} as written, because ${sender} acknowledges it`
           : ignoresLateAnswer(step);
       case 'replicate':
         return sent.length === 0
-          ? ignores(step, `it is already in epoch ${epochOf(step)}`)
+          ? ignores(step, `it’s already in epoch ${epochOf(step)}`)
           : follows(step, message.epoch);
       case 'replicated':
-        if (isAcknowledged) return `${name} confirms the write, because with ${sender}’s copy it has enough copies`;
+        if (isAcknowledged) return `${name} acknowledges the write, because with ${sender}, enough replicas have it`;
         if (!was.durable.isPrimary || message.epoch !== was.durable.epoch)
-          return ignores(step, `it does not lead epoch ${message.epoch} any more`);
+          return ignores(step, `it no longer leads epoch ${message.epoch}`);
         return routine(
-          `${name} notes ${sender}’s copy and ${is.volatile.unanswered.length > 0 ? 'keeps waiting, because it needs more copies' : 'does nothing else, because it owes no answer'}`,
+          `${name} notes ${sender}’s ack and ${is.volatile.unanswered.length > 0 ? 'keeps waiting, because it needs more acks' : 'does nothing else, because no reply is due'}`,
         );
       case 'propose':
         return sent.length === 0
-          ? ignores(step, `it is already in epoch ${epochOf(step)}`)
-          : `${name} promises to follow ${sender} and sends it its log, because epoch ${message.epoch} is the newest that it knows`;
+          ? ignores(step, `it’s already in epoch ${epochOf(step)}`)
+          : `${name} promises to follow ${sender} and sends its log, because epoch ${message.epoch} is the newest it knows`;
       case 'promise':
         if (was.volatile.shown === null || message.epoch !== epochOf(step)) return ignoresLateAnswer(step);
         return is.durable.isPrimary
@@ -52,7 +52,7 @@ export const primaryBackupWords: ProtocolWords<PrimaryBackup> = {
     if (timer !== 'promote') return null;
     return is.volatile.shown === null
       ? `${name} makes itself the primary of epoch ${is.durable.epoch} with ${logText(is.durable.log)}, because it needs nobody’s consent`
-      : recurring(`${name} asks the others to let it lead, because a new primary needs a majority`);
+      : recurring(`${name} asks the others to follow it, because a new primary needs a majority`);
   },
 };
 
@@ -72,6 +72,6 @@ function follows({ name, sender, was, is }: NodeMove<PrimaryBackup>, epoch: numb
     ...(lost.length > 0 ? [`loses ${values(lost)}`] : []),
     ...(gained.length > 0 ? [`stores ${values(gained)}`] : []),
   ];
-  if (effects.length === 0) return routine(`${name} only confirms ${sender}’s log, because it holds nothing new`);
+  if (effects.length === 0) return routine(`${name} just acknowledges ${sender}’s log, because none of it is new`);
   return `${name} ${listed(effects)}, because it copies the log of ${sender}, the primary of epoch ${epoch}`;
 }

@@ -16,24 +16,24 @@ export const quorumRegisterWords: ProtocolWords<QuorumRegister> = {
     switch (message.kind) {
       case 'read': {
         const { value } = is.durable.held;
-        const reason = value === null ? 'it has not stored any value yet' : 'that is the newest value that it has';
-        return routine(`${name} answers ${sender} with “${value ?? 'nothing'}”, because ${reason}`);
+        const reason = value === null ? 'it hasn’t stored any value yet' : 'that’s the newest value it has';
+        return routine(`${name} returns “${value ?? 'nothing'}” to ${sender}, because ${reason}`);
       }
       case 'write':
       case 'handOff': {
         const value = message.held.value ?? 'nothing';
         if (message.kind === 'write' && message.home !== null)
-          return `${name} keeps ${value} as a hint and confirms the write, because it stands in for ${names[message.home]}`;
+          return `${name} keeps ${value} as a hint and acknowledges it, because it’s ${names[message.home]}’s fallback node`;
         if (!isNewer(message.held, was.durable.held))
-          return routine(`${name} confirms ${step.mail} but changes nothing, because what it has is at least as new`);
+          return routine(`${name} just acknowledges ${step.mail}, because its own value is at least as new`);
         return message.kind === 'write'
-          ? `${name} stores ${value} and confirms it to ${sender}, because it has nothing newer`
-          : `${name} stores ${value}, because ${sender} hands over the hint that it has kept for ${name}`;
+          ? `${name} stores ${value} and sends an ack to ${sender}, because it has nothing newer`
+          : `${name} stores ${value}, because ${sender} hands off the hint it kept for ${name}`;
       }
       case 'handedOff':
         return is.durable.hints.length < was.durable.hints.length
           ? `${name} drops its hint, because ${sender} has now stored the value itself`
-          : ignores(step, 'it no longer keeps that hint');
+          : ignores(step, 'it no longer has that hint');
       default: {
         const { open } = was.volatile;
         return open === null || open === is.volatile.open ? ignoresLateAnswer(step) : counts(step, open);
@@ -43,7 +43,7 @@ export const quorumRegisterWords: ProtocolWords<QuorumRegister> = {
   timer: ({ name, is, sent }, timer) => {
     if (timer !== 'retry' || !is.volatile.open) return null;
     const hasStandIn = sent.some((message) => message.kind === 'write' && message.home !== null);
-    return hasStandIn ? `${name} tries again and also asks a stand-in, because too few replicas have confirmed` : null;
+    return hasStandIn ? `${name} retries and also asks a fallback node, because too few replicas acknowledged` : null;
   },
 };
 
@@ -51,19 +51,19 @@ export const quorumRegisterWords: ProtocolWords<QuorumRegister> = {
 function counts({ name, names, from, is, response }: NodeMove<QuorumRegister>, open: OpenOperation): Telling {
   const now = is.volatile.open;
   if (now?.phase === open.phase) {
-    const got = counted(now.heard.length, open.phase === 'ask' ? 'answer' : 'confirmation');
+    const got = counted(now.heard.length, open.phase === 'ask' ? 'response' : 'ack');
     return routine(`${name} keeps waiting, because it has only ${got} and needs more for a quorum`);
   }
   if (now !== null)
     return open.request.kind === 'read'
-      ? `${name} has enough answers, but writes “${now.held.value ?? 'nothing'}” back to the replicas, because a read only returns what a quorum has stored`
-      : `${name} has heard enough versions, so it writes ${now.held.value} with a higher one`;
-  const enough = `${counted(open.heard.length + 1, 'confirmation is', 'confirmations are')} enough`;
+      ? `${name} has enough replies, but writes “${now.held.value ?? 'nothing'}” back to the replicas, because a read only returns what a quorum has stored`
+      : `${name} has seen enough versions, so it writes ${now.held.value} with a higher one`;
+  const enough = `${counted(open.heard.length + 1, 'ack is', 'acks are')} enough`;
   if (response?.kind !== 'read') return `${name} reports ${open.held.value} as written, because ${enough} for a quorum`;
   if (open.phase === 'store')
     return `${name} reads ${response.value ?? 'nothing'}, because ${enough} for its write-back`;
   const quorum = listed([...open.heard, from].toSorted((one, other) => one - other).map((node) => names[node] ?? ''));
   return response.value === null
-    ? `${name} reads nothing, because its quorum, ${quorum}, has reported no value`
-    : `${name} reads ${response.value}, because that is the newest value that it got from its quorum, ${quorum}`;
+    ? `${name} reads nothing, because its quorum, ${quorum}, returned no value`
+    : `${name} reads ${response.value}, because that’s the newest value it got from its quorum, ${quorum}`;
 }

@@ -71,10 +71,10 @@ function received(step: ServerStep, message: RaftMessage): Telling {
 function answered(step: ServerStep, answer: MessageOfKind<'Vote' | 'PreVoteReply' | 'AppendEntriesReply'>): Telling {
   const { name, sender, mail, was, is } = step;
   if (was.role === 'pre-candidate' && is.role === 'candidate')
-    return `Enough servers would vote for ${name}, so it now stands for election in term ${is.currentTerm}`;
+    return `Enough servers would vote for ${name}, so it starts an election in term ${is.currentTerm}`;
   if (is.currentTerm > was.currentTerm)
     return routine(
-      `${name} becomes a follower in term ${is.currentTerm}, because ${sender}’s answer has that higher term`,
+      `${name} becomes a follower in term ${is.currentTerm}, because ${sender}’s reply has that higher term`,
     );
   if (is.commitIndex > was.commitIndex) return committed(step);
   const awaiting = { Vote: 'candidate', PreVoteReply: 'pre-candidate', AppendEntriesReply: 'leader' }[answer.kind];
@@ -82,13 +82,13 @@ function answered(step: ServerStep, answer: MessageOfKind<'Vote' | 'PreVoteReply
   if (answer.kind !== 'AppendEntriesReply')
     return routine(
       answer.voteGranted
-        ? `${name} counts ${mail} and keeps waiting, because it needs more votes than that`
-        : `${name} comes no closer to a majority, because ${sender} has refused its vote`,
+        ? `${name} counts ${mail} and keeps waiting, because it needs more votes`
+        : `${name} is no closer to a majority, because ${sender} refused its vote`,
     );
   return routine(
     answer.success
-      ? `${name} notes how far ${sender}’s log matches, but that lets it commit nothing new`
-      : `${name} will send ${sender} earlier entries, because their logs do not match yet`,
+      ? `${name} notes how far ${sender}’s log matches, but can’t commit anything new`
+      : `${name} will send ${sender} earlier entries, because their logs don’t match yet`,
   );
 }
 
@@ -105,7 +105,7 @@ function elected(step: ServerStep): string {
   const { name, names, was, is, from } = step;
   const voters = [...new Set([...was.votes, from])].toSorted((one, other) => one - other);
   const who = listed(voters.map((voter) => names[voter] ?? ''));
-  return `${name} now leads term ${is.currentTerm}, because it has the votes of ${who}, and ${share(step, voters.length)}`;
+  return `${name} becomes leader in term ${is.currentTerm}, because ${who} voted for it, and ${share(step, voters.length)}`;
 }
 
 function steppedDown(step: ServerStep): string {
@@ -116,15 +116,15 @@ function steppedDown(step: ServerStep): string {
 }
 
 function whySteppedDown({ self, names, from, sender, was, is, after }: ServerStep): string {
-  if (from === self) return 'no majority has answered it for a whole election timeout (CheckQuorum)';
-  if (is.currentTerm <= was.currentTerm) return `${sender} leads the same term`;
+  if (from === self) return 'it hasn’t heard from a majority for a whole election timeout (CheckQuorum)';
+  if (is.currentTerm <= was.currentTerm) return `${sender} is leader in the same term`;
   // The sender may only pass on a term that another server has begun.
   const origin = after.nodes.findIndex(
     ({ durable }, node) => durable.currentTerm === is.currentTerm && durable.votedFor === node,
   );
   const isPassedOn = origin >= 0 && origin !== from && after.nodes[from]?.durable.votedFor !== from;
   const higher = isPassedOn
-    ? ` ${is.currentTerm}, which comes from an election that ${names[origin]} began`
+    ? ` ${is.currentTerm}, from an election that ${names[origin]} started`
     : `: ${is.currentTerm} against its own ${was.currentTerm}`;
   return `it sees ${sender}’s higher term${higher}`;
 }
@@ -137,10 +137,10 @@ function timedOut({ name, was, is }: ServerStep): Telling {
     );
   if (was.role === 'candidate')
     return recurring(
-      `${name} did not get enough votes before its timer ran out, so it tries again in term ${is.currentTerm}`,
+      `${name} didn’t get enough votes before timing out, so it tries again in term ${is.currentTerm}`,
       `${name} tries again`,
     );
-  return `${name} has heard from no leader before its timer ran out, so it stands for election in term ${is.currentTerm}`;
+  return `${name} times out without hearing from a leader, so it starts an election in term ${is.currentTerm}`;
 }
 
 function askedForVote(step: ServerStep, request: MessageOfKind<'RequestVote' | 'PreVote'>): Telling {
@@ -148,33 +148,33 @@ function askedForVote(step: ServerStep, request: MessageOfKind<'RequestVote' | '
   const isPreVote = request.kind === 'PreVote';
   const [reply] = sent;
   if (reply === undefined) {
-    const why = was.role === 'leader' ? 'it is the leader itself' : 'it has just heard from the leader';
-    return recurring(`${name} ignores ${sender}’s request for a vote, because ${why} (CheckQuorum)`, `ignores ${from}`);
+    const why = was.role === 'leader' ? 'it’s the leader itself' : 'it has just heard from the leader';
+    return recurring(`${name} ignores ${sender}’s vote request, because ${why} (CheckQuorum)`, `ignores ${from}`);
   }
   if ('voteGranted' in reply && reply.voteGranted) {
     if (isPreVote) return routine(`${name} would vote for ${sender}, because ${sender}’s log is not behind its own`);
     if (was.votedFor === from && was.currentTerm === request.term)
-      return routine(`${name} repeats its vote, because it has already given it to ${sender} in term ${request.term}`);
+      return routine(`${name} repeats its vote, because it already voted for ${sender} in term ${request.term}`);
     const why = step.broken
       ? `it remembers no other vote in term ${request.term}`
-      : `it has given no other vote in term ${request.term}, and ${sender}’s log is not behind its own`;
+      : `it has cast no other vote in term ${request.term}, and ${sender}’s log is not behind its own`;
     return recurring(`${name} votes for ${sender}, because ${why}`, `votes for ${from} in ${request.term}`);
   }
   const why = whyRefused(step, request.term, isPreVote);
   const term = is.currentTerm > was.currentTerm ? `. It still moves on to term ${is.currentTerm}` : '';
   return recurring(
-    `${name} ${isPreVote ? 'would not vote for' : 'does not vote for'} ${sender}, because ${why}${term}`,
+    `${name} ${isPreVote ? 'wouldn’t vote for' : 'doesn’t vote for'} ${sender}, because ${why}${term}`,
     `refuses ${from} in ${request.term}`,
   );
 }
 
 function whyRefused({ names, self, from, sender, is }: ServerStep, term: number, isPreVote: boolean): string {
-  if (term < is.currentTerm) return `it is already in term ${is.currentTerm}`;
+  if (term < is.currentTerm) return `it’s already in term ${is.currentTerm}`;
   const isSameTerm = term === is.currentTerm;
   if (isSameTerm && is.votedFor !== null && is.votedFor !== from)
-    return `it has already given its vote in term ${is.currentTerm} to ${is.votedFor === self ? 'itself' : names[is.votedFor]}`;
+    return `it already voted for ${is.votedFor === self ? 'itself' : names[is.votedFor]} in term ${is.currentTerm}`;
   if (isSameTerm && isPreVote && is.leader !== undefined)
-    return `${names[is.leader]} already leads term ${is.currentTerm}`;
+    return `${names[is.leader]} is already leader in term ${is.currentTerm}`;
   return `${sender}’s log is behind its own`;
 }
 
@@ -187,7 +187,7 @@ function askedToAppend(step: ServerStep, { term, prevLogIndex, prevLogTerm }: Me
   const { name, sender, was, is, broken } = step;
   if (term < was.currentTerm)
     return recurring(
-      `${name} rejects ${sender} as its leader, because it is in term ${was.currentTerm} and ${sender} only in term ${term}`,
+      `${name} rejects ${sender} as leader, because it’s in term ${was.currentTerm} and ${sender} is only in term ${term}`,
       `rejects ${sender}`,
     );
   const lost = overwritten(was, is);
@@ -199,16 +199,16 @@ function askedToAppend(step: ServerStep, { term, prevLogIndex, prevLogTerm }: Me
   }
   if ((is.log[prevLogIndex - 1]?.term ?? 0) !== prevLogTerm)
     return recurring(
-      `${name}’s log does not match ${sender}’s at entry ${prevLogIndex}, so it refuses, and ${sender} will go further back`,
-      `${name} does not match`,
+      `${name}’s log doesn’t match ${sender}’s at entry ${prevLogIndex}, so it rejects the append, and ${sender} will backtrack`,
+      `${name} doesn’t match`,
     );
   const added = is.log.slice(was.log.length);
   if (added.length > 1) return `${name} catches up, because ${sender} sends it the missing ${values(added)}`;
   const leader = `${sender}, the leader of term ${term}`;
-  if (was.role !== 'follower') return `${name} gives up its election, because it hears from ${leader}`;
+  if (was.role !== 'follower') return `${name} abandons its election, because it hears from ${leader}`;
   return routine(
     added.length > 0
-      ? `${name} stores ${values(added)} and confirms it, because it comes from ${leader}`
+      ? `${name} stores and acknowledges ${values(added)}, because it’s from ${leader}`
       : `${name} restarts its election timer, because it hears from ${leader}`,
   );
 }
@@ -225,10 +225,10 @@ function committed(step: ServerStep): Telling {
 function askedToWrite({ name, sender, was, is }: ServerStep, { value }: MessageOfKind<'ClientRequest'>): Telling {
   if (is.role !== 'leader')
     return recurring(
-      `${name} ignores the write of ${value}, because it does not lead, so ${sender} will try the next server`,
+      `${name} ignores the write of ${value}, because it isn’t leader, so ${sender} will try the next server`,
       `ignores ${value}`,
     );
   return is.log === was.log
-    ? routine(`${name} does not add ${value} again, because that write is already in its log`)
-    : `${name} adds ${sender}’s ${value} to its log as entry ${is.log.length} and sends it to the others, because it leads term ${is.currentTerm}`;
+    ? routine(`${name} doesn’t add ${value} again, because that write is already in its log`)
+    : `${name} appends ${sender}’s ${value} as entry ${is.log.length} and sends it to the others, because it’s leader in term ${is.currentTerm}`;
 }

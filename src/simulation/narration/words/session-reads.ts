@@ -14,18 +14,18 @@ export const sessionReadsWords: ProtocolWords<SessionReads> = {
     switch (message.kind) {
       case 'post':
         return added.length === 0
-          ? routine(`${name} only confirms ${sender}’s post ${message.value}, because it has already stored it`)
-          : `${name} stores ${sender}’s post ${message.value} and confirms it at once, because it waits for no follower`;
+          ? routine(`${name} just acknowledges ${sender}’s post ${message.value}, because it’s already stored`)
+          : `${name} stores and acknowledges ${sender}’s post ${message.value}, because it doesn’t wait for followers`;
       case 'log':
         return added.length === 0
           ? ignores(step, 'it has all of these posts')
           : `${name} stores ${few(added)}, because ${sender}’s log is longer than its own`;
       case 'read': {
-        const token = `${sender}’s token asks for ${counted(message.token, 'post')}`;
+        const token = `${sender}’s token requires ${counted(message.token, 'post')}`;
         return sent.length === 0
-          ? recurring(`${name} does not answer, because ${token}, and it has ${posts.length || 'none'}`)
+          ? recurring(`${name} doesn’t respond, because ${token}, and it has ${posts.length || 'none'}`)
           : routine(
-              `${name} answers “${few(posts)}”, because that is all that it has, and ${sender}’s token of ${message.token} asks for no more`,
+              `${name} returns “${few(posts)}”, because that’s all it has, and ${sender}’s token of ${message.token} is satisfied`,
             );
       }
       case 'answer': {
@@ -33,8 +33,8 @@ export const sessionReadsWords: ProtocolWords<SessionReads> = {
         const { token } = is.volatile;
         const change = token === was.volatile.token ? `stays at ${token}` : `rises to ${token}`;
         return response.kind === 'posted'
-          ? `${name} counts the post as made, because ${sender} confirms it, and the token ${change}`
-          : `${name} sees ${few(response.posts)}, because ${sender} is the first to answer, and the token ${change}`;
+          ? `${name} counts the post as done, because ${sender} acknowledges it, and the token ${change}`
+          : `${name} sees ${few(response.posts)}, because ${sender} responds first, and the token ${change}`;
       }
     }
   },

@@ -13,26 +13,26 @@ export const twoPhaseCommitWords: ProtocolWords<TwoPhaseCommit> = {
       case 'Prepare':
         if (isPrepared) return ignores(step, 'it has already voted');
         return is.durable.isPrepared
-          ? `${name} votes yes, because it is able to commit, and from now on it has to wait for the outcome`
-          : `${name} votes no and aborts, because it is unable to commit`;
+          ? `${name} votes yes, because it can commit, and now it has to wait for the outcome`
+          : `${name} votes no and aborts, because it can’t commit`;
       case 'Vote':
-        if (!message.yes) return `${name} decides to abort, because ${sender} has voted no`;
+        if (!message.yes) return `${name} decides to abort, because ${sender} voted no`;
         return is.durable.outcome === null
-          ? routine(`${name} counts ${step.mail} and keeps waiting, because a commit needs the votes of all`)
+          ? routine(`${name} counts ${step.mail} and keeps waiting, because a commit needs every vote`)
           : `${name} decides to commit, because every participant has voted yes`;
       case 'Decision':
-        return `${name} ${message.outcome}s, because ${sender} says that this is the outcome`;
+        return `${name} ${message.outcome}s, because ${sender} says that’s the outcome`;
       case 'Inquire':
-        if (self === coordinator) return routine(`${name} does not answer ${sender}, because it has not decided yet`);
+        if (self === coordinator) return routine(`${name} doesn’t reply to ${sender}, because it hasn’t decided yet`);
         return isPrepared
-          ? recurring(`${name} cannot help ${sender}, because it has voted yes and does not know the outcome either`)
-          : `${name} aborts and tells ${sender} to do the same, because it has not voted yet, so nobody can have committed`;
+          ? recurring(`${name} can’t help ${sender}, because it has voted yes and doesn’t know the outcome either`)
+          : `${name} aborts and tells ${sender} to do the same, because it hasn’t voted yet, so nobody can have committed`;
     }
   },
   timer: ({ name, is }, timer) => {
-    if (timer === 'vote') return `${name} decides to abort, because not all votes have come in time`;
+    if (timer === 'vote') return `${name} decides to abort, because not all votes arrived in time`;
     return is.durable.outcome === 'abort'
-      ? `${name} aborts by itself although it has voted yes, because the outcome has not come in time`
+      ? `${name} aborts on its own although it voted yes, because the outcome didn’t arrive in time`
       : null;
   },
 };

@@ -8,13 +8,13 @@ export const versionVectorsWords: ProtocolWords<VersionVectors> = {
     const [gained, lost, kept] = [without(now, earlier), without(earlier, now), without(now, without(now, earlier))];
     if (lost.length > 0) {
       const drops = gained.length > 0 ? `replaces ${values(lost)} with ${values(gained)}` : `drops ${values(lost)}`;
-      return `${name} ${drops}, because ${sender}’s vector says that ${sender} has seen ${values(lost)} and overwritten it`;
+      return `${name} ${drops}, because ${sender}’s vector shows that ${sender} has seen and overwritten ${values(lost)}`;
     }
     if (gained.length === 0)
       return routine(`${name} keeps ${values(now)}, because its vector covers every value that ${sender} sends`);
     return kept.length === 0
-      ? `${name} stores ${values(gained)}, because its vector does not cover that write yet`
-      : `${name} stores ${values(gained)} beside ${values(kept)}, because neither write has replaced the other`;
+      ? `${name} stores ${values(gained)}, because its vector doesn’t cover that write yet`
+      : `${name} stores ${values(gained)} next to ${values(kept)}, because neither write has replaced the other`;
   },
   request: ({ name, sentence, was, is, response }, request) => {
     if (request.kind === 'read') return `${sentence} and sees ${values(is.durable.siblings)}`;
@@ -26,7 +26,7 @@ export const versionVectorsWords: ProtocolWords<VersionVectors> = {
     if (lost.length > 0)
       return `${sentence}, which replaces ${values(lost)}, because ${client} has read ${lost.length > 1 ? 'them' : 'it'}`;
     return kept.length > 0
-      ? `${sentence}, and ${name} keeps ${values(kept)} too, because ${client} has not read ${kept.length > 1 ? 'them' : 'it'}`
+      ? `${sentence}, and ${name} keeps ${values(kept)} too, because ${client} hasn’t read ${kept.length > 1 ? 'them' : 'it'}`
       : null;
   },
 };

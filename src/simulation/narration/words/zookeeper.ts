@@ -14,21 +14,21 @@ export const zooKeeperWords: ProtocolWords<ZooKeeper> = {
   message: (step, message) => {
     const { name, from, sender, was, is, sent } = step;
     if (was.durable.expired.includes(from))
-      return recurring(`${name} turns ${sender} away, because its session has ended`);
+      return recurring(`${name} rejects ${sender}, because its session has ended`);
     const isNews = is.volatile !== was.volatile;
     switch (message.kind) {
       case 'ping':
-        return routine(`${name} keeps ${sender}’s session open, because it has heard from it in time`);
+        return routine(`${name} keeps ${sender}’s session open, because its ping arrived in time`);
       case 'create':
         return is.durable === was.durable
-          ? routine(`${name} creates no second lock node, because ${sender} already has one`)
-          : `${name} creates lock-${was.durable.next} for ${sender}, because that is the next number in the queue`;
+          ? routine(`${name} doesn’t add another lock node, because ${sender} already has one`)
+          : `${name} creates lock-${was.durable.next} for ${sender}, because that’s the next number in the queue`;
       case 'wait':
         return askedWhoIsFirst(step, message.sequence);
       case 'delete':
         return is.durable.locks.length < was.durable.locks.length
           ? `${name} deletes lock-${message.sequence} and ${wakes(step)}`
-          : routine(`${name} only confirms the deletion, because lock-${message.sequence} is already gone`);
+          : routine(`${name} just acknowledges the deletion, because lock-${message.sequence} is already gone`);
       case 'created':
         return isNews
           ? routine(
@@ -37,20 +37,20 @@ export const zooKeeperWords: ProtocolWords<ZooKeeper> = {
           : ignoresLateAnswer(step);
       case 'isFirst':
         if (isNews)
-          return `${name} believes that it holds the lock, because ${sender} has said that lock-${message.sequence} is first`;
+          return `${name} believes it holds the lock, because ${sender} said that lock-${message.sequence} is first`;
         return was.volatile.asking?.kind === 'wait' && !message.isFirst
-          ? routine(`${name} keeps waiting, because its lock-${message.sequence} was not first`)
+          ? routine(`${name} keeps waiting, because its lock-${message.sequence} wasn’t first`)
           : ignoresLateAnswer(step);
       case 'gone':
         return sent.length > 0
-          ? `${name} wakes up and asks again whether it is first, because lock-${message.sequence} is gone`
-          : ignores(step, 'it is not waiting for the lock');
+          ? `${name} wakes up and asks again whether it’s first, because lock-${message.sequence} is gone`
+          : ignores(step, 'it isn’t waiting for the lock');
       case 'deleted':
         return isNews ? `${name} is done, because ${sender} has deleted its lock node` : ignoresLateAnswer(step);
       case 'expired':
         return isNews
           ? `${name} gives up any claim to the lock, because it learns that its session has ended`
-          : ignores(step, 'it knows that already');
+          : ignores(step, 'it already knows');
     }
   },
   timer: (step) => {
@@ -68,11 +68,11 @@ function askedWhoIsFirst(step: NodeMove<ZooKeeper>, sequence: number): Telling {
   const [reply] = sent;
   if (reply?.kind !== 'isFirst') return ignores(step, 'that lock node is gone');
   if (reply.isFirst)
-    return recurring(`${name} tells ${sender} that it is first, because no lower number than lock-${sequence} is left`);
+    return recurring(`${name} tells ${sender} that it’s first, because lock-${sequence} is the lowest number left`);
   const watched = is.durable.watches.find(({ by }) => by === from)?.watched;
   const reason =
     broken === undefined
-      ? `that is the node just before its lock-${sequence}`
+      ? `that’s the node just before its lock-${sequence}`
       : 'every waiting client watches the holder’s node';
   return recurring(`${name} makes ${sender} wait and watch lock-${watched}, because ${reason}`);
 }

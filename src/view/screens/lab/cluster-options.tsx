@@ -71,7 +71,7 @@ export function ClusterOptions({ model, entry, onRunShown }: ClusterOptionsProps
           <p aria-live="polite">
             {assessment.kind === 'unsafe' && <b>Unsafe: </b>}
             {assessment.text}
-            {refused && ' The lab keeps the last configuration that worked.'}
+            {refused && ' The lab keeps the last valid configuration.'}
           </p>
           {assessment.kind === 'unsafe' && (
             <Button onClick={() => (model.showUnsafeRun(), onRunShown())}>Show the run that breaks it</Button>

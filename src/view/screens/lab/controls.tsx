@@ -48,7 +48,7 @@ export function Controls({ model, hasMotion, hasQuestions, onOpen }: ControlsPro
     <>
       <div class={styles.tools}>
         {hasQuestions && tool('What if?', () => onOpen('whatIf'))}
-        {tool(model.comparison.value ? 'Back to the comparison' : 'Again, with one change', () => onOpen('again'))}
+        {tool(model.comparison.value ? 'Comparison' : 'Compare', () => onOpen('again'))}
         {tool('History', () => onOpen('history'))}
       </div>
       <div class={styles.player}>

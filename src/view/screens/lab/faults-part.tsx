@@ -37,7 +37,7 @@ export function FaultsPart({ model, progress: { setUp, run }, onRepaired }: Faul
     onRepaired();
   };
   return (
-    <ul class={styles.wrong} aria-label="What is wrong now">
+    <ul class={styles.wrong} aria-label="Active faults">
       {faults.map((fault) => (
         <li key={fault.repair}>
           <button type="button" data-chance={fault.ends !== undefined} onClick={() => repair(fault)}>

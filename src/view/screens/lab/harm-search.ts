@@ -76,7 +76,9 @@ export function createHarmSearch(state: LabState) {
     isSearching.value = false;
     if (settings.peek() !== from) return;
     if (found) showHarm([], found, seed);
-    else error.value = 'None of the other runs that were tried breaks it. It takes an unlucky order of events.';
+    else
+      error.value =
+        'The lab tried other runs, but none of them broke it, because that takes an unlucky ordering of events.';
   };
 
   return { isSearching, shortestRunsAsked, showHarm, showUnsafeRun, findHarm };

@@ -38,7 +38,7 @@ export function LabNumber({ label, value, range: [least, most], isWhole = false,
       />
       {(!isFine || ambiguity) && (
         <p class="quiet" id={`${id}-error`}>
-          {[ambiguity, !isFine && `${isWhole ? 'A whole number' : 'A number'} from ${least} to ${most}.`]
+          {[ambiguity, !isFine && `${isWhole ? 'Enter a whole number' : 'Enter a number'} from ${least} to ${most}.`]
             .filter(Boolean)
             .join(' ')}
         </p>
@@ -60,13 +60,13 @@ export function LabSpan({ legend, value: [least, most], range, onChange }: LabSp
     <fieldset class={styles.span}>
       <legend class={styles.label}>{legend}</legend>
       <LabNumber
-        label="At least"
+        label="Minimum"
         value={least}
         range={range}
         onChange={(next) => onChange([next, Math.max(next, most)])}
       />
       <LabNumber
-        label="At most"
+        label="Maximum"
         value={most}
         range={range}
         onChange={(next) => onChange([Math.min(least, next), next])}

@@ -42,7 +42,8 @@ export function Lab({ onProtocol }: LabProps) {
   useKeptRun(loaded?.model);
   const name = loaded ? nameOf(loaded.model) : undefined;
   useEffect(() => onProtocol(name), [name]);
-  if (isUnavailable) return <p>The protocols are not on this device, and there is no network to fetch them.</p>;
+  if (isUnavailable)
+    return <p>The protocols haven’t been downloaded to this device yet. Connect to the internet and reload.</p>;
   return loaded && <Workspace {...loaded} hasMotion={hasMotion} />;
 }
 

@@ -12,10 +12,10 @@ export function narrationOf(model: LabModel): string {
   const told = run.kept().findLast(({ event }, index) => event !== null && index <= cursor)?.event?.text;
   const isAtStart = told === undefined && run.kept().length === run.count();
   const about = setUp.guide.about ?? 'Nothing has happened yet.';
-  if (!model.isQuiet.peek()) return told ?? (isAtStart ? about : 'Lately, there have been only routine messages.');
+  if (!model.isQuiet.peek()) return told ?? (isAtStart ? about : 'There have only been routine messages recently.');
   return run.hasEnded()
-    ? 'The run is over, because nothing is left to happen.'
-    : 'Only routine messages have passed for a long time. Tap a node to cause a fault, or repair one.';
+    ? 'The run is over, because there are no events left.'
+    : 'There have only been routine messages for a while. Tap a node to cause a fault, or repair one.';
 }
 
 /** Whether the run stands where a question has been answered. */
@@ -57,6 +57,6 @@ function useSpokenViolation(model: LabModel): void {
   const violation = run?.violation();
   const isSeen = run && violation && run.count() - run.kept().length + model.cursor.value + 1 >= violation.step;
   useEffect(() => {
-    if (isSeen) announce(`${narrationOf(model)} ${violation.invariant} is broken: ${violation.why}`);
+    if (isSeen) announce(`${narrationOf(model)} ${violation.invariant} is violated: ${violation.why}`);
   }, [isSeen && violation]);
 }

@@ -71,10 +71,10 @@ function Cluster({ model, onClose }: Pick<SetUpDialogProps, 'model' | 'onClose'>
           isWhole
           onChange={(seed) => model.change({ ...settings, seed })}
         />
-        <Button onClick={() => model.change({ ...settings, seed: newSeed() % 100_000 })}>Another seed</Button>
+        <Button onClick={() => model.change({ ...settings, seed: newSeed() % 100_000 })}>New seed</Button>
       </div>
-      <p class="quiet">The seed decides everything that happens by chance. The same seed always gives the same run.</p>
-      {entry && <p class="quiet">Described in: {entry.source}</p>}
+      <p class="quiet">The seed controls all the randomness, so the same seed always gives the same run.</p>
+      {entry && <p class="quiet">Source: {entry.source}</p>}
       <ReferenceLinks of={{ protocol: settings.protocol }} />
     </>
   );

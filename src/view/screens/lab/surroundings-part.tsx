@@ -19,7 +19,7 @@ interface SurroundingsPartProps {
 /** What the cluster lives in: its network, its clients, its clocks, and what goes wrong. */
 export function SurroundingsPart({ model, setUp }: SurroundingsPartProps) {
   return (
-    <section class={styles.stack} aria-label="Surroundings">
+    <section class={styles.stack} aria-label="Environment">
       <Disclosure summary="Network">
         <Network model={model} setUp={setUp} />
       </Disclosure>
@@ -31,7 +31,7 @@ export function SurroundingsPart({ model, setUp }: SurroundingsPartProps) {
       <Disclosure summary="Clocks">
         <Clocks model={model} setUp={setUp} />
       </Disclosure>
-      <Disclosure summary={`Planned faults (${setUp.faults.length})`}>
+      <Disclosure summary={`Scheduled faults (${setUp.faults.length})`}>
         <Faults model={model} setUp={setUp} />
       </Disclosure>
     </section>
@@ -44,20 +44,20 @@ function Network({ model, setUp }: SurroundingsPartProps) {
   return (
     <div class={styles.stack}>
       <LabSpan
-        legend={timeLabel('How long a message travels', setUp.entry)}
+        legend={timeLabel('Message latency', setUp.entry)}
         value={latency}
         range={limits.latency}
         onChange={(next) => model.change({ ...settings, latency: next })}
       />
       <div class={form.fields}>
         <LabNumber
-          label="Share that is lost, 0 to 0.9"
+          label="Loss rate, 0 to 0.9"
           value={loss}
           range={limits.share}
           onChange={(next) => model.change({ ...settings, loss: next })}
         />
         <LabNumber
-          label="Share that arrives twice, 0 to 0.9"
+          label="Duplication rate, 0 to 0.9"
           value={duplication}
           range={limits.share}
           onChange={(next) => model.change({ ...settings, duplication: next })}
@@ -73,7 +73,7 @@ function Clients({ model, setUp }: SurroundingsPartProps) {
     <div class={styles.stack}>
       <div class={form.fields}>
         <LabNumber
-          label="Clients with requests"
+          label="Active clients"
           value={Math.min(settings.clients ?? setUp.askers.length, setUp.askers.length)}
           range={[0, setUp.askers.length]}
           isWhole
@@ -103,7 +103,7 @@ function Clocks({ model, setUp }: SurroundingsPartProps) {
   return (
     <div class={styles.stack}>
       <p class="quiet">
-        How fast each clock runs. A rate of 1 is right, and 2 is twice as fast. Timers depend on it too.
+        Set how fast each node’s clock runs: 1 is accurate, and 2 is twice as fast. This also affects its timers.
       </p>
       <div class={form.fields}>
         {setUp.names.map((name, node) => (
@@ -130,7 +130,7 @@ function Faults({ model, setUp }: SurroundingsPartProps) {
   const set = (faults: readonly LabFault[]) => model.change({ ...settings, faults });
   return (
     <div class={styles.stack}>
-      {setUp.faults.length === 0 && <p class="quiet">No fault is planned.</p>}
+      {setUp.faults.length === 0 && <p class="quiet">No faults are scheduled.</p>}
       <ul class={form.faults}>
         {setUp.faults
           .toSorted((one, other) => one.at - other.at)
@@ -146,7 +146,7 @@ function Faults({ model, setUp }: SurroundingsPartProps) {
           ))}
       </ul>
       <div class={form.fields}>
-        <LabNumber label={timeLabel('When', setUp.entry)} value={at} range={limits.at} onChange={setAt} />
+        <LabNumber label={timeLabel('Time', setUp.entry)} value={at} range={limits.at} onChange={setAt} />
         <LabSelect
           label="Node"
           options={setUp.names.map((name, each) => [String(each), name])}

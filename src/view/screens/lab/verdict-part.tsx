@@ -38,11 +38,11 @@ export function VerdictPart({ model, progress: { setUp, run } }: VerdictPartProp
   const warning = assessment?.kind === 'sound' || asked !== null ? null : assessment;
   if (isInQuestion || (!isSeen && missing === undefined && warning === null)) return null;
   return (
-    <section class={styles.verdict} data-tone={isSeen ? 'bad' : 'plain'} aria-label="What is checked">
+    <section class={styles.verdict} data-tone={isSeen ? 'bad' : 'plain'} aria-label="Safety check">
       {isSeen ? (
         <>
           <p>
-            <b>{sentenceOf(violation.why)}</b> That breaks the rule “{violation.invariant}”.
+            <b>{sentenceOf(violation.why)}</b> That violates “{violation.invariant}”.
           </p>
           {violation.history && (
             <Disclosure summary="What the clients saw">
@@ -53,14 +53,14 @@ export function VerdictPart({ model, progress: { setUp, run } }: VerdictPartProp
         </>
       ) : (
         <p ref={words} tabIndex={-1}>
-          {warning ? `${warning.kind === 'unsafe' ? 'Unsafe: ' : ''}${warning.text}` : `A rule is broken: ${missing}`}
-          {violation ? ' Run it to see what that leads to.' : !warning && noHarmYet(isLooking)}
+          {warning ? `${warning.kind === 'unsafe' ? 'Unsafe: ' : ''}${warning.text}` : `Broken rule: ${missing}`}
+          {violation ? ' Step through the run to see what goes wrong.' : !warning && noHarmYet(isLooking)}
         </p>
       )}
       <div class={styles.offers}>
         {isPast && (
           <Button variant="quiet" onClick={() => model.seek(index)}>
-            Show the moment
+            Go to that step
           </Button>
         )}
         {warning?.kind === 'unsafe' && !violation && (
@@ -90,7 +90,7 @@ export function VerdictPart({ model, progress: { setUp, run } }: VerdictPartProp
 }
 
 const noHarmYet = (isLooking: boolean): string =>
-  isLooking ? ' Looking for the run that breaks it.' : ' So far, this has done no harm.';
+  isLooking ? ' Looking for the run that breaks it.' : ' It hasn’t done any harm so far.';
 
 /**
  * A rule is best understood from a run that goes wrong without it, so that run is the first one, unless the board shows one
@@ -151,13 +151,13 @@ function History({ violation, names }: { readonly violation: HistoryViolation; r
   const width = x(last + 1) + 12;
   const height = processes.length * ROW_PX + 6;
   return (
-    <div class={styles.history} role="group" aria-label="The history" tabIndex={0}>
+    <div class={styles.history} role="group" aria-label="Client history" tabIndex={0}>
       <svg
         width={width}
         height={height}
         viewBox={`0 0 ${width} ${height}`}
         role="img"
-        aria-label="What clients asked and saw, each operation from its call to its answer"
+        aria-label="Each client operation, from its request to its response"
       >
         {processes.map((process, row) => (
           <text key={process} x="0" y={row * ROW_PX + 24}>

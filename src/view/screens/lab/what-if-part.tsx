@@ -23,7 +23,7 @@ interface WhatIfDialogProps {
 export function WhatIfDialog({ model, whatIfs, isOpen, onClose }: WhatIfDialogProps) {
   return (
     <Dialog title="What if?" isOpen={isOpen} onClose={onClose}>
-      <p class="quiet">Each question brings its own cluster and network. You can go back to your run afterwards.</p>
+      <p class="quiet">Each question uses its own cluster and network. You can go back to your run afterwards.</p>
       {model.own.value && <Button onClick={() => (onClose(), goBack(model))}>Back to my run</Button>}
       <div class={styles.choices}>
         {whatIfs.map((whatIf) => (
@@ -62,7 +62,7 @@ export function WhatIfPart({ model, hasMotion, onLeft }: WhatIfPartProps) {
 function goBack(model: LabModel): void {
   const own = model.own.peek();
   if (own) model.change(own);
-  announce('This is your own run again.');
+  announce('You’re back in your own run.');
 }
 
 interface QuestionProps {
@@ -75,7 +75,7 @@ function Question({ asked, onGuess, children }: QuestionProps) {
   const { whatIf, guess, isAnswered } = asked;
   const isRight = guess === whatIf.answer;
   const chosen = whatIf.options.find((option) => option.id === guess);
-  const verdict = isRight ? 'You were right.' : `You said “${chosen?.text ?? ''}”, and that is not what happened.`;
+  const verdict = isRight ? 'You were right.' : `You said “${chosen?.text ?? ''}”, and that isn’t what happened.`;
   const openStage = guess === null ? 'asked' : 'playing';
   const words = useFocus<HTMLParagraphElement>(isAnswered ? 'answered' : openStage);
   const questionOrVerdict = () => {

@@ -65,16 +65,16 @@ test('with Pre-Vote, a follower that returns does not depose the leader', async 
   expect(total(comparison, 'Leaders that stepped down')).toEqual(['1', '0']);
   expect(total(comparison, UNABLE)).toEqual([expect.stringMatching(/^[1-9]\d+ ms$/), '0 ms']);
   const { sentence, cause } = findingOf(comparison);
-  expect(sentence).toMatch(/^The time in which no write can be committed falls from \d+ ms to 0 ms\.$/);
+  expect(sentence).toMatch(/^The time spent unable to commit a write falls from \d+ ms to 0 ms\.$/);
   expect(cause).toMatch(
-    /^At 2,0\d\d ms the runs part for \d+ ms\. In yours, the cluster cannot commit\. In the changed one, the cluster can commit\./,
+    /^At 2,0\d\d ms the runs diverge for \d+ ms\. In your run, the cluster can’t commit\. In the changed run, the cluster can commit\./,
   );
   expect(caveatsOf(comparison)).toEqual([]);
 });
 
 test('CheckQuorum does not keep a returning follower from deposing the leader, and the headline says why', async () => {
   expect(findingOf(again(await withReturningFollower(), 'Turn on CheckQuorum')).sentence).toMatch(
-    /^The result is (much )?the same: the time in which no write can be committed is .* It takes Pre-Vote to stop/,
+    /^The result is (about )?the same: the time spent unable to commit a write is .* You need Pre-Vote to stop/,
   );
 });
 
@@ -83,7 +83,7 @@ test('on a slow network, the headline of a longer timeout is the time without co
   const comparison = again(model, 'Longest election timeout: 600 ms instead of 300 ms');
   const [own, changed] = total(comparison, UNABLE);
   expect(findingOf(comparison).sentence).toBe(
-    `The time in which no write can be committed falls from ${own} to ${changed}.`,
+    `The time spent unable to commit a write falls from ${own} to ${changed}.`,
   );
 });
 
@@ -99,12 +99,15 @@ test('if the follower behind a broken link has the whole log, Pre-Vote keeps the
 test('six servers do not survive an even split, and five do if the new one joins the client', async () => {
   const model = await withEvenSplit();
   const six = again(model, 'Servers: 6 instead of 4', 'A', 'C');
-  expect(endsOf(six.changed)).toEqual(['the cluster cannot commit']);
-  expect(total(six, 'Requests answered')).toEqual(['1', '1']);
-  expect(caveatsOf(six)).toEqual(['E is on the side of the client, A and B.', 'F is on the side of C and D.']);
+  expect(endsOf(six.changed)).toEqual(['the cluster can’t commit']);
+  expect(total(six, 'Responses received')).toEqual(['1', '1']);
+  expect(caveatsOf(six)).toEqual([
+    'E is on the same side as the client, A and B.',
+    'F is on the same side as C and D.',
+  ]);
   expect(endsOf(again(model, 'Servers: 5 instead of 4', 'A').changed)).toEqual(['the cluster can commit']);
   expect(endsOf(again(model, 'Servers: 5 instead of 4', 'C').changed)).toEqual([
-    'no client reaches the leader of the majority',
+    'no client can reach the majority’s leader',
   ]);
 });
 
@@ -115,7 +118,7 @@ test('a cluster without a majority cannot commit, whether or not its leader step
   expect(own).toMatch(/^1,\d{3} ms$/);
   expect(changed).toBe(own);
   expect(findingOf(comparison).sentence).toContain(
-    `is ${own} in both runs. CheckQuorum only removes a leader that cannot commit anyway`,
+    `is ${own} in both runs. CheckQuorum only removes a leader that can’t commit anyway`,
   );
 });
 
@@ -188,9 +191,9 @@ test('the comparison says so if a fault comes before the changed run has its lea
   while (run.events('takesCharge') === 0) run.step();
   model.act({ moves: inCharge(setUp, run.world()).map((node) => ({ kind: 'crash', node })) });
   const comparison = again(model, 'Shortest election timeout: 300 ms instead of 150 ms');
-  expect(findingOf(comparison).sentence).toMatch(/^This comparison is not fair/);
+  expect(findingOf(comparison).sentence).toMatch(/^This comparison isn’t fair/);
   expect(caveatsOf(comparison)).toEqual([
-    'The first fault hits other roles, because B is in charge in your run at that time, and nobody is in the changed one.',
+    'The first fault hits nodes in different roles, because B is in charge in your run at that time, and nobody is in the changed run.',
   ]);
 });
 
@@ -212,7 +215,7 @@ test.each([
   'change=size~9&joins=0',
 ])('a link with %s opens the run without the change, and says so', async (change) => {
   const model = await modelOf(settingsIn(`protocol=raft&size=4&seed=1&${change}`)!);
-  expect(model.error.value).toBe('The change in this link cannot be made, so this is the run without it.');
+  expect(model.error.value).toBe('The change in this link can’t be applied, so this is the run without it.');
   expect(model.comparison.value).toBeNull();
   expect(progressOf(model).setUp.names).toHaveLength(5);
 });

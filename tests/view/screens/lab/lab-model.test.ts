@@ -154,7 +154,7 @@ test('a run in which nothing can happen any more goes on once the reader makes a
   const { run } = progressOf(model);
   expect(run.hasEnded()).toBe(true);
   const count = run.count();
-  act(model, 'Shop', 'Continue');
+  act(model, 'Shop', 'Resume');
   expect(run.hasEnded()).toBe(false);
   steps(model, 1);
   expect(run.count()).toBe(count + 2);
@@ -262,7 +262,7 @@ test('if no other run goes wrong the lab says so, but not if the reader has move
   const sound: LabSettings = { protocol: 'request-response', seed: 1, rounds: 1 };
   const model = await modelOf(sound);
   await model.findHarm(never, async () => {});
-  expect(model.error.value).toMatch(/^None of the other runs/);
+  expect(model.error.value).toMatch(/^The lab tried other runs, but none/);
   expect(model.isSearching.value).toBe(false);
   const other = await modelOf(sound);
   await other.findHarm(always, async () => other.change({ ...sound, seed: 9 }));

@@ -18,7 +18,7 @@ afterEach(() => {
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
 const choose = (label: string, value: string) => fireEvent.change(screen.getByLabelText(label), { target: { value } });
 const moment = () => document.querySelector('[data-moment]')?.textContent ?? '';
-const wrong = () => screen.getByRole('list', { name: 'What is wrong now' });
+const wrong = () => screen.getByRole('list', { name: 'Active faults' });
 const narration = () => document.querySelector('[data-narration]')?.textContent;
 /** What the buttons on the nodes say to a screen reader. */
 const nodes = () => [...document.querySelectorAll('[data-node]')].map(({ textContent }) => textContent);
@@ -58,7 +58,7 @@ test('the lab opens running, with five Raft servers and a client that writes', a
   await waitFor(() => expect(settingsIn(location.hash)).toEqual(firstSettings));
   expect(nodes()).toHaveLength(6);
   await letFramesPass(3_000);
-  expect(narration()).toContain('stands for election');
+  expect(narration()).toContain('starts an election');
   expect(screen.getByRole('status').textContent).toBe(narration());
   fireEvent.click(button('Pause'));
   const paused = moment();
@@ -87,7 +87,7 @@ test('without motion nothing runs by itself, and a question is answered at once'
 test('a question about a broken rule shows only its own answer, until the reader takes the run further', async () => {
   preferStillness();
   await open('', { ...whatIf, system: { broken: 'quorumIsHalf' } });
-  const verdict = () => screen.queryByRole('region', { name: 'What is checked' });
+  const verdict = () => screen.queryByRole('region', { name: 'Safety check' });
   ask('Crash one of three');
   expect(verdict()).toBeNull();
   fireEvent.click(button('It goes on'));
@@ -112,7 +112,7 @@ test('a question waits for a guess, plays the answer, and says whether the guess
   expect(screen.queryByRole('button', { name: 'It goes on' })).toBeNull();
   for (let taps = 0; taps < 40 && screen.queryByText('Skip to the answer'); taps++)
     fireEvent.click(button('Next event'));
-  screen.getByText('You said “It stops”, and that is not what happened.');
+  screen.getByText('You said “It stops”, and that isn’t what happened.');
   expect(document.activeElement?.textContent).toContain('Two of three are a majority.');
   expect(moment()).toMatch(/^900 ms /);
   ask('Crash one of three');
@@ -122,7 +122,7 @@ test('a question waits for a guess, plays the answer, and says whether the guess
 
 test('the reader can step through a run in both directions, and see what a server holds at each moment', async () => {
   await open('#protocol=raft&size=3&seed=3');
-  expect(narration()).toMatch(/^No server leads yet\./);
+  expect(narration()).toMatch(/^There’s no leader yet\./);
   for (let made = 0; made < 12; made++) fireEvent.click(button('Step'));
   expect(moment()).toMatch(/ move 12$/);
   expect(screen.getByRole('status').textContent).toMatch(/^\w.+\.$/);
@@ -160,15 +160,15 @@ test('a single link can be cut and repaired', async () => {
   expect(narration()).toMatch(/^The link between A and D is cut\./);
   tap('D', 'Cut one link', 'Repair the link to A');
   expect(nodes().join()).not.toContain('cut off');
-  expect(screen.queryByRole('list', { name: 'What is wrong now' })).toBeNull();
+  expect(screen.queryByRole('list', { name: 'Active faults' })).toBeNull();
 });
 
 test('every number of the set-up starts valid, and a loss can be set back to 0', async () => {
   await open();
   fireEvent.click(button('Configure'));
   for (const [label, key] of [
-    [/^Share that is lost/, 'loss'],
-    [/^Share that arrives twice/, 'duplication'],
+    [/^Loss rate/, 'loss'],
+    [/^Duplication rate/, 'duplication'],
   ] as const)
     for (const value of ['0.3', '0']) {
       fireEvent.input(screen.getByLabelText(label), { target: { value } });
@@ -184,7 +184,7 @@ test('a question says that it brings its own cluster, and the reader gets their 
   tap('C', 'Crash');
   const [seen, there] = [nodes(), moment()];
   fireEvent.click(button('What if?'));
-  screen.getByText(/^Each question brings its own cluster/);
+  screen.getByText(/^Each question uses its own cluster/);
   fireEvent.click(button('Crash one of three'));
   fireEvent.click(button('It goes on'));
   expect(nodes()).toHaveLength(4);
@@ -204,13 +204,13 @@ test('everything that is wrong can be seen while the cluster runs, and a tap rep
       .map(({ textContent }) => textContent);
   expect(faults()).toEqual([
     'B is down: Restart B',
-    'C is paused: Continue C',
+    'C is paused: Resume C',
     'D is cut off: Reconnect D',
-    'Messages: 10% lost: Let every message arrive once',
+    'Messages: 10% lost: Deliver every message once',
   ]);
   fireEvent.click(within(wrong()).getByRole('button', { name: /^Messages/ }));
   fireEvent.click(within(wrong()).getByRole('button', { name: /^B is down/ }));
-  expect(faults()).toEqual(['C is paused: Continue C', 'D is cut off: Reconnect D']);
+  expect(faults()).toEqual(['C is paused: Resume C', 'D is cut off: Reconnect D']);
   expect(node('B').textContent).not.toContain('down');
   expect(screen.getByRole('status').textContent).toMatch(/^B restarts/);
 });
@@ -223,9 +223,9 @@ test('Next event leads from one event to the next, and screen readers hear each 
     return narration();
   });
   expect(seen).toEqual([
-    'B has heard from no leader before its timer ran out, so it stands for election in term 1.',
-    'C votes for B, because it has given no other vote in term 1, and B’s log is not behind its own.',
-    'B now leads term 1, because it has the votes of A and B, and 2 of 3 are a majority.',
+    'B times out without hearing from a leader, so it starts an election in term 1.',
+    'C votes for B, because it has cast no other vote in term 1, and B’s log is not behind its own.',
+    'B becomes leader in term 1, because A and B voted for it, and 2 of 3 are a majority.',
   ]);
   fireEvent.click(button('Previous event'));
   expect(narration()).toBe(seen[1]);
@@ -247,7 +247,7 @@ test('the replicas of an OR-Set stand side by side with their elements', async (
   expect(replicas()).not.toContain('milk');
   fireEvent.click(button('Next event'));
   expect(replicas()).toContain('milk');
-  screen.getByText('They are in 2 different states.');
+  screen.getByText('They’re in 2 different states.');
 });
 
 test('another protocol, another rule or another seed starts a new run, and changes the address', async () => {
@@ -255,7 +255,7 @@ test('another protocol, another rule or another seed starts a new run, and chang
   fireEvent.click(button('Configure'));
   choose('Protocol', 'quorum-register');
   choose('Rules', 'noWriteBack');
-  fireEvent.click(button('Another seed'));
+  fireEvent.click(button('New seed'));
   expect(settingsIn(location.hash)).toEqual({
     protocol: 'quorum-register',
     broken: 'noWriteBack',
@@ -340,6 +340,6 @@ test('a planned fault is listed, happens at its time, and can be removed', async
   expect(node('A').textContent).toBe('A, down');
   fireEvent.click(button('Configure'));
   fireEvent.click(button(/^Remove: At 0 ms: A crashes/));
-  expect(screen.getByText('No fault is planned.')).toBeTruthy();
+  expect(screen.getByText('No faults are scheduled.')).toBeTruthy();
   expect(node('A').textContent).not.toContain('down');
 });

@@ -40,7 +40,7 @@ test('the lab plays the script of a figure with its requests and names', async (
   const { events } = run.value;
   await open(labLink({ events }, figure, events.length));
   expect(moment()).toBe('move 4');
-  expect(screen.getByRole('region', { name: 'What is checked' }).textContent).toContain('“Charged at most once”');
+  expect(screen.getByRole('region', { name: 'Safety check' }).textContent).toContain('“Charged at most once”');
   expect(document.querySelector('[data-node=Anna]')?.textContent).toMatch(/^Anna/);
 });
 
@@ -84,7 +84,7 @@ test('the position of a puzzle opens in the lab, and goes on there', async () =>
   await open(labLinkOfPuzzle(system, ['Anna asks: pay 30']));
   expect(moment()).toMatch(/\bmove 1$/);
   // The puzzle's network lost nothing by chance, so the lab's must not either.
-  expect(screen.queryByRole('list', { name: 'What is wrong now' })).toBeNull();
+  expect(screen.queryByRole('list', { name: 'Active faults' })).toBeNull();
   fireEvent.click(screen.getByRole('button', { name: 'Messages (1)' }));
   expect(screen.getByRole('group', { name: /^Anna’s request to pay 30 .*, to Shop/ })).toBeTruthy();
   fireEvent.click(screen.getByRole('button', { name: 'Close' }));
@@ -95,6 +95,6 @@ test('the position of a puzzle opens in the lab, and goes on there', async () =>
 test('a script that the lab no longer understands is played as far as possible, and the reader is told', async () => {
   const system = { protocol: 'request-response', requests: [[], [30]], names: ['Shop', 'Anna'] };
   await open(labLinkOfPuzzle(system, ['Anna asks: pay 30', 'Anna flies away']));
-  expect(screen.getByText(/^The lab has changed since this link was made, so not all of its moves/)).toBeTruthy();
+  expect(screen.getByText(/^The lab has changed since this link was made, so some of its moves/)).toBeTruthy();
   expect(moment()).toMatch(/\bmove 1$/);
 });

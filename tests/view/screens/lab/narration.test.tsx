@@ -20,12 +20,12 @@ test('a broken rule is read out with its event, also while the run plays on', as
       <LiveRegion />
     </>,
   );
-  expect(screen.getByRole('status').textContent).not.toContain('is broken');
+  expect(screen.getByRole('status').textContent).not.toContain('is violated');
   await act(() => {
     model.seek(moment);
     model.isPlaying.value = true;
   });
   expect(screen.getByRole('status').textContent).toBe(
-    `${narrationOf(model)} Mutual exclusion at the store is broken: ${run.violation()!.why}`,
+    `${narrationOf(model)} Mutual exclusion at the store is violated: ${run.violation()!.why}`,
   );
 });

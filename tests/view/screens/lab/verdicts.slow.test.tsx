@@ -28,7 +28,7 @@ function open(model: LabModel) {
   return services;
 }
 
-const region = () => screen.queryByRole('region', { name: 'What is checked' });
+const region = () => screen.queryByRole('region', { name: 'Safety check' });
 const text = () => region()?.textContent ?? '';
 
 /** A run of many moves, with lost and duplicated messages. */
@@ -50,7 +50,7 @@ for (const [checker, protocol, broken, seed, name] of [
   test(`the lab checks ${checker}: it names what is broken if a rule is missing, and is silent if nothing is`, async () => {
     const model = await ranFor({ protocol, broken, seed });
     open(model);
-    expect(text()).toContain(`That breaks the rule “${name}”.`);
+    expect(text()).toContain(`That violates “${name}”.`);
     const why = progressOf(model).run.violation()!.why.replace(/\.$/, '');
     expect(text()).toContain(why.charAt(0).toUpperCase() + why.slice(1));
     cleanup();
@@ -65,19 +65,19 @@ test('before the moment at which a rule breaks, nothing is given away, and after
   const model = await ranFor({ protocol: 'lease-lock', broken: 'noFencingToken', seed: 22 });
   const index = model.cursor.value;
   open(model);
-  expect(screen.queryByRole('button', { name: 'Show the moment' })).toBeNull();
+  expect(screen.queryByRole('button', { name: 'Go to that step' })).toBeNull();
   model.step();
-  fireEvent.click(await screen.findByRole('button', { name: 'Show the moment' }));
+  fireEvent.click(await screen.findByRole('button', { name: 'Go to that step' }));
   expect(model.cursor.value).toBe(index);
   model.seek(index - 1);
-  await waitFor(() => expect(text()).toContain('Run it to see what that leads to.'));
+  await waitFor(() => expect(text()).toContain('Step through the run to see what goes wrong.'));
   expect(text()).not.toContain('Mutual exclusion');
 });
 
 test('a history that has no order is drawn, with the operation that has no place in it', async () => {
   open(await ranFor({ protocol: 'quorum-register', broken: 'versionIsNotAsked', seed: 1 }));
   expect(text()).toMatch(/no other order explains the read that returned /);
-  expect(screen.getByRole('img', { name: /^What clients asked and saw/ })).toBeTruthy();
+  expect(screen.getByRole('img', { name: /^Each client operation/ })).toBeTruthy();
 });
 
 async function searched(question: SearchQuestion) {
@@ -111,14 +111,14 @@ for (const [protocol, broken, name] of sampleUntilRelease(shortestRuns, 4, ([id]
     const { run } = progressOf(model);
     expect(model.error.value).toBeNull();
     expect(model.cursor.value).toBe(-1);
-    expect(text()).toContain('Run it to see what that leads to.');
+    expect(text()).toContain('Step through the run to see what goes wrong.');
     expect(run.violation()).toMatchObject({ invariant: name, step: run.count() });
     // No second search is made for the run that has just been found.
     expect(searches.asked).toHaveLength(1);
     for (let made = 1; made < run.kept().length; made++) model.step();
     await waitFor(() => expect(text()).not.toContain(name));
     model.step();
-    await waitFor(() => expect(text()).toContain(`That breaks the rule “${name}”.`));
+    await waitFor(() => expect(text()).toContain(`That violates “${name}”.`));
   }, 180_000);
 }
 
@@ -160,7 +160,9 @@ test('another run that breaks the rule is found on request', async () => {
   fireEvent.click(screen.getByRole('button', { name: 'Find another run that breaks it' }));
   await waitFor(() => expect(progressOf(model).run.violation()?.invariant).toBe('Mutual exclusion at the store'));
   expect(model.settings.value.seed).toBeGreaterThan(1);
-  await waitFor(() => expect(document.activeElement?.textContent).toContain('Run it to see what that leads to.'));
+  await waitFor(() =>
+    expect(document.activeElement?.textContent).toContain('Step through the run to see what goes wrong.'),
+  );
   model.seek(Infinity);
   await screen.findByRole('button', { name: 'Find another run that breaks it' });
 });

@@ -103,7 +103,7 @@ describe.each(whatIfs.map((whatIf) => [whatIf.id, whatIf] as const))('%s:', (_, 
 });
 
 describe('an answer that names a cure', () => {
-  const cured = whatIfs.filter(({ why }) => /\bcure|Again, with one change/.test(why));
+  const cured = whatIfs.filter(({ why }) => /\bfix|Compare/.test(why));
 
   async function steppedDown(whatIf: WhatIf, change: string) {
     const model = await asked(whatIf);
@@ -117,7 +117,7 @@ describe('an answer that names a cure', () => {
   });
 
   test('is right that Pre-Vote alone does not help against one cut link', async () => {
-    const whatIf = cured.find(({ why }) => why.includes('Pre-Vote alone does not'))!;
+    const whatIf = cured.find(({ why }) => why.includes('Pre-Vote alone doesn’t'))!;
     const [, changed] = await steppedDown(whatIf, 'Turn on Pre-Vote');
     expect(Number(changed)).toBeGreaterThan(0);
   });

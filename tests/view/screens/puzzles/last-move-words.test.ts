@@ -38,7 +38,7 @@ test('after a move that changes nothing, the player is told so', async () => {
     'A tries again. Nothing changes, and what A sent before is still on its way',
   );
   expect(await wordsAfter({ protocol: 'heartbeats' }, ['A checks for missing heartbeats'])).toBe(
-    'A does not suspect B yet, because it has only waited 0 of 5 ticks',
+    'A doesn’t suspect B yet, because it has only waited 0 of 5 ticks',
   );
   expect(await wordsAfter({ protocol: 'last-writer-wins' }, ['A sends its copy to the others'])).toBe(
     'A sends its copy to the others. Nothing changes',
@@ -53,9 +53,7 @@ test('a server that refuses a second vote says whom it has voted for', async () 
     'A’s request for a vote in term 1 reaches B',
     'C’s request for a vote in term 1 reaches B',
   ];
-  expect(await wordsAfter(raft, moves)).toBe(
-    'B does not vote for C, because it has already given its vote in term 1 to A',
-  );
+  expect(await wordsAfter(raft, moves)).toBe('B doesn’t vote for C, because it already voted for A in term 1');
 });
 
 const folder = new URL('../../../../content/distributed-systems/puzzles/', import.meta.url);

@@ -56,7 +56,7 @@ export function AgainDialog({ model, started, onClose }: AgainDialogProps) {
     model.comparison.value = comparison;
     model.showUnsafeRun(unsafe);
     onClose();
-    announce('The run that breaks it starts here. Run it, or step through it.');
+    announce('The run that breaks it starts here. Play it, or step through it.');
   };
   const another = <Button onClick={() => (setShown(null), setPending(null))}>Another change</Button>;
 
@@ -95,4 +95,4 @@ export function AgainDialog({ model, started, onClose }: AgainDialogProps) {
   );
 }
 
-const TITLE = 'Again, with one change';
+const TITLE = 'Compare with one change';

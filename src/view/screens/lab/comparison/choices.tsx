@@ -37,9 +37,9 @@ export function ChangeList({ original, changes, isOtherOnBoard, onChoose }: Chan
     <>
       <p ref={intro}>
         {original.faults.length === 0 && original.handMoves.length === 0
-          ? 'This run has had no fault yet, so the change will show in a healthy cluster.'
-          : 'Your faults and moves happen again at the same times, and whatever both runs have keeps its timing.'}
-        {isOtherOnBoard && ' The change applies to your own run, and not to the one on the board.'}
+          ? 'Pick one change to replay your run with. There haven’t been any faults yet, so you’ll see its effect on a healthy cluster.'
+          : 'Pick one change to replay your run with. Your faults and moves happen at the same times, and messages and timers that occur in both runs keep their delays, unless you change those.'}
+        {isOtherOnBoard && ' The change applies to your own run, not the one on screen.'}
       </p>
       {has('switch') ? list('switch') : list('number')}
       {has('switch') && has('number') && <Disclosure summary="Change a number">{list('number')}</Disclosure>}

@@ -54,7 +54,7 @@ export function ComparisonPart({ comparison, onOpen, onBreakingRun }: Comparison
           </div>
         ))}
       </Disclosure>
-      <p class="quiet">This is one run of each, so another seed may end differently.</p>
+      <p class="quiet">Each configuration ran only once, so another seed might give a different result.</p>
       <CopyLink variant="quiet" makeLink={makeLink}>
         Copy a link to this comparison
       </CopyLink>

@@ -100,7 +100,7 @@ export function Holdings({ moment, isCompared }: { readonly moment: Moment; read
       </table>
       {nodes.length > 1 && (
         <p class={css.legend}>
-          {groups.length === 1 ? 'All of them hold the same.' : `They are in ${groups.length} different states.`}
+          {groups.length === 1 ? 'They’re all in the same state.' : `They’re in ${groups.length} different states.`}
         </p>
       )}
     </>

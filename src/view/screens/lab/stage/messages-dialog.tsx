@@ -16,7 +16,13 @@ interface MessagesDialogProps {
   readonly onClose: () => void;
 }
 
-const kinds: readonly ShownKind[] = ['question', 'data', 'answer', 'refusal', 'routine'];
+const legend: readonly (readonly [ShownKind, string])[] = [
+  ['question', 'request'],
+  ['data', 'data'],
+  ['answer', 'response'],
+  ['refusal', 'rejection'],
+  ['routine', 'routine'],
+];
 
 /** Every message that is on its way, with what can be done to it, and what the shapes mean. */
 export function MessagesDialog({ moment, first, onMove, onClose }: MessagesDialogProps) {
@@ -25,12 +31,12 @@ export function MessagesDialog({ moment, first, onMove, onClose }: MessagesDialo
     (one, other) => Number(other.packet.key === first) - Number(one.packet.key === first),
   );
   return (
-    <QuickDialog title="Messages on their way" onClose={onClose}>
-      {flights.length === 0 && <p>No message is on its way at the moment.</p>}
+    <QuickDialog title="Messages in flight" onClose={onClose}>
+      {flights.length === 0 && <p>There are no messages in flight right now.</p>}
       <div class={css.legend} aria-hidden="true">
-        {kinds.map((kind) => (
+        {legend.map(([kind, name]) => (
           <span key={kind} class={css.named}>
-            <Sign kind={kind} /> {kind}
+            <Sign kind={kind} /> {name}
           </span>
         ))}
       </div>

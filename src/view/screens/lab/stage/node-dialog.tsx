@@ -106,7 +106,7 @@ function aboutOf(moment: Moment, node: number): string {
     ['Now', [status !== 'up' && status, roleOf(config, world, node)].filter(Boolean).join(', ')],
     ['On disk', held(true)],
     ['In memory', held(false)],
-    [`Left on its ${countdown?.name}`, countdown && timeText(countdown.left, setUp.entry)],
+    [`Time left on its ${countdown?.name}`, countdown && timeText(countdown.left, setUp.entry)],
     [
       'Match/next index',
       followers?.map(({ node: peer, match, next }) => `${names[peer]}\u00a0${match}/${next}`).join(', '),
