@@ -52,6 +52,10 @@ test('a learner can answer the first question, read a section and get to its car
 
 const keysOf = (page: Page): Keys => ({
   press: (control) => press(page, control),
+  toggle: async (checkbox) => {
+    await tabTo(page, checkbox);
+    await page.keyboard.press('Space');
+  },
   turn: async (radios, from, to) => {
     await tabTo(page, radios);
     for (let turn = 0; turn < Math.abs(to - from); turn++)

@@ -8,9 +8,9 @@ import { fixDraws } from './support/fixed-draw.ts';
 import { flawsOfFrame, LAPTOP, TABLET } from './support/frame.ts';
 import { press } from './support/keyboard.ts';
 import { atStep, counter, gradeButton, openCard, readAnswer } from './support/learner.ts';
-import { hasThreeOptions, openStep, sectionsInSteps } from './support/open-step.ts';
+import { sectionsInSteps } from './support/open-step.ts';
 import { storeStudiedWeeks } from './support/studied-weeks.ts';
-import { stepIsReady, verdictOf } from './support/steps.ts';
+import { stepIsReady } from './support/steps.ts';
 
 test.use({ viewport: LAPTOP, isMobile: false, hasTouch: false, deviceScaleFactor: 1, serviceWorkers: 'block' });
 
@@ -52,25 +52,6 @@ test('a section takes only the keyboard, and its button never moves', async ({ p
   await enter(/^Next/);
   await expect(page).not.toHaveURL(/slow-or-dead/);
   expect(places.size).toBe(1);
-});
-
-test('Enter never gives up an open question', async ({ page }) => {
-  await openStep(page, hasThreeOptions);
-  await page.keyboard.press('Enter');
-  await page.keyboard.press('1');
-  // A question that was given up has a verdict that is neither right nor wrong, and takes no answer.
-  await expect(verdictOf(page).first()).toHaveAttribute('data-verdict', /^(true|false)$/);
-  await expect(page.locator('[data-state=shown]')).toHaveCount(0);
-});
-
-test('Enter doesn’t skip a question in the learner’s own words either', async ({ page }) => {
-  await openStep(page, ({ ask }) => ask?.kind === 'own-words');
-  await expect(button(page, 'Show a model answer')).toBeVisible();
-  await page.keyboard.press('Enter');
-  await press(page, button(page, 'Show a model answer'));
-  await expect(primary(page)).toHaveCount(0);
-  await press(page, button(page, 'None of these'));
-  await expect(primary(page)).toHaveAccessibleName('Next');
 });
 
 test('the primary button only shows Enter while shortcuts are on', async ({ page }) => {
@@ -146,14 +127,8 @@ test('a check takes only the keyboard, with its confidence buttons right below t
   expect(places.size).toBe(1);
 });
 
-test('digits answer an outage, and the slash opens the search unless the page has its own field', async ({ page }) => {
+test('the slash opens the search unless the page has its own field', async ({ page }) => {
   await open(page, 'outages/zalando-2019/');
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('group', { name: 'Your answer' })).toBeVisible();
-  await page.keyboard.press('2');
-  await expect(page.getByRole('group', { name: 'Your answer' }).getByRole('button').nth(1)).toHaveAttribute(
-    'aria-current',
-  );
   await page.keyboard.press('/');
   await expect(page).toHaveURL(/\/search\/$/);
   await open(page, 'cards/');

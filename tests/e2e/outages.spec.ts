@@ -75,12 +75,14 @@ test('an outage is heard step by step, and its card returns in the next review',
   await expect(page.getByRole('img', { name: /CoreDNS: out of memory/ })).toBeVisible();
   await page.getByRole('button', { name: /cut the cluster off/ }).click();
   await expectFocusOn(page, /Not quite\..*do reach the cluster.*The answer is “Too many lookups/);
-  await page.getByRole('button', { name: /^Correct: Too many lookups/ }).click();
+  for (const row of await page.locator('[data-option]').all()) await expect(row).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('[data-diagram]')).toBeInViewport({ ratio: 0.99 });
+  await page.getByRole('button', { name: /^Too many lookups/ }).click();
   await expectAnnounced(page, 'This is the answer. CoreDNS dies');
   await press(page, 'Next');
   await expectFocusOn(page, 'What do you do now?');
   await page.getByRole('button', { name: /more memory/ }).click();
-  await expectFocusOn(page, 'You were right.');
+  await expectFocusOn(page, 'Correct.');
   await expect(page.getByRole('img', { name: /CoreDNS: responds/ })).toBeVisible();
   for (const words of ['returned a 404', 'ran out of memory', '2,000', 'Retries multiply', 'no alerts fire']) {
     await press(page, 'Next');

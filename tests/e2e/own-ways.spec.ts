@@ -103,7 +103,7 @@ test.describe('in a German browser', () => {
     await page.getByRole('textbox').fill('2.000');
     await expect(page.getByRole('textbox')).toHaveAccessibleDescription(/Read as 2000\./);
     await page.getByRole('button', { name: 'Think so' }).click();
-    await expect(page.getByRole('main')).toContainText('You answered 2,000');
+    await expect(page.locator('[data-option][data-right=false]')).toContainText('2,000');
   });
 });
 

@@ -22,8 +22,7 @@ const dialog = (page: Page) => page.getByRole('dialog');
 test('a learner solves a round by touch, and proves that another one is impossible', async ({ page }) => {
   await open(page, 'puzzles/charged-or-not/');
   await button(page, /^Guess first/).tap();
-  await page.getByRole('radio').first().check();
-  await button(page, 'Lock in my guess').tap();
+  await page.locator('[data-option]').first().tap();
   await button(page, 'Start').click();
   await action(page, 'pays 20').tap();
   await tapMessage(page, 'Drop');

@@ -53,7 +53,7 @@ async function answerStep(screen: Screen): Promise<void> {
 
 /** Gives the first answer on offer, if a tap can give one, and has the right one shown if the question stays open. */
 async function tryFirstAnswer(screen: Screen): Promise<void> {
-  await screen.tapAny('[data-scene] button, [data-option] > button');
+  await screen.tapAny('[data-scene] button, [data-option] > :is(button, label)');
   await delay(SHORTEST_READING_MS);
   for (const name of ['Submit', 'Show answer']) {
     if (!(await screen.has('button', name))) continue;

@@ -230,6 +230,10 @@ const keys: Keys = {
     await reach(control);
     await orca.press('Return');
   },
+  toggle: async (checkbox) => {
+    await reach(checkbox);
+    await orca.press('space');
+  },
   // In its browse mode Orca keeps the arrow keys, and goes from one radio button to the next with R.
   turn: async (radios, from, to) => {
     await reach(radios.nth(from));

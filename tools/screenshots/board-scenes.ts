@@ -55,7 +55,7 @@ export const boardScenes: readonly Scene[] = [
     act: async (page) => {
       await page.getByRole('button', { name: /^Guess first/ }).click();
     },
-    shows: 'Lock in my guess',
+    shows: 'You’ll find out at the end of the round.',
   },
   { name: 'puzzle-start', path: puzzle, shows: 'Guess first' },
   { name: 'puzzle', path: puzzle, act: ask, shows: 'The customer pays 20.' },

@@ -1,3 +1,5 @@
+import { useLayoutEffect } from 'preact/hooks';
+import { ignoreHeldKeys, trackClickedButton } from '#ui/controls/key-owner.ts';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 
 /** Outside a study screen, Enter only follows links, so that it never saves or imports anything by surprise. */
@@ -9,6 +11,8 @@ const primaryButtons = [
 
 /** The keys that work on every screen, unless the screen has its own use for them. */
 export function useAppKeys(): void {
+  useLayoutEffect(trackClickedButton, []);
+  useLayoutEffect(ignoreHeldKeys, []);
   useShortcuts({ Enter: () => press(primaryButtons), '/': () => press(['main [data-search]']) }, { isFallback: true });
 }
 

@@ -7,9 +7,12 @@ export async function playOutage(page: Page, look: (state: string) => Promise<vo
     await expect(page.getByRole('img', { name: `Step ${step} of` })).toBeVisible();
     await look(`step ${step}`);
     const parts = step > 1 ? await page.getByRole('button', { name: /^Look at/ }).all() : [];
-    const options = await page.getByRole('group', { name: 'Your answer' }).getByRole('button').all();
+    const options = page.getByRole('group', { name: 'Your answer' }).locator('button:not([aria-expanded])');
+    const all = await options.all();
+    const fold = page.locator('[data-answered] details:not([open]) > summary');
     const cardAnswer = await page.getByRole('button', { name: 'Show answer' }).all();
-    for (const [index, button] of [...parts, ...options, ...cardAnswer].entries()) {
+    for (const [index, button] of [...parts, ...all, ...cardAnswer].entries()) {
+      if (await fold.isVisible()) await fold.click();
       await button.click();
       await look(`step ${step}, tap ${index + 1}`);
     }
@@ -25,6 +28,9 @@ export async function playOutage(page: Page, look: (state: string) => Promise<vo
  */
 export function layoutFaults(page: Page, { mayScroll }: { readonly mayScroll: boolean }): Promise<string[]> {
   return page.evaluate((isScrollingAllowed) => {
+    // Explanations may scroll below the pinned diagram.
+    const isAnswered = document.querySelector('[data-answered=true]') !== null;
+    scrollTo(0, 0);
     const boxesOf = (selector: string) =>
       [...document.querySelectorAll(selector)]
         .filter((element) => element.checkVisibility())
@@ -37,7 +43,7 @@ export function layoutFaults(page: Page, { mayScroll }: { readonly mayScroll: bo
           .filter(({ box: other }) => Math.min(box.bottom, other.bottom) - Math.max(box.top, other.top) > 1)
           .map((other) => `${name} overlaps ${other.name}`),
       );
-    const targets = boxesOf('main button:not(p *), main summary');
+    const targets = boxesOf('main button:not([aria-expanded]), main summary');
     const labels = boxesOf('main svg[role=img] text');
     const frame = document.querySelector('main svg[role=img]')!.getBoundingClientRect();
     // The box of a text is higher than its letters.
@@ -51,7 +57,7 @@ export function layoutFaults(page: Page, { mayScroll }: { readonly mayScroll: bo
     const struckOut = boxesOf('main [data-notes] text').filter(({ box }) => linePoints.some((at) => covers(box, at)));
     const { scrollWidth, scrollHeight } = document.documentElement;
     return [
-      ...overlapsIn(targets),
+      ...overlapsIn(isAnswered ? boxesOf('[data-answered] :is(button:not([aria-expanded]), summary)') : targets),
       ...overlapsIn(labels),
       ...struckOut.map(({ name }) => `a line runs through ${name}`),
       ...targets.filter(({ box }) => Math.min(box.width, box.height) < 43.9).map(({ name }) => `${name} is small`),
@@ -59,7 +65,9 @@ export function layoutFaults(page: Page, { mayScroll }: { readonly mayScroll: bo
         .filter(({ box }) => box.left < frame.left || box.right > frame.right)
         .map(({ name }) => `${name} juts out`),
       ...(scrollWidth > innerWidth ? ['the page scrolls sideways'] : []),
-      ...(scrollHeight > innerHeight && !isScrollingAllowed ? [`${scrollHeight - innerHeight} px too high`] : []),
+      ...(scrollHeight > innerHeight && !isScrollingAllowed && !isAnswered
+        ? [`${scrollHeight - innerHeight} px too high`]
+        : []),
     ];
   }, mayScroll);
 }

@@ -10,6 +10,7 @@ import { answerTo } from '#tests/support/step-answers.ts';
 export interface Keys {
   /** Goes to a button and presses it. */
   readonly press: (button: Locator) => Promise<void>;
+  readonly toggle: (checkbox: Locator) => Promise<void>;
   /** Goes from the radio button that is checked to another one of its group, and checks that. */
   readonly turn: (radios: Locator, from: number, to: number) => Promise<void>;
 }
@@ -37,7 +38,7 @@ export async function missThenSolve(
   await answer(true);
 }
 
-function readerOf(page: Page, { press, turn }: Keys): Reader {
+function readerOf(page: Page, { press, toggle, turn }: Keys): Reader {
   const named = (name: string) => page.getByRole('button', { name, exact: true });
   const options = page.locator('[data-option] > button');
   return {
@@ -45,7 +46,12 @@ function readerOf(page: Page, { press, turn }: Keys): Reader {
     pressInGroup: (_name, index) => press(options.nth(index)),
     type: (name, text) => page.getByRole('textbox', { name, exact: true }).pressSequentially(text),
     mark: async (which, isMarked) => {
-      const button = typeof which === 'string' ? named(which) : options.nth(which);
+      if (typeof which === 'number') {
+        const box = page.getByRole('checkbox').nth(which);
+        if ((await box.isChecked()) !== isMarked) await toggle(box);
+        return expect(box).toBeChecked({ checked: isMarked });
+      }
+      const button = named(which);
       if ((await button.getAttribute('aria-pressed')) !== String(isMarked)) await press(button);
       await expect(button).toHaveAttribute('aria-pressed', String(isMarked));
     },

@@ -51,8 +51,10 @@ const readerOf = (page: Page): Reader => ({
     const button =
       typeof which === 'string'
         ? page.getByRole('button', { name: which, exact: true })
-        : page.locator('[data-option] > button').nth(which);
-    if ((await button.getAttribute('aria-pressed')) !== String(isMarked)) await button.click();
+        : page.locator('[data-option] > :is(label, button)').nth(which);
+    // Older releases have toggle buttons instead of checkboxes.
+    const wasMarked = await button.evaluate((each) => each.matches('[aria-pressed=true], :has(:checked)'));
+    if (wasMarked !== isMarked) await button.click();
   },
   turn: (position) => page.getByRole('radiogroup').getByRole('radio').nth(position).check(),
   move: (sentence) =>

@@ -44,18 +44,9 @@ test('a heading of the screen can name the group of options', () => {
 });
 
 test('after the answer, every option explains itself, and the chosen one is marked in words, not only by colour', () => {
-  render(
-    <OptionList
-      legend="What happens?"
-      options={options}
-      chosen="lost"
-      onChoose={() => {}}
-      right={['kept']}
-      chosenNote="You chose this, sure."
-    />,
-  );
+  render(<OptionList legend="What happens?" options={options} chosen="lost" onChoose={() => {}} right={['kept']} />);
   const [lost, kept] = screen.getAllByRole('listitem').map((item) => item.textContent);
-  expect(lost).toBe('Wrong: It is lost\u00A0You chose this, sure. Nothing was lost.');
+  expect(lost).toBe('Wrong: It is lost\u00A0Nothing was lost.');
   expect(kept).toBe('Correct: It is kept\u00A0A majority has it.');
   expect(screen.getByText('A key prevents it.').closest('details')?.open).toBe(false);
   expect(screen.queryByRole('radio')).toBeNull();
@@ -64,7 +55,9 @@ test('after the answer, every option explains itself, and the chosen one is mark
 test('a list of checkboxes says how many options to choose, and how many are chosen', () => {
   function Asked() {
     const [chosen, setChosen] = useState<readonly string[]>([]);
-    return <CheckboxList legend="Which two?" options={options} chosen={chosen} onChoose={setChosen} count={2} />;
+    return (
+      <CheckboxList legend="Which two?" options={options} chosen={chosen} onChoose={setChosen} count={2} hasKeys />
+    );
   }
   render(<Asked />);
   expect(screen.getByText('Choose 2 (0 selected)')).toBeTruthy();
@@ -73,6 +66,13 @@ test('a list of checkboxes says how many options to choose, and how many are cho
   expect(screen.getByText('Choose 2 (2 selected)')).toBeTruthy();
   fireEvent.click(screen.getByRole('checkbox', { name: 'It is lost' }));
   expect(screen.getByText('Choose 2 (1 selected)')).toBeTruthy();
+  for (const key of '234') fireEvent.keyDown(document.body, { key });
+  expect(screen.getByRole('checkbox', { checked: true })).toHaveProperty('value', 'twice');
+});
+
+test('where several options are right, each one says whether the learner chose it', () => {
+  render(<CheckboxList options={options} chosen={['kept']} onChoose={() => {}} count={2} right={['kept', 'twice']} />);
+  expect(screen.getByText('You chose this.').closest('li')?.textContent).toContain('It is kept');
 });
 
 function Ordered() {
@@ -194,11 +194,8 @@ test('after the answer, each row shows both the chosen match and the right one',
     within(screen.getByRole('list', { name }))
       .getAllByRole('listitem')
       .map((item) => item.textContent);
-  expect(choicesFor('Lease')).toEqual([
-    'Wrong: is released\u00A0You chose this. ',
-    'Correct: runs out\u00A0It has a time.',
-  ]);
-  expect(choicesFor('Lock')).toEqual(['Correct: is released\u00A0You chose this. It has none.']);
+  expect(choicesFor('Lease')).toEqual(['Wrong: is released\u00A0', 'Correct: runs out\u00A0It has a time.']);
+  expect(choicesFor('Lock')).toEqual(['Correct: is released\u00A0It has none.']);
 });
 
 test('a spare match is offered like the others, and after the answer it is shown as left over', () => {
@@ -215,7 +212,7 @@ test('a spare match is offered like the others, and after the answer it is shown
   expect(document.body.textContent).not.toContain('Neither is copied.');
   rerender(<MatchList {...matching} isAnswered />);
   const lease = screen.getByRole('list', { name: 'Lease' }).textContent;
-  expect(lease).toBe('Wrong: is copied\u00A0You chose this. Correct: runs out\u00A0It has a time.');
+  expect(lease).toBe('Wrong: is copied\u00A0Correct: runs out\u00A0It has a time.');
   expect(screen.getByRole('list', { name: 'Left over' }).textContent).toBe(
     'Correct: is copied\u00A0Neither is copied.',
   );

@@ -36,7 +36,6 @@ test('each of the four grades says when the card returns', () => {
     <Grades
       due={{ again: '10 min', hard: 'in 4 days', good: 'in 9 days', easy: '3 weeks' }}
       onGrade={(grade) => graded.push(grade)}
-      hasKeys
     />,
   );
   fireEvent.click(screen.getByRole('button', { name: 'Good in 9 days' }));

@@ -1,7 +1,7 @@
 import type { Shortcuts } from '#ui/controls/shortcuts.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 
-interface CardActions {
+export interface CardActions {
   readonly isShown: boolean;
   /** Whether this is the first card, after whose answer a screen reader names the keys. */
   readonly isFirst: boolean;

@@ -1,23 +1,9 @@
 /** What a question says about the answer that the learner has given. */
-import type { Confidence, Marked } from '#assessment/response.ts';
+import type { Marked } from '#assessment/response.ts';
 import type { Item } from '#content/item.ts';
 import { plainText } from '#content/markup.ts';
 import type { Reasons } from './drawn-kind.ts';
 import type { Given } from './open-item.ts';
-
-/** The note beside the answer that the learner chose. It repeats how sure the learner was. */
-export function chosenNote(confidence: Confidence | null, did = 'You chose this'): string {
-  switch (confidence) {
-    case 'guess':
-      return `${did} as a guess.`;
-    case 'think':
-      return `${did} and were fairly sure.`;
-    case 'sure':
-      return `${did} and were sure.`;
-    case null:
-      return `${did}.`;
-  }
-}
 
 export function answerVerdict({ isRight, score }: Marked): string {
   if (isRight) return 'Correct.';

@@ -5,10 +5,10 @@ import { rightIds } from '#assessment/kinds/options.ts';
 import type { Item } from '#content/item.ts';
 import { Prose } from '#figures/prose.tsx';
 import { countHint } from '#ui/answers/checkbox-list.tsx';
+import { showFeedback } from '#ui/answers/show-feedback.ts';
 import { moveFocus } from '#ui/layout/focus.ts';
 import { Icon } from '#ui/styles/icon.tsx';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
-import { QuestionActions } from '#features/cards/question-actions.tsx';
+import { QuestionMenu } from '#features/cards/question-menu.tsx';
 import type { Given, OpenItem } from './open-item.ts';
 import { adviceWords, answerVerdict, correctionWords, evidenceWords } from './answer-words.ts';
 import { ChangedFact } from './changed-fact.tsx';
@@ -55,8 +55,7 @@ export function AskedItem({
   useLayoutEffect(() => {
     if (isAnswered && !isPast) {
       verdict.current?.focus({ preventScroll: true });
-      showMarkedOptions(verdict.current?.parentElement);
-      verdict.current?.scrollIntoView({ block: 'nearest' });
+      showFeedback(verdict.current);
       return;
     }
     window.scrollTo(0, 0);
@@ -72,10 +71,7 @@ export function AskedItem({
     onChange,
     onSubmit,
     isAnswered,
-    // The verdict on a miss already says that the learner was sure.
-    confidence: isMissed && given.confidence === 'sure' ? null : (given?.confidence ?? null),
     labelledBy: `${id}-answer`,
-    hasKeys: shortcutsEnabled.value,
   };
   const isPointing = !isAnswered && optionsAsRows(item) !== undefined;
   const heardAfterQuestion = [
@@ -124,10 +120,14 @@ export function AskedItem({
       <span hidden id={`${id}-answer`}>
         Your answer
       </span>
-      {given && <Verdict {...{ item, draft, given, comesBack, hintId }} id={`${id}-verdict`} elementRef={verdict} />}
+      {given && (
+        <div class={styles.feedback}>
+          <Verdict {...{ item, draft, given, comesBack, hintId }} id={`${id}-verdict`} elementRef={verdict} />
+          <QuestionMenu item={item} isMissed={isMissed} />
+        </div>
+      )}
       {isPointing ? <p class={styles.hint}>{pointingHint(item, draft.chosen)}</p> : <Answer {...props} />}
       {isMissed && item.twin && <ChangedFact twin={item.twin} />}
-      {given && <QuestionActions item={item} isMissed={isMissed} />}
     </article>
   );
 }
@@ -139,12 +139,6 @@ const QuestionWords = ({ item }: { readonly item: Item }) => (
     {drawnKindOf(item).below?.heading ?? <Prose text={item.prompt} />}
   </>
 );
-
-/** The chosen option and the right one can lie below the edge of the window. */
-function showMarkedOptions(question: Element | null | undefined): void {
-  const marked = [...(question?.querySelectorAll('[data-marked="true"]') ?? [])];
-  marked.at(-1)?.scrollIntoView({ block: 'nearest' });
-}
 
 interface VerdictProps extends Pick<OpenItem, 'item' | 'draft'> {
   readonly comesBack: string | null;

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
 import type { Twin } from '#content/item.ts';
 import { PictureView } from '#figures/pictures/picture-view.tsx';
 import type { ShownTarget } from '#figures/pictures/targets.tsx';
@@ -10,19 +11,21 @@ import styles from './item.module.css';
 /** After a miss: the fact on which the answer depends, and what the answer would be with another one. */
 export function ChangedFact({ twin }: { readonly twin: Twin }): VNode {
   const { picture, difference, answer } = twin;
+  // A picture measures itself, which would force a layout of the closed fold.
+  const [isOpen, setOpen] = useState(false);
   // An author's words are markup, while those that the build has taken from the picture are plain text.
   const words = (side: 'fact' | 'instead'): VNode | string | undefined =>
     twin[side] === undefined ? difference?.[side] : <Prose text={withoutStop(twin[side])} />;
   return (
     <div class={styles.twin}>
-      <AnswerFold summary="With one fact changed">
+      <AnswerFold summary="With one fact changed" onToggle={setOpen}>
         <dl>
           <dt class="quiet">Instead of</dt>
           <dd>{words('fact')}</dd>
           <dt class="quiet">Suppose</dt>
           <dd>{words('instead')}</dd>
         </dl>
-        {picture && <PictureView picture={picture} targets={difference?.parts.map(outlineOf) ?? []} />}
+        {isOpen && picture && <PictureView picture={picture} targets={difference?.parts.map(outlineOf) ?? []} />}
         <p>
           The answer would then be: <Prose as="strong" text={answer} />
         </p>

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { ShownParts } from '#assessment/item-rules.ts';
-import type { AnswerForm, Confidence } from '#assessment/response.ts';
+import type { AnswerForm } from '#assessment/response.ts';
 import type { Item } from '#content/item.ts';
 import type { AnswerDraft } from './draft.ts';
 
@@ -13,11 +13,8 @@ export interface AnswerProps<OfKind extends Item> {
   readonly onSubmit?: (() => void) | undefined;
   /** Once the answer is given, every part says why it is right or wrong. */
   readonly isAnswered: boolean;
-  /** How sure the learner was, or `null` before the answer is given, and for an extra question. */
-  readonly confidence: Confidence | null;
   /** The id of the words that name the controls. They do not repeat the question, which has just been heard. */
   readonly labelledBy: string;
-  readonly hasKeys: boolean;
 }
 
 /** Why a wrong answer is wrong. All texts are markup. */
@@ -38,7 +35,7 @@ export interface DrawnKind<OfKind extends Item, Answer extends AnswerForm> {
   readonly rightAnswer?: (item: OfKind) => readonly string[];
   /** A screen reader says these with the verdict on a wrong answer too. */
   readonly reasons?: (item: OfKind, draft: AnswerDraft) => Reasons;
-  /** Changes the draft when the learner presses the number of a part. Leave this out if the parts have no numbers. */
+  /** Changes the draft when the learner taps a part in the diagram. Only kinds whose options can be its rows need this. */
   readonly press?: (draft: AnswerDraft, part: string) => Partial<AnswerDraft>;
   /** Stands between the question and its answers. */
   readonly Diagram?: (props: AnswerProps<OfKind>) => VNode;

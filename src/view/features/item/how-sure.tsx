@@ -1,44 +1,51 @@
+import type { VNode } from 'preact';
 import { confidences, type Confidence } from '#assessment/response.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { KeyHint } from '#ui/controls/key-hint.tsx';
+import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { moveFocus } from '#ui/layout/focus.ts';
 import { Foot } from '#ui/layout/foot.tsx';
 import { confidenceWords } from './confidence-words.ts';
 import styles from './how-sure.module.css';
 
 interface HowSureProps {
-  /** What the learner has to do: first to answer, and then to say how sure the answer is. */
-  readonly label: string;
   /** Whether there is no answer yet that the learner could be sure of. */
   readonly isOff: boolean;
-  /** Whether to show the keys that choose an option, which only work if the screen listens to them. */
-  readonly hasKeys?: boolean;
   readonly onChoose: (confidence: Confidence) => void;
 }
 
 const LABEL_ID = 'how-sure';
 
-/** Leads from a typed answer to the buttons, which also closes the on-screen keyboard. */
-export const focusHowSure = (): void => moveFocus(document.getElementById(LABEL_ID));
+/** Leads from the answer to the buttons, which also closes the on-screen keyboard. */
+export function focusHowSure(): void {
+  const label = document.getElementById(LABEL_ID);
+  moveFocus(label);
+  label?.parentElement?.scrollIntoView({ block: 'nearest' });
+}
 
-/** Asks "How sure are you?" below a question. Tapping one of the options also submits the answer. */
-export function HowSure({ label, isOff, hasKeys = false, onChoose }: HowSureProps) {
+/** Asks "How sure are you?" below a question. A button or its first letter submits the answer, and Enter only leads here. */
+export function HowSure({ isOff, onChoose }: HowSureProps): VNode {
+  const letters = Object.fromEntries(confidences.map((each) => [each.charAt(0), () => onChoose(each)]));
+  useShortcuts(isOff ? {} : { ...letters, Enter: focusHowSure });
   return (
     <Foot isInline>
       <div class={`stack ${styles.howSure}`} role="group" aria-labelledby={LABEL_ID}>
         <p class="quiet" id={LABEL_ID}>
-          {label}
+          {isOff ? 'Answer, then say how sure you are.' : 'How sure are you? Tap to submit.'}
         </p>
         <div class={styles.confidences}>
           {confidences.map((confidence) => {
-            const key = hasKeys ? confidence.charAt(0).toUpperCase() : undefined;
+            const key = confidence.charAt(0).toUpperCase();
             return (
-              <Button key={confidence} isOff={isOff} shortcut={key} onClick={() => onChoose(confidence)}>
+              <Button
+                key={confidence}
+                isOff={isOff}
+                shortcut={shortcutsEnabled.value ? key : undefined}
+                onClick={() => onChoose(confidence)}
+              >
                 {confidenceWords[confidence]}
-                {key && (
-                  <kbd class="key" data-off={isOff || undefined} aria-hidden="true">
-                    {key}
-                  </kbd>
-                )}
+                <KeyHint name={key} />
               </Button>
             );
           })}

@@ -1,5 +1,5 @@
 /** How each kind of item is drawn. docs/how-to/add-a-kind-of-question.md says how to add one. */
-import type { ItemKind, ShownParts } from '#assessment/item-rules.ts';
+import type { ItemKind } from '#assessment/item-rules.ts';
 import type { AnswerTo, Response } from '#assessment/kinds.ts';
 import type { AnswerForm } from '#assessment/response.ts';
 import type { Item, ItemOf } from '#content/item.ts';
@@ -32,12 +32,3 @@ export function responseOf(item: Item, draft: AnswerDraft): Response | undefined
   const answer = drawnKindOf(item).answerIn(draft, item);
   return answer && ({ kind: item.kind, ...answer } as Response);
 }
-
-/** The draft after the learner has pressed the key of the part at `index`. */
-export function withKey(item: Item, { parts }: ShownParts, draft: AnswerDraft, index: number): AnswerDraft {
-  const part = parts[index];
-  return part === undefined ? draft : { ...draft, ...drawnKindOf(item).press?.(draft, part.id) };
-}
-
-/** How many digits choose an option. No item has more than six, and a question that asks for a number needs its digits. */
-export const optionKeysOf = (item: Item): number => (drawnKindOf(item).press ? 6 : 0);

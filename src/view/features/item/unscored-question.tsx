@@ -7,12 +7,12 @@ import type { Item } from '#content/item.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
-import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
+import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { AskedItem } from './asked-item.tsx';
 import { emptyDraft } from './draft.ts';
-import { optionKeysOf, responseOf, withKey } from './kinds.ts';
+import { responseOf } from './kinds.ts';
 import type { QuestionWork } from './open-item.ts';
 
 export interface UnscoredQuestionProps {
@@ -62,8 +62,7 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
     else onMissed?.(Math.round(pageAgeMs() - askedAtMs));
   };
   const goOn = given ? onNext : answer;
-  const choosing = digitKeys(optionKeysOf(item), (index) => change({ draft: withKey(item, shown, draft, index) }));
-  useShortcuts({ ...(!given && choosing), ' ': goOn });
+  useShortcuts({ ' ': goOn });
 
   return (
     <>

@@ -6,7 +6,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ForbiddenMove } from '#simulator/board.ts';
 import { classNames } from '#ui/styles/class-names.ts';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
-import { useShortcuts } from '#ui/controls/shortcuts.ts';
+import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import css from './move-list.module.css';
 import type { BoardMove } from '#puzzles/board-moves.ts';
@@ -23,8 +23,7 @@ const KEYS = 9;
 export function MoveList({ moves, forbidden, onMove }: MoveListProps) {
   const list = useRef<HTMLDivElement>(null);
   const firstKey = useFocusInPlace(list, moves);
-  const keys = moves.slice(0, KEYS).map(({ index }, position) => [String(position + 1), () => onMove(index)] as const);
-  useShortcuts(Object.fromEntries(keys));
+  useShortcuts(digitKeys(moves, ({ index }) => onMove(index)));
   return (
     <div class={css.list} ref={list} role="group" aria-label="Possible moves" tabIndex={-1} data-moves onKeyDown={walk}>
       <ul>

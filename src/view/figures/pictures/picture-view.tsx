@@ -1,6 +1,7 @@
 /** Shows the picture of a step or a summary on the wash of its hue, whatever its kind is. */
 import { useMemo, useRef } from 'preact/hooks';
 import type { StepPicture } from '#content/picture.ts';
+import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
 import { type Drawable, fittingWidthPx, isTable, layOut, type Table } from './lay-out.ts';
 import css from './scene.module.css';
 import { SceneCanvas } from './scene.tsx';
@@ -21,6 +22,9 @@ const NO_TARGETS = [] as const;
 export function PictureView({ picture, states: given, targets = NO_TARGETS }: PictureViewProps) {
   const inside = useRef<HTMLDivElement>(null);
   const room = useRoom(inside);
+  // The digits count the targets in the order in which Tab reaches them.
+  const places = [...targets.filter(({ onTap }) => onTap).keys()];
+  useShortcuts(digitKeys(places, (index) => inside.current?.querySelectorAll('button')[index]?.click()));
   const states = useMemo(() => given ?? [picture], [given ?? picture]);
   const { label, tone } = captionOf(picture);
   const captionLines = most(

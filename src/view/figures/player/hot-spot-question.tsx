@@ -56,9 +56,7 @@ export function HotSpotRun(props: HotSpotRunProps) {
 }
 
 /** The same places as a list, for the keyboard and for screen readers. */
-export function HotSpotList(
-  props: SpotsProps & Pick<OptionListProps, 'legend' | 'labelledBy' | 'chosenNote' | 'hasKeys'>,
-) {
+export function HotSpotList(props: SpotsProps & Pick<OptionListProps, 'legend' | 'labelledBy' | 'hasKeys'>) {
   const { spots, chosen, onChoose, isAnswered, ...group } = props;
   return (
     <div class={classNames(css.question, !isAnswered && css.open)}>

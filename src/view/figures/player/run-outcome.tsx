@@ -59,7 +59,6 @@ export function RunOutcome({ question, prediction, seenJustNow, onVerdictShown }
             .map(({ id, text, why }) => ({ id, text: <Prose text={text} />, why: <Prose text={why} /> }))}
           chosen={prediction === null ? [] : [prediction]}
           right={question.right}
-          chosenNote="You predicted this."
         />
       )}
     </div>

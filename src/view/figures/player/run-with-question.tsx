@@ -143,6 +143,7 @@ export function Predict({ question, chosen, onChoose, onCommit }: PredictProps) 
         options={question.options.map((option) => ({ id: option.id, text: <Prose text={option.text} /> }))}
         chosen={chosen}
         onChoose={onChoose}
+        hasKeys
       />
       <MainAction label={chosen === null ? 'Pick one' : 'Run it'} onPress={chosen === null ? undefined : onCommit}>
         <Button type="submit" variant="go" isOff={chosen === null}>

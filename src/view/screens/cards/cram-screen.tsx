@@ -21,7 +21,8 @@ import { PageHeader } from '#features/page/page-header.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
 import type { Screen } from '#features/page/screen.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
-import { announceUndo, cardKeys } from '#features/cards/card-keys.ts';
+import { announceUndo } from '#features/cards/card-keys.ts';
+import { RecallButtons } from '#features/cards/recall-buttons.tsx';
 import { Milestone } from '#ui/layout/milestone.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
 import styles from './cards-screen.module.css';
@@ -39,7 +40,7 @@ export const cramScreen: Screen<TrackIndex> = {
 function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
   const { navigation } = useServices();
   const model = useWatched(createCramModel);
-  const { round, past, isShown, isResting, error } = model.state.value;
+  const { round, past, isResting, error } = model.state.value;
   const card = model.card.value;
   // The prerendered page has no round, and must not depend on the address.
   const origin = pageOfFilter(filterOfQuery(round ? navigation.address().query : ''));
@@ -48,14 +49,7 @@ function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
     if (past.length > 0) announceUndo();
     model.undo();
   };
-  const keys = cardKeys({ isShown, isFirst: past.length === 0, show: model.show, answer: model.answer });
-  useShortcuts({
-    ...(card && (isResting ? { ' ': model.nextBatch } : keys)),
-    1: () => model.answer(false),
-    2: () => model.answer(true),
-    u: undo,
-    z: undo,
-  });
+  useShortcuts({ ...(card && isResting && { ' ': model.nextBatch }), u: undo, z: undo });
   return (
     <StudyFrame
       class={styles.cram}
@@ -118,22 +112,10 @@ function OpenCard({ card, model }: { readonly card: StudyCard; readonly model: C
         )}
       </CardSurface>
       {dialog}
-      <Foot
-        hint="Cramming doesn’t affect your schedule"
-        keys={[isShown && '1: Missed it · 2: Got it', past.length > 0 && 'Z: undo'].filter(Boolean).join(' · ')}
-      >
-        {isShown ? (
-          <div class="buttons even">
-            <Button onClick={() => model.answer(false)}>Missed it</Button>
-            <Button variant="go" onClick={() => model.answer(true)}>
-              Got it
-            </Button>
-          </div>
-        ) : (
-          <Button variant="go" onClick={model.show}>
-            Show answer
-          </Button>
-        )}
+      <Foot hint="Cramming doesn’t affect your schedule" keys={past.length > 0 && 'Z: undo'}>
+        <div class="buttons even">
+          <RecallButtons isShown={isShown} isFirst={past.length === 0} show={model.show} answer={model.answer} />
+        </div>
       </Foot>
     </>
   );

@@ -8,7 +8,6 @@ import { loadDrills } from '#services/content/load-drills.ts';
 import { visitRecord } from '#services/device/visits.ts';
 import type { Services } from '#services/services.ts';
 import type { AnswerDraft } from '#features/item/draft.ts';
-import { withKey } from '#features/item/kinds.ts';
 import { firstHalvesEnded } from '#features/modules/first-halves.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { keepLoading, stateOf } from '#features/page/screen-model.ts';
@@ -143,10 +142,6 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
     canResume,
     resume,
     change: (part: Partial<AnswerDraft>) => set(changeDraft(state.value, part)),
-    pressKey: (index: number) => {
-      const { open } = state.value;
-      if (open) set(changeDraft(state.value, withKey(open.item, open.shown, open.draft, index)));
-    },
     answer: (confidence: Confidence) => apply(answerItem(state.value, confidence, clock.now().at)),
     variant: () => offeredVariant(state.value),
     askVariant: (item: Item) => set(askVariant(state.value, item)),

@@ -4,12 +4,10 @@ import type { CheckBank } from '#content/compiled.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
-import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
+import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { focusHowSure, HowSure } from '#features/item/how-sure.tsx';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
 import { AskedItem } from '#features/item/asked-item.tsx';
-import { optionKeysOf } from '#features/item/kinds.ts';
 import { useQueue } from '#features/memory/use-queue.ts';
 import { whenAskedAgain, whenMissReturns } from '#services/study/returns.ts';
 import { nextItem } from '#assessment/check-attempt.ts';
@@ -33,7 +31,7 @@ export function ItemView({ bank, model, open, onNext }: ItemViewProps) {
     if (isVariant) model.answerVariant();
     else if (model.response.value !== undefined) focusHowSure();
   };
-  useItemKeys(model, open, onNext);
+  useShortcuts(given || isVariant ? { ' ': given ? onNext : submit } : {});
   const comesBack = useComesBack(open);
   return (
     <>
@@ -63,21 +61,6 @@ function useComesBack({ item, given, isVariant }: OpenCheckItem): string | null 
 }
 
 /**
- * The keys 1 to 6 choose an option. G, T and S say how sure the learner is, which also gives the answer. Space
- * goes on to the next question, or gives the answer to an extra question.
- */
-function useItemKeys(model: CheckModel, { item, given, isVariant }: OpenCheckItem, onNext: () => void) {
-  const choosing = digitKeys(optionKeysOf(item), model.pressKey);
-  const answering = { g: () => model.answer('guess'), t: () => model.answer('think'), s: () => model.answer('sure') };
-  const goOn = given ? onNext : model.answerVariant;
-  useShortcuts({
-    ...(!given && choosing),
-    ...(!given && !isVariant && answering),
-    ...((given || isVariant) && { ' ': goOn }),
-  });
-}
-
-/**
  * The buttons that give the answer. The learner answers by saying how sure they are. An extra question does not ask for
  * that, so it has a single button.
  */
@@ -92,14 +75,7 @@ function Answering({ model, isVariant }: { readonly model: CheckModel; readonly 
       </StudyFoot>
     );
   }
-  return (
-    <HowSure
-      label={isOff ? 'Answer, then say how sure you are.' : 'How sure are you? Tap to submit.'}
-      isOff={isOff}
-      hasKeys={shortcutsEnabled.value}
-      onChoose={model.answer}
-    />
-  );
+  return <HowSure isOff={isOff} onChoose={model.answer} />;
 }
 
 /**

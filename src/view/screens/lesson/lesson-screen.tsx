@@ -28,7 +28,7 @@ import {
   type LessonData,
 } from './lesson-places.ts';
 import styles from './lesson-screen.module.css';
-import { hasEnded, isExtra } from './lesson-state.ts';
+import { hasEnded, hasOpenQuestion, isExtra } from './lesson-state.ts';
 import { RecallPrompts } from './recall-prompts.tsx';
 import { StepBar } from './step-bar.tsx';
 import { PageStep } from './step/page-step.tsx';
@@ -80,7 +80,8 @@ function LessonView({ data }: { readonly data: LessonData }) {
     turnPage(model.forward);
   };
   const goBack = () => turnPage(model.back);
-  useShortcuts(isOnePage ? {} : { ...(step && { ' ': goOn, ArrowRight: goOn }), ArrowLeft: goBack });
+  const onward = step && { ArrowRight: goOn, ...(!hasOpenQuestion(model.state.value, step) && { ' ': goOn }) };
+  useShortcuts(isOnePage ? {} : { ...onward, ArrowLeft: goBack });
   const isAtStart = at === 0 && repeated.length === 0;
   const exits: Exits = {
     onNext: goOn,

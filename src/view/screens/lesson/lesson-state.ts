@@ -159,3 +159,11 @@ export const without = (ids: readonly string[], id: string): readonly string[] =
 export function owedBlock(state: LessonState): ScreenBlock | undefined {
   return openStep(state)?.page?.blocks.find((block) => predictionOf(block) && !recordOf(state, block.id).answer);
 }
+
+/** Whether leaving the step now would skip a question. */
+export function hasOpenQuestion(state: LessonState, step: LessonStep): boolean {
+  const asking = step.ask ? [step] : (step.page?.blocks.filter(({ kind }) => kind === 'own-words') ?? []);
+  const isOpen = ({ id }: { readonly id: string }): boolean =>
+    recordOf(state, id).answer === undefined || (state.ownWords[id]?.stage ?? 'done') !== 'done';
+  return owedBlock(state) !== undefined || asking.some(isOpen);
+}

@@ -94,6 +94,8 @@ export function OwnWordsQuestion({ block, model }: OwnWordsProps) {
               options={points.map((point) => ({ id: point.id, text: <Prose text={point.text} /> }))}
               chosen={ticked}
               onChoose={(point) => model.workInOwnWords(block, { stage: step, ticked: toggled(ticked, point) })}
+              onSubmit={ticked.length > 0 ? finish : undefined}
+              hasKeys
             />
             <Button onClick={finish}>{ticked.length === 0 ? 'None of these' : 'Done'}</Button>
           </>

@@ -12,7 +12,8 @@ import { CardSurface } from '#features/cards/card-surface.tsx';
 import { isDoubleTap } from '#features/cards/double-tap.ts';
 import { Icon } from '#ui/styles/icon.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
-import { announceUndo, cardKeys } from '#features/cards/card-keys.ts';
+import { announceUndo } from '#features/cards/card-keys.ts';
+import { RecallButtons } from '#features/cards/recall-buttons.tsx';
 import type { LessonModel } from './lesson-model.ts';
 import styles from './lesson-screen.module.css';
 
@@ -51,10 +52,6 @@ function RecallPrompt({ card, kicker, title, model }: RecallPromptProps) {
     void model.recall(card.id, majorOf(card), given, Math.round(nowMs - askedAtMs));
   };
   const isFirst = model.state.value.recalled.length === 0;
-  useShortcuts({
-    ...cardKeys({ isShown, isFirst, show, answer: (isKnown) => grade(isKnown ? 'good' : 'again') }),
-    ...(isShown && { 1: () => grade('again'), 3: () => grade('good') }),
-  });
 
   return (
     <>
@@ -65,18 +62,7 @@ function RecallPrompt({ card, kicker, title, model }: RecallPromptProps) {
         </CardSurface>
       </article>
       <StudyFoot onBack={model.back} secondary={<UndoRecall model={model} isIcon />}>
-        {isShown ? (
-          <>
-            <Button onClick={() => grade('again')}>Missed it</Button>
-            <Button variant="go" onClick={() => grade('good')}>
-              Got it
-            </Button>
-          </>
-        ) : (
-          <Button variant="go" onClick={show}>
-            Show answer
-          </Button>
-        )}
+        <RecallButtons {...{ isShown, isFirst, show }} answer={(isKnown) => grade(isKnown ? 'good' : 'again')} />
       </StudyFoot>
     </>
   );

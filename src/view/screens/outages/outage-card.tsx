@@ -2,12 +2,13 @@ import { useState } from 'preact/hooks';
 import type { CompiledCard } from '#content/compiled.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
 import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { CardFace } from '#features/cards/card-face.tsx';
 import { CardSurface } from '#features/cards/card-surface.tsx';
 import { isDoubleTap } from '#features/cards/double-tap.ts';
+import { RecallButtons } from '#features/cards/recall-buttons.tsx';
+import { NextButton } from './next-button.tsx';
 import styles from './outage-screen.module.css';
 
 interface OutageCardProps {
@@ -33,32 +34,10 @@ export function OutageCard({ card, isShown, grade, focusKey, onShow, onGrade, on
     setShownAtMs(pageAgeMs());
     onShow();
   };
-  const give = (given: Grade): void => {
+  const answer = (isKnown: boolean): void => {
     const nowMs = pageAgeMs();
     const sinceMs = shownAtMs ?? openedAtMs;
-    if (!isDoubleTap(sinceMs, nowMs)) onGrade(given, Math.round(nowMs - sinceMs));
-  };
-  const nextAction = () => {
-    if (grade)
-      return (
-        <Button key="next" variant="go" onClick={onNext}>
-          Next
-        </Button>
-      );
-    if (!isShown)
-      return (
-        <Button variant="go" onClick={show}>
-          Show answer
-        </Button>
-      );
-    return (
-      <>
-        <Button onClick={() => give('again')}>Missed it</Button>
-        <Button variant="go" onClick={() => give('good')}>
-          Got it
-        </Button>
-      </>
-    );
+    if (!isDoubleTap(sinceMs, nowMs)) onGrade(isKnown ? 'good' : 'again', Math.round(nowMs - sinceMs));
   };
   return (
     <>
@@ -73,7 +52,7 @@ export function OutageCard({ card, isShown, grade, focusKey, onShow, onGrade, on
         {grade && <p ref={gradedNote}>This card will come back in your reviews.</p>}
       </section>
       <StudyFoot onBack={onBack} secondary={!grade && <FootAction onClick={onNext}>Skip the card</FootAction>}>
-        {nextAction()}
+        {grade ? <NextButton onNext={onNext} /> : <RecallButtons {...{ isShown, show, answer }} isFirst={false} />}
       </StudyFoot>
     </>
   );

@@ -2,7 +2,6 @@ import type { OutagePage, OutagePages } from '#content/compiled.ts';
 import { Prose } from '#figures/prose.tsx';
 import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { StudyFoot } from '#ui/layout/study-foot.tsx';
-import { Button } from '#ui/controls/button.tsx';
 import { Beads } from '#ui/drawing/beads.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
@@ -12,6 +11,7 @@ import { citedOrder } from '#features/reading/cited-order.ts';
 import { References } from '#features/reading/references.tsx';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { Ending } from './ending.tsx';
+import { NextButton } from './next-button.tsx';
 import { OutageCard } from './outage-card.tsx';
 import { evidenceOf, stepsOf, type OutagePart } from './outage-play.ts';
 import styles from './outage-screen.module.css';
@@ -122,11 +122,7 @@ function Onward({ model: { outage, play, goTo }, step }: StepProps) {
   const looksAround = step.stage === 'alert' && evidenceOf(outage, play).length > 0;
   return (
     <StudyFoot onBack={play.step > 0 ? () => goTo(play.step - 1) : undefined}>
-      {!isOpen && (
-        <Button variant="go" onClick={() => goTo(play.step + 1)}>
-          {looksAround ? 'Look around' : 'Next'}
-        </Button>
-      )}
+      {!isOpen && <NextButton label={looksAround ? 'Look around' : 'Next'} onNext={() => goTo(play.step + 1)} />}
     </StudyFoot>
   );
 }

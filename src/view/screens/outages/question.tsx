@@ -1,12 +1,14 @@
+import type { VNode } from 'preact';
+import { useLayoutEffect } from 'preact/hooks';
 import type { PlayedMoment, PlayedOption } from '#content/compiled.ts';
 import { plainText } from '#content/markup.ts';
-import { verdictWords } from '#figures/player/verdict-words.ts';
 import { Prose } from '#figures/prose.tsx';
-import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import type { AnswerOption } from '#ui/answers/option-row.tsx';
+import { FoldedOptions } from '#ui/answers/other-options.tsx';
+import { showFeedback } from '#ui/answers/show-feedback.ts';
+import { TryList } from '#ui/answers/try-list.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
 import { announce } from '#ui/layout/live-region.tsx';
-import { Icon } from '#ui/styles/icon.tsx';
 import { nameOfPart, openEvidence, openOption } from './outage-play.ts';
 import styles from './outage-screen.module.css';
 import type { OutageModel } from './use-outage.ts';
@@ -17,79 +19,70 @@ interface QuestionProps {
   readonly question: NonNullable<PlayedMoment['question']>;
 }
 
-/** A diagnosis or a choice of remedy, which is never scored. Afterwards, each option explains itself when it is tapped. */
-export function Question({ model, moment, question }: QuestionProps) {
-  const words = useFocus<HTMLDivElement>(model.focusKey);
+/** A diagnosis or a choice of remedy. It takes one try, and is never scored. */
+export function Question({ model, moment, question }: QuestionProps): VNode {
   const answer = model.play.answers[question.id];
-  const open = openOption(model.outage, model.play);
-  const right = question.options.find(({ isRight }) => isRight);
-  const tap = (option: PlayedOption): void => {
-    model.choose(option);
-    if (answer !== undefined) announce(plainText(`${headOf(option, answer, moment)} ${option.why}`));
-  };
-  const { options } = question;
-  useShortcuts(digitKeys(options.length, (index) => options[index] && tap(options[index])));
+  const isAnswered = answer !== undefined;
+  const words = useFocus<HTMLDivElement>(!isAnswered && model.focusKey);
+  const evidence = openEvidence(model.outage, model.play);
+  useLayoutEffect(() => {
+    if (isAnswered && evidence) words.current?.scrollIntoView({ block: 'nearest' });
+  }, [evidence]);
+  const options = question.options.map(({ id, text }) => ({ id, text: plainText(text) }));
   return (
-    <>
-      <div ref={words} class={styles.words} data-asks>
-        {open ? (
-          <div class={styles.note} data-tone={open.isRight ? 'right' : 'wrong'}>
-            <p class="kicker">
-              {headOf(open, answer, moment)} {open.id === answer && <span class="quiet">Try the others too. </span>}
-            </p>
-            <Prose as="p" text={open.why} />
-            {right && open !== right && <p class="hidden-text"> The answer is “{plainText(right.text)}”.</p>}
-          </div>
-        ) : (
-          <Findings model={model} moment={moment} />
-        )}
-        <h2 class={styles.prompt} hidden={open !== undefined}>
+    <div class={styles.question} data-answered={isAnswered}>
+      <div ref={words} class={styles.words} data-asks={!isAnswered}>
+        {(!isAnswered || evidence) && <Findings model={model} moment={moment} />}
+        <h2 class={styles.prompt}>
           <Prose text={question.prompt} />
         </h2>
       </div>
-      <div class={styles.options} role="group" aria-label="Your answer">
-        {options.map((option, index) => (
-          <button
-            key={option.id}
-            type="button"
-            data-print="yes"
-            aria-current={option === open || undefined}
-            data-tone={answer !== undefined && toneOf(option, answer)}
-            onClick={() => tap(option)}
-          >
-            {answer !== undefined && <Mark isRight={option.isRight === true} />}
-            <span>{plainText(option.text)}</span>
-            {shortcutsEnabled.value && (
-              <kbd class="key end" aria-hidden="true">
-                {index + 1}
-              </kbd>
-            )}
-          </button>
-        ))}
-      </div>
-    </>
+      {isAnswered ? <Feedback {...{ model, question, answer }} /> : <TryList options={options} onTap={model.choose} />}
+    </div>
   );
 }
 
-function headOf({ id, isRight = false }: PlayedOption, answer: string | undefined, { stage }: PlayedMoment): string {
-  if (id === answer) return verdictWords(isRight);
-  if (stage === 'diagnosis') return isRight ? 'This is the answer.' : 'This is ruled out.';
-  return isRight ? 'This is the best choice.' : 'This is a worse choice.';
+function Feedback({ model, question, answer }: Omit<QuestionProps, 'moment'> & { readonly answer: string }): VNode {
+  const verdict = useFocus<HTMLDivElement>(model.focusKey);
+  useLayoutEffect(() => showFeedback(verdict.current?.closest('[data-option]')), []);
+  const right = question.options.find(({ isRight }) => isRight);
+  const explained = (option: PlayedOption): AnswerOption => ({
+    id: option.id,
+    text: model.outage.diagram ? <ShowInDiagram {...{ model, option }} /> : plainText(option.text),
+    why:
+      option.id === answer ? (
+        <div ref={verdict} data-verdict={option === right}>
+          <p>
+            <span class="hidden-text">{option === right ? 'Correct.' : 'Not quite.'} </span>
+            <Prose text={option.why} />
+            {right && option !== right && <span class="hidden-text"> The answer is “{plainText(right.text)}”.</span>}
+          </p>
+        </div>
+      ) : (
+        <Prose text={option.why} />
+      ),
+  });
+  return (
+    <div role="group" aria-label="Your answer">
+      <FoldedOptions options={question.options.map(explained)} chosen={[answer]} right={right ? [right.id] : []} />
+      {model.outage.diagram && <p class={`quiet ${styles.tip}`}>Tap an option to see it in the diagram.</p>}
+    </div>
+  );
 }
 
-function toneOf({ id, isRight }: PlayedOption, answer: string): string {
-  if (isRight) return 'right';
-  return id === answer ? 'wrong' : 'other';
+/** Highlights the evidence for or against a diagnosis, or shows what a remedy would do. */
+function ShowInDiagram({ model, option }: { readonly model: OutageModel; readonly option: PlayedOption }): VNode {
+  const show = (): void => {
+    model.choose(option.id);
+    announce(plainText(`${option.isRight ? 'This is the answer.' : 'This isn’t the answer.'} ${option.why}`));
+  };
+  const isShown = option === openOption(model.outage, model.play);
+  return (
+    <button type="button" class={styles.show} aria-current={isShown || undefined} onClick={show}>
+      {plainText(option.text)}
+    </button>
+  );
 }
-
-const Mark = ({ isRight }: { readonly isRight: boolean }) => (
-  <>
-    <span class={styles.mark}>
-      <Icon name={isRight ? 'check' : 'cross'} />
-    </span>
-    <span class="hidden-text">{isRight ? 'Correct: ' : 'Incorrect: '}</span>
-  </>
-);
 
 /** What the reader has to go on: the evidence that is open, or else the words of the moment. */
 function Findings({ model: { outage, play }, moment }: Omit<QuestionProps, 'question'>) {

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks';
-import type { OutagePage, PlayedOption } from '#content/compiled.ts';
+import type { OutagePage } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
 import { outageAnswered, outageFinished } from '#progress/outages.ts';
 import type { Grade } from '#scheduling/memory.ts';
@@ -19,7 +19,7 @@ export interface OutageModel {
   readonly retry: () => void;
   readonly goTo: (step: number) => void;
   readonly lookAt: (part: string) => void;
-  readonly choose: (option: PlayedOption) => void;
+  readonly choose: (option: string) => void;
   readonly isCardShown: boolean;
   readonly showCard: () => void;
   readonly gradeCard: (grade: Grade, elapsedMs: number) => void;
@@ -45,10 +45,11 @@ export function useOutage(outage: OutagePage): OutageModel {
       setTurns(turns + 1);
     },
     lookAt: (part) => update(lookedAt(outage, play, part)),
-    choose: ({ id: choice, isRight = false }) => {
+    choose: (choice) => {
       const question = outage.moments[play.step]?.question;
       if (!question) return;
       if (play.answers[question.id] === undefined) {
+        const isRight = question.options.some((option) => option.id === choice && option.isRight);
         void queue.write([outageAnswered(outage.id, question.id, { choice, isRight })]);
         setTurns(turns + 1);
       }

@@ -48,6 +48,8 @@ export function ClaimDialog({ reasons, isOpen, onClose, onClaim }: ClaimDialogPr
           options={reasons.map(({ text }, index) => ({ id: `${index}`, text: <Prose text={text} /> }))}
           chosen={chosen}
           onChoose={setChosen}
+          onSubmit={claim}
+          hasKeys
         />
       ) : (
         <p>You’re about to say that no moves lead to the goal. If you’re wrong, you can keep playing.</p>

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { Prose } from '#figures/prose.tsx';
-import { OptionList } from '#ui/answers/option-list.tsx';
-import { Button } from '#ui/controls/button.tsx';
+import { AnsweredOptions } from '#ui/answers/answered-options.tsx';
+import { TryList } from '#ui/answers/try-list.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { Icon } from '#ui/styles/icon.tsx';
@@ -18,12 +18,10 @@ const LONGEST_IN_LINE = 72;
 /** One line below the story that offers a guess until the first move. */
 export function Guess({ model, roundInPlay: { round } }: StageProps) {
   const [isOpen, setOpen] = useState(false);
-  const [chosen, setChosen] = useState<string | null>(null);
   const { prompt, options } = round.prediction;
   const question = plainText(prompt);
   const invitation = question.length > LONGEST_IN_LINE ? 'What do you expect in this round?' : question;
-  const keep = () => {
-    if (chosen === null) return;
+  const keep = (chosen: string): void => {
     model.predict(chosen);
     announce('Guess saved. You’ll find out at the end.');
     // The line that opened the dialog is gone by then, so the focus has nothing to return to.
@@ -37,23 +35,13 @@ export function Guess({ model, roundInPlay: { round } }: StageProps) {
         </span>
         <Icon name="chevron" />
       </button>
-      <Dialog
-        title="Your guess"
-        isOpen={isOpen}
-        onClose={() => setOpen(false)}
-        actions={
-          <Button variant="go" isOff={chosen === null} onClick={keep}>
-            Lock in my guess
-          </Button>
-        }
-      >
-        {round.change !== undefined && <Prose as="p" text={round.change} />}
-        <OptionList
-          legend={<Prose text={prompt} />}
-          options={options.map(({ id, text }) => ({ id, text: <Prose text={text} /> }))}
-          chosen={chosen}
-          onChoose={setChosen}
-        />
+      <Dialog title="Your guess" isOpen={isOpen} onClose={() => setOpen(false)}>
+        <p class={styles.question}>
+          {round.change !== undefined && <Prose text={`${round.change} `} />}
+          <Prose as="strong" text={prompt} />
+        </p>
+        <TryList options={options.map(({ id, text }) => ({ id, text: <Prose text={text} /> }))} onTap={keep} />
+        <p class="quiet">You’ll find out at the end of the round.</p>
       </Dialog>
     </>
   );
@@ -64,20 +52,19 @@ export function GuessVerdict({ model }: Pick<StageProps, 'model'>) {
   const { round, prediction } = model.state.value;
   const option = round.prediction.options.find(({ id }) => id === prediction?.choice);
   if (!prediction || !option) return null;
-  return (
-    <p class={styles.guessed} data-right={prediction.isRight}>
-      <Icon name={prediction.isRight ? 'check' : 'cross'} />
-      <span>
-        <b>Your guess was {prediction.isRight ? 'right' : 'wrong'}:</b> “<Prose text={option.text} />”
-        {!prediction.isRight && (
-          <>
-            . <Prose text={option.why} />
-            <CardReturn card={model.card} />
-          </>
-        )}
-      </span>
-    </p>
+  const { id } = option;
+  const text = (
+    <>
+      <b>Your guess:</b> <Prose text={option.text} />
+    </>
   );
+  const why = !prediction.isRight && (
+    <>
+      <Prose text={option.why} />
+      <CardReturn card={model.card} />
+    </>
+  );
+  return <AnsweredOptions options={[{ id, text, why }]} chosen={[id]} right={prediction.isRight ? [id] : []} />;
 }
 
 function CardReturn({ card }: { readonly card: string }) {

@@ -96,14 +96,13 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
       {kit ? (
         <RepairSwitches kit={kit} on={on} onChange={setOn} />
       ) : (
-        <div class={styles.choices}>
-          <OptionList
-            legend="Choose a fix"
-            options={choices.map(optionOf)}
-            chosen={picked?.id ?? null}
-            onChoose={(id) => setPicked(choices.find((choice) => choice.id === id) ?? null)}
-          />
-        </div>
+        <OptionList
+          legend="Choose a fix"
+          options={choices.map(optionOf)}
+          chosen={picked?.id ?? null}
+          onChoose={(id) => setPicked(choices.find((choice) => choice.id === id) ?? null)}
+          hasKeys
+        />
       )}
       <Foot>
         <Button variant="go" isOff={chosen === null} onClick={attack}>

@@ -1,6 +1,8 @@
 import type { RepairKit, RepairSwitch } from '#content/puzzle.ts';
 import { costOf } from '#content/repair.ts';
 import { Prose } from '#figures/prose.tsx';
+import { KeyHint } from '#ui/controls/key-hint.tsx';
+import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import styles from './repair.module.css';
 
@@ -19,6 +21,7 @@ export function RepairSwitches({ kit: { switches, budget }, on, onChange }: Repa
     onChange(next);
     announce(`${spendingWords(costOf(next), budget)}.`);
   };
+  useShortcuts(digitKeys(switches, toggle));
   return (
     <fieldset class={styles.switches}>
       <legend class="hidden-text">Build your fix</legend>
@@ -26,7 +29,7 @@ export function RepairSwitches({ kit: { switches, budget }, on, onChange }: Repa
         {spendingWords(spent, budget)}
         <Coins count={Math.max(budget, spent)} filled={spent} />
       </p>
-      {switches.map((part) => (
+      {switches.map((part, index) => (
         <label key={part.id}>
           <input
             type="checkbox"
@@ -36,7 +39,7 @@ export function RepairSwitches({ kit: { switches, budget }, on, onChange }: Repa
             onChange={() => toggle(part)}
           />
           <span>
-            <Prose text={part.text} />
+            <Prose text={part.text} /> <KeyHint name={index + 1} />
           </span>
           <small>
             <Coins count={part.cost} filled={part.cost} />

@@ -4,7 +4,7 @@ import { useServices } from '#services/services.ts';
 import { whenAskedAgain } from '#services/study/returns.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
+import { MenuDialog } from '#ui/controls/menu-dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { Notice } from '#ui/layout/notice.tsx';
 import { useCardDialog } from '#features/cards/use-card-dialog.tsx';
@@ -25,26 +25,13 @@ interface CardMenuProps extends CardActionsProps {
 /** Lets the learner postpone a card, take it out of the reviews, edit it or report it. */
 export function CardMenu({ isOpen, onClose, ...props }: CardMenuProps) {
   const { bury, suspend, edit, report, dialog } = useCardActions(props);
-  const choice = (name: string, choose: () => unknown) => (
-    <Button
-      onClick={() => {
-        onClose();
-        choose();
-      }}
-    >
-      {name}
-    </Button>
-  );
   return (
     <>
-      <Dialog title="Card options" isOpen={isOpen} onClose={onClose}>
-        <div class="ways">
-          {choice('Not today', bury)}
-          {choice('Suspend', suspend)}
-          {choice('Edit', edit)}
-          {report && choice('Report', report)}
-        </div>
-      </Dialog>
+      <MenuDialog
+        title="Card options"
+        {...{ isOpen, onClose }}
+        actions={{ 'Not today': bury, Suspend: suspend, Edit: edit, Report: report }}
+      />
       {dialog}
     </>
   );

@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
-import { grades, type Grade } from '#scheduling/memory.ts';
+import type { Grade } from '#scheduling/memory.ts';
 import { firstGrades, sessionCounts, type Session } from '#scheduling/session.ts';
 import { returnWords } from '#services/study/grading.ts';
 import { keepsBeingMissed } from '#services/cards/card-status.ts';
@@ -18,7 +18,6 @@ import { Grades } from '#ui/answers/grades.tsx';
 import { Beads } from '#ui/drawing/beads.tsx';
 import { IconButton } from '#ui/controls/icon-button.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { CardFace } from '#features/cards/card-face.tsx';
 import { CardSurface } from '#features/cards/card-surface.tsx';
@@ -162,14 +161,12 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
 const wayBack = (queue: TodaysQueue | null): { readonly path: string; readonly name: string } =>
   queue?.filter?.origin ?? { path: '/', name: 'Today' };
 
-/** The same keys as in Anki: Space shows the answer and then grades it Good, 1 to 4 grade it, and U undoes. */
+/** The same keys as in Anki: Space shows the answer and then grades it Good, and U undoes. */
 function useReviewKeys(model: ReviewModel) {
   const { isShown, drill, session } = model.state.value;
   const answer = (isKnown: boolean) => void model.grade(isKnown ? 'good' : 'again');
-  const grading = Object.fromEntries(grades.map((grade, index) => [String(index + 1), () => void model.grade(grade)]));
   useShortcuts({
     ...(!drill && model.card.value && cardKeys({ isShown, isFirst: session.answered === 0, show: model.show, answer })),
-    ...(isShown && grading),
     u: () => undo(model),
     z: () => undo(model),
   });
@@ -221,7 +218,6 @@ function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: 
 
 function AnswerButtons({ model }: { readonly model: ReviewModel }) {
   const { isShown, preview, isWriting, undos } = model.state.value;
-  const hasKeys = shortcutsEnabled.value;
   const keys = undos.length > 0 && 'Z: undo';
   if (!isShown) {
     return (
@@ -236,12 +232,7 @@ function AnswerButtons({ model }: { readonly model: ReviewModel }) {
   }
   return (
     <Foot keys={keys}>
-      <Grades
-        due={dueWords(preview)}
-        onGrade={(grade) => void model.grade(grade)}
-        isOff={!preview || isWriting}
-        hasKeys={hasKeys}
-      />
+      <Grades due={dueWords(preview)} onGrade={(grade) => void model.grade(grade)} isOff={!preview || isWriting} />
     </Foot>
   );
 }

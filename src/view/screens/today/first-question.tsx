@@ -63,7 +63,7 @@ export function FirstQuestion({ hook, start, answered, onAnswer }: FirstQuestion
     id: option.id,
     text: <Prose text={option.text} />,
     isRight: (option === right ? isClosed : tries.includes(option.id)) ? option === right : undefined,
-    reason: option === missed && (
+    why: option === missed && (
       <Verdict key={tries.length} kind="false">
         <span class="hidden-text">Not quite. </span>
         <Prose text={option.why} />

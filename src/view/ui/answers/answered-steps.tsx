@@ -1,8 +1,6 @@
-import type { AnswerOption } from './answered-options.tsx';
-import { classNames } from '#ui/styles/class-names.ts';
-import { Icon } from '#ui/styles/icon.tsx';
-import css from './option.module.css';
-import { WORD_GAP } from '#ui/text/word-gap.ts';
+import { AnsweredRow } from './answered-options.tsx';
+import css from './option-row.module.css';
+import type { AnswerOption } from './option-row.tsx';
 
 interface AnsweredStepsProps {
   readonly steps: readonly AnswerOption[];
@@ -17,23 +15,19 @@ interface AnsweredStepsProps {
  */
 export function AnsweredSteps({ steps, order, right }: AnsweredStepsProps) {
   return (
-    <ol class="stack">
+    <ol class={css.rows}>
       {right.map((id, index) => {
         const position = order.indexOf(id);
         const isRight = position === index;
         const step = steps.find((each) => each.id === id);
         return (
-          <li key={id} class={classNames(css.answered, isRight && css.right)}>
-            <span class={css.verdict}>{isRight && <Icon name="check" />}</span>
-            <span>
-              <span class={css.number}>{index + 1}.</span> {step?.text}
-              {WORD_GAP}
-              <span class={`quiet ${css.why}`}>
-                {!isRight && <strong>You put it at {position + 1}. </strong>}
-                {step?.why}
-              </span>
-            </span>
-          </li>
+          <AnsweredRow
+            key={id}
+            text={[`${index + 1}. `, step?.text]}
+            isRight={isRight || undefined}
+            note={!isRight && `You put it at ${position + 1}.`}
+            why={step?.why}
+          />
         );
       })}
     </ol>

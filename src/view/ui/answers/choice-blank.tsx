@@ -61,6 +61,7 @@ export function ChoiceBlank({ label, number, options, chosen, onChoose }: Choice
       <select
         class={css.select}
         aria-label={label}
+        data-chosen={chosen}
         value={chosen ?? ''}
         onChange={(event) => onChoose(event.currentTarget.value)}
       >

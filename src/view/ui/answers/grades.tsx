@@ -1,5 +1,7 @@
 import type { Grade } from '#scheduling/memory.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
 import css from './grades.module.css';
 
 interface GradesProps {
@@ -7,8 +9,6 @@ interface GradesProps {
   readonly due: Readonly<Record<Grade, string>>;
   readonly onGrade: (grade: Grade) => void;
   readonly isOff?: boolean;
-  /** Whether the number keys work, and are shown. */
-  readonly hasKeys?: boolean;
 }
 
 interface GradeButton {
@@ -29,7 +29,9 @@ const pairs: readonly (readonly GradeButton[])[] = [
   ],
 ];
 
-export function Grades({ due, onGrade, isOff = false, hasKeys = false }: GradesProps) {
+export function Grades({ due, onGrade, isOff = false }: GradesProps) {
+  const hasKeys = shortcutsEnabled.value;
+  useShortcuts(digitKeys(pairs.flat(), ({ grade }) => onGrade(grade)));
   return (
     <div class={`buttons ${css.grades}`} data-whole role="group" aria-label="How well did you know it?">
       {pairs.map((pair, index) => (

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import { announce } from '#ui/layout/live-region.tsx';
 import css from './match-columns.module.css';
-import optionCss from './option.module.css';
+import optionCss from './option-row.module.css';
 
 type Side = 'left' | 'right';
 
@@ -49,7 +49,7 @@ export function MatchColumns({ cards, matches, onMatch }: MatchColumnsProps) {
             id={elementId(side, id)}
             type="button"
             data-print="yes"
-            class={optionCss.option}
+            class={optionCss.box}
             name={side}
             value={id}
             data-pair={pair && colourOf(pair.left)}

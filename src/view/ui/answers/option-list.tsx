@@ -1,5 +1,8 @@
+import type { VNode } from 'preact';
 import { useId } from 'preact/hooks';
-import type { AnswerOption } from './answered-options.tsx';
+import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
+import row from './option-row.module.css';
+import { type AnswerOption, OptionRow, OptionText } from './option-row.tsx';
 import css from './option.module.css';
 import { FoldedOptions } from './other-options.tsx';
 import { QuestionGroup, type QuestionGroupProps } from './question-group.tsx';
@@ -11,9 +14,10 @@ export interface ChoicesProps extends QuestionGroupProps {
    * The ids of the right options, once the question is answered. Every option then explains why it is right or wrong.
    */
   readonly right?: readonly string[] | undefined;
-  readonly chosenNote?: AnswerOption['why'];
-  /** Whether each option shows its number key. The screen has to handle these keys itself. */
+  /** Whether the digits choose an option, as they do in a question but not in a form. */
   readonly hasKeys?: boolean;
+  /** What Enter does, if the selection isn't submitted by the screen's primary button. */
+  readonly onSubmit?: (() => void) | undefined;
 }
 
 export interface OptionListProps extends ChoicesProps {
@@ -33,26 +37,28 @@ interface ListProps extends ChoicesProps {
   readonly onChoose: (id: string) => void;
 }
 
-export function Choices({ type, options, chosen, onChoose, right, chosenNote, hasKeys, ...group }: ListProps) {
+export function Choices({ type, options, chosen, onChoose, right, hasKeys, onSubmit, ...group }: ListProps): VNode {
   const name = useId();
+  const keys = { ...(hasKeys && digitKeys(options, ({ id }) => onChoose(id))), ...(onSubmit && { Enter: onSubmit }) };
+  useShortcuts(right ? {} : keys);
   return (
     <QuestionGroup {...group}>
-      {right === undefined ? (
-        <div class="stack">
-          {options.map(({ id, text }, index) => (
-            <label key={id} class={css.option}>
-              <input type={type} name={name} value={id} checked={chosen.includes(id)} onChange={() => onChoose(id)} />
-              <span>{text}</span>
-              {hasKeys && (
-                <kbd class="key end" aria-hidden="true">
-                  {index + 1}
-                </kbd>
-              )}
-            </label>
+      {right ? (
+        <FoldedOptions
+          {...{ options, chosen, right }}
+          chosenNote={type === 'checkbox' ? 'You chose this.' : undefined}
+        />
+      ) : (
+        <div class={row.rows}>
+          {options.map(({ id, text, isRight }, index) => (
+            <OptionRow key={id} isRight={isRight}>
+              <label class={`${row.head} ${css.choice}`}>
+                <input type={type} name={name} value={id} checked={chosen.includes(id)} onChange={() => onChoose(id)} />
+                <OptionText text={text} isRight={isRight} digit={hasKeys ? index + 1 : undefined} />
+              </label>
+            </OptionRow>
           ))}
         </div>
-      ) : (
-        <FoldedOptions options={options} chosen={chosen} right={right} chosenNote={chosenNote} />
       )}
     </QuestionGroup>
   );

@@ -1,11 +1,11 @@
 import { useLayoutEffect, useId, useRef } from 'preact/hooks';
 import { AnsweredSteps } from './answered-steps.tsx';
-import type { AnswerOption } from './answered-options.tsx';
+import type { AnswerOption } from './option-row.tsx';
 import { classNames } from '#ui/styles/class-names.ts';
 import { Icon } from '#ui/styles/icon.tsx';
 import iconButton from '#ui/controls/icon-button.module.css';
 import { announce } from '#ui/layout/live-region.tsx';
-import optionCss from './option.module.css';
+import optionCss from './option-row.module.css';
 import css from './order-list.module.css';
 import { QuestionGroup, type QuestionGroupProps } from './question-group.tsx';
 import { holdPage, useRowDrag } from './use-row-drag.ts';
@@ -52,12 +52,7 @@ export function OrderList({ steps, order, onReorder, right, ...group }: OrderLis
     <QuestionGroup {...group} hint="Drag the steps by their handles, or use the arrows.">
       <ol class={`stack ${css.steps}`} ref={list}>
         {order.map((step, index) => (
-          <li
-            key={step}
-            class={classNames(optionCss.answered, css.step)}
-            onPointerDown={startDrag}
-            onTouchMove={holdPage}
-          >
+          <li key={step} class={classNames(optionCss.box, css.step)} onPointerDown={startDrag} onTouchMove={holdPage}>
             <span class={css.handle} data-handle aria-hidden="true">
               {index + 1}
             </span>

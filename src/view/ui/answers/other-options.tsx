@@ -2,7 +2,8 @@ import type { ComponentProps, VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { bringIntoView } from '#ui/layout/bring-into-view.ts';
-import { AnsweredOptions, type AnswerOption } from './answered-options.tsx';
+import { AnsweredOptions } from './answered-options.tsx';
+import type { AnswerOption } from './option-row.tsx';
 import css from './option.module.css';
 
 /** The chosen and the right options with their reasons, and a fold with the others. */
@@ -33,10 +34,12 @@ export function OtherOptions({ options }: { readonly options: readonly AnswerOpt
 }
 
 /** A quiet fold below an answer, which comes into view when it opens. */
-export function AnswerFold(props: Pick<ComponentProps<typeof Disclosure>, 'summary' | 'children'>): VNode {
+export function AnswerFold(props: ComponentProps<typeof Disclosure>): VNode {
   const fold = useRef<HTMLDivElement>(null);
   const onToggle = (isOpen: boolean): void => {
-    if (isOpen) bringIntoView(fold.current, 'nearest');
+    props.onToggle?.(isOpen);
+    // Some folds only render their content once they're open.
+    if (isOpen) requestAnimationFrame(() => bringIntoView(fold.current, 'nearest'));
   };
   return (
     <div class={css.others} ref={fold}>

@@ -1,45 +1,25 @@
-import type { ComponentChildren } from 'preact';
-import { Icon } from '#ui/styles/icon.tsx';
-import css from './try-list.module.css';
-
-export interface TriedOption {
-  readonly id: string;
-  readonly text: ComponentChildren;
-  /** Absent until the option has been judged. */
-  readonly isRight?: boolean | undefined;
-  /** Absent unless several options can be marked. */
-  readonly isMarked?: boolean | undefined;
-  /** Opens inside the option. */
-  readonly reason?: ComponentChildren;
-}
+import type { VNode } from 'preact';
+import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
+import css from './option-row.module.css';
+import { type AnswerOption, OptionRow, OptionText } from './option-row.tsx';
 
 interface TryListProps {
-  readonly options: readonly TriedOption[];
+  readonly options: readonly AnswerOption[];
   /** Absent once the question is closed. */
   readonly onTap: ((id: string) => void) | undefined;
-  /** Whether the digits choose an option, which a keyboard's user is then shown. */
-  readonly hasKeys?: boolean;
 }
 
-/** The answers to a question that is not scored. One tap tries an answer, and a wrong one leaves the others open. */
-export function TryList({ options, onTap, hasKeys = false }: TryListProps) {
+/** Options that answer with one tap or digit. The caller decides whether a wrong answer gets another try. */
+export function TryList({ options, onTap }: TryListProps): VNode {
+  useShortcuts(onTap ? digitKeys(options, ({ id }) => onTap(id)) : {});
   return (
-    <div class={css.options} role="group" aria-label="Your answer">
-      {options.map(({ id, text, isRight, isMarked, reason }, index) => (
-        <div key={id} class={css.option} data-right={isRight} data-option>
-          <button type="button" data-print="yes" disabled={!onTap} aria-pressed={isMarked} onClick={() => onTap?.(id)}>
-            {isMarked !== undefined && <span class={css.box}>{isMarked && <Icon name="check" />}</span>}
-            <span class={css.text}>
-              {isRight !== undefined && <span class="hidden-text">{isRight ? 'Correct: ' : 'Wrong: '}</span>}
-              {text}
-            </span>
-            <span class={css.mark} aria-hidden="true">
-              {isRight !== undefined && <Icon name={isRight ? 'check' : 'cross'} />}
-              {isRight === undefined && onTap && hasKeys && <kbd class="key">{index + 1}</kbd>}
-            </span>
+    <div class={css.rows} role="group" aria-label="Your answer">
+      {options.map(({ id, text, isRight, why }, index) => (
+        <OptionRow key={id} isRight={isRight} why={why}>
+          <button type="button" class={css.head} data-print="yes" disabled={!onTap} onClick={() => onTap?.(id)}>
+            <OptionText text={text} isRight={isRight} digit={onTap && index + 1} />
           </button>
-          {reason && <div class={css.reason}>{reason}</div>}
-        </div>
+        </OptionRow>
       ))}
     </div>
   );

@@ -3,6 +3,7 @@ import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { moveFocus } from '#ui/layout/focus.ts';
 import { announceClosed, LiveRegion } from '#ui/layout/live-region.tsx';
 import { IconButton } from './icon-button.tsx';
+import { IsInDialog } from './shortcuts.ts';
 import css from './dialog.module.css';
 
 export interface DialogProps {
@@ -69,7 +70,7 @@ export function Dialog({ title, isOpen, onClose, children, actions, closesBeside
             <h2 id={titleId}>{title}</h2>
             <IconButton icon="cross" label="Close" onClick={dismiss} />
           </div>
-          {children}
+          <IsInDialog.Provider value>{children}</IsInDialog.Provider>
           {actions !== undefined && <div class="buttons even">{actions}</div>}
           <LiveRegion dialog={titleId} />
         </div>

@@ -1,13 +1,13 @@
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { createContext } from 'preact';
+import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
+import { isNeededByControl } from './key-owner.ts';
 import { shortcutsEnabled } from './shortcuts-enabled.ts';
 
 /** Maps keys to actions. Keys are named as in `KeyboardEvent.key`, but letters are always in lower case. */
 export type Shortcuts = Readonly<Record<string, () => void>>;
 
-const typing = 'input:not([type=radio]):not([type=checkbox]):not([type=range]), textarea, select, [contenteditable]';
-/** Controls that use the arrow keys themselves. */
-const moved = 'input, [role=region]';
-const pressable = 'a[href], button, summary, input, select, textarea, [role=button]';
+/** While a dialog is open, only the shortcuts of the controls inside it work. */
+export const IsInDialog = createContext(false);
 
 /**
  * Makes single-key shortcuts work while the component is on screen. A shortcut does nothing if the focused control
@@ -15,16 +15,18 @@ const pressable = 'a[href], button, summary, input, select, textarea, [role=butt
  * keys that no other shortcut has taken.
  */
 export function useShortcuts(shortcuts: Shortcuts, { isFallback = false } = {}): void {
+  const isInDialog = useContext(IsInDialog);
   const latest = useRef(shortcuts);
   latest.current = shortcuts;
   // An ordinary effect would miss a key that is pressed right after the screen has appeared.
   useLayoutEffect(() => {
     const press = (event: KeyboardEvent) => {
       if (!shortcutsEnabled.value || !isPlainPress(event) || isNeededByControl(event)) return;
+      if (!isInDialog && document.querySelector('dialog[open]')) return;
       const action = actionOf(event, latest.current);
       if (action === undefined) return;
       event.preventDefault();
-      action();
+      if (!event.repeat) action();
     };
     // An event reaches the window after the document.
     const target: GlobalEventHandlers = isFallback ? window : document;
@@ -33,27 +35,19 @@ export function useShortcuts(shortcuts: Shortcuts, { isFallback = false } = {}):
   }, []);
 }
 
-/** The digits from 1 upwards, each of which chooses one of `count` options. */
-export const digitKeys = (count: number, choose: (index: number) => void): Shortcuts =>
-  Object.fromEntries(Array.from({ length: count }, (_, index) => [index + 1, () => choose(index)]));
+/** The digits from 1 upwards, each of which chooses one of the options. */
+export const digitKeys = <Option>(options: readonly Option[], choose: (option: Option) => void): Shortcuts =>
+  Object.fromEntries(options.map((option, index) => [index + 1, () => choose(option)]));
 
 /** Some layouts need AltGr for a key such as the slash, and Windows reports that as Ctrl and Alt. */
 const isAltGraph = (event: KeyboardEvent): boolean =>
   event.ctrlKey && event.altKey && event.getModifierState('AltGraph');
 
 function isPlainPress(event: KeyboardEvent): boolean {
-  if (event.defaultPrevented || event.repeat || event.metaKey) return false;
+  if (event.defaultPrevented || event.metaKey) return false;
   // With Shift, an arrow extends the selection.
   if (event.shiftKey && event.key.startsWith('Arrow')) return false;
   return isAltGraph(event) || (!event.ctrlKey && !event.altKey);
-}
-
-function isNeededByControl({ key, target }: KeyboardEvent): boolean {
-  if (document.querySelector('dialog[open]')) return true;
-  if (!(target instanceof Element)) return false;
-  if (target.closest(typing)) return true;
-  if (key === ' ' || key === 'Enter') return target.closest(pressable) !== null;
-  return key.startsWith('Arrow') && target.closest(moved) !== null;
 }
 
 function actionOf(event: KeyboardEvent, shortcuts: Shortcuts): (() => void) | undefined {

@@ -146,10 +146,14 @@ const log: Picture = {
   rows: [{ id: 'b', label: 'B', cells: ['4', '7'] }],
 };
 
-test('what a twin changes in the picture is outlined and named', () => {
+test('what a twin changes in the picture is named, and only drawn once its fold opens', () => {
   const difference = { parts: ['b.entry-2'], fact: 'B: 4, 5', instead: 'B: 4, 7' };
   missNumbered({ ...twinned, twin: { id: 'other', picture: log, difference, answer: 'A nearby copy' } });
   expect([...document.querySelectorAll('dd')].map((each) => each.textContent)).toEqual(['B: 4, 5', 'B: 4, 7']);
+  const fold = screen.getByText('With one fact changed').closest('details')!;
+  expect(fold.querySelector('[data-scene]')).toBeNull();
+  fold.open = true;
+  fireEvent(fold, new Event('toggle'));
   const rings = [...document.querySelectorAll('[data-look="changed"]')];
   expect(rings.map((ring) => ring.closest('td')?.textContent)).toEqual(['7']);
 });
@@ -168,7 +172,7 @@ test('an answer that was given by pointing is still shown once the question has 
   const given = { response, isRight: false, score: 0, confidence: null };
   const open = { item: twinned, shown: arrangeParts(twinned, 1), draft: draftOf(response), given };
   render(<AskedItem open={open} isPast onChange={() => {}} />);
-  expect(screen.getByText('You chose this.').closest('li')?.textContent).toContain('A nearby copy');
+  expect(screen.getByText('Wrong:').closest('li')?.textContent).toContain('A nearby copy');
 });
 
 test('a right answer says nothing of the twin', () => {

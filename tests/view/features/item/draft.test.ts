@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
-import { arrangeParts } from '#assessment/arrange-parts.ts';
 import { draftOf, emptyDraft } from '#features/item/draft.ts';
-import { responseOf, withKey } from '#features/item/kinds.ts';
+import { responseOf } from '#features/item/kinds.ts';
 import { samples } from '#tests/study/assessment/sample-items.ts';
 import { responseTo } from '#tests/support/responses.ts';
 
-const { single, multiple, matching, numeric, cloze } = samples;
+const { multiple, matching, numeric, cloze } = samples;
 
 test.each(Object.values(samples))('an answer to a $kind item can be shown again exactly as it was given', (item) => {
   for (const isRight of [true, false]) {
@@ -31,18 +30,4 @@ test('a matching or a cloze is complete when every gap is filled', () => {
 
 test.each(['', 'soon', '1e999'])('"%s" cannot be the answer to a numeric item', (typed) => {
   expect(responseOf(numeric, { ...emptyDraft, typed })).toBeUndefined();
-});
-
-test('a digit chooses the option at that position', () => {
-  const shown = arrangeParts(single, 1);
-  const chosen = withKey(single, shown, emptyDraft, 1).chosen;
-  expect(chosen).toEqual([shown.parts[1]?.id]);
-  expect(withKey(single, shown, emptyDraft, 5)).toEqual(emptyDraft);
-});
-
-test('if several options can be chosen, the same digit also removes the choice again', () => {
-  const shown = arrangeParts(multiple, 1);
-  const once = withKey(multiple, shown, emptyDraft, 0);
-  expect(once.chosen).toHaveLength(1);
-  expect(withKey(multiple, shown, once, 0).chosen).toEqual([]);
 });

@@ -18,9 +18,7 @@ function textOf(item: Item, isAnswered: boolean): string {
       draft={isAnswered ? draftOf(responseTo(item, false)) : emptyDraft}
       onChange={() => {}}
       isAnswered={isAnswered}
-      confidence={isAnswered ? 'sure' : null}
       labelledBy="question"
-      hasKeys={false}
     />,
   );
   return container.textContent ?? '';

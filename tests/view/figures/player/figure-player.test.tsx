@@ -89,7 +89,7 @@ test('the end explains the learner’s prediction and the right one, but no othe
   predict('The second one is refused');
   playOn(2);
   expect(document.body.textContent).toContain('Nothing tells the two charges apart.');
-  expect(document.body.textContent).toContain('You predicted this. Refusing needs a key to know it by.');
+  expect(screen.getByText('Wrong:').closest('li')?.textContent).toContain('Refusing needs a key to know it by.');
   expect(document.body.textContent).not.toContain('The server is well.');
 });
 

@@ -74,7 +74,7 @@ test('a choice and a level of confidence are an answer, and then every option ex
   expect(
     await screen.findByText(/You were sure, so this one is worth a closer look. It comes back tomorrow./),
   ).toBeTruthy();
-  expect(screen.getByText('You chose this.')).toBeTruthy();
+  expect(screen.getByText('Wrong:')).toBeTruthy();
   const whys = ['Right, the quay is free.', 'The misconception is haste.', 'The misconception is fear.'];
   for (const why of whys) expect(screen.getByText(why, shownText)).toBeTruthy();
   await waitFor(async () => expect(await kinds()).toEqual(['checkStarted', 'checkAnswered']));
@@ -114,7 +114,7 @@ test('"See the lesson" leads to the paragraph, and going back leads to the answe
   cleanup();
   await show();
   expect(await screen.findByText('Not quite.')).toBeTruthy();
-  expect(screen.getByText('You chose this and were fairly sure.')).toBeTruthy();
+  expect(screen.getByText('Wrong:')).toBeTruthy();
 });
 
 test('after a wrong answer, the learner can try a similar item, which is not scored', async () => {
@@ -305,7 +305,7 @@ test('a past attempt shows each mistake with both answers, the reasons and the w
   await waitFor(() => expect(location.hash).toMatch(/\/\d+$/));
   cleanup();
   await show();
-  expect(await screen.findByText('You chose this.')).toBeTruthy();
+  expect(await screen.findByText('Wrong:')).toBeTruthy();
   expect(screen.getByText('Right, the quay is free.', shownText)).toBeTruthy();
   expect(screen.getByRole('link', { name: 'See the lesson' }).getAttribute('href')).toMatch(/two-harbours\/#\w/);
   expect(document.activeElement).toBe(screen.getByRole('heading', { level: 1 }));
@@ -442,7 +442,7 @@ test.each<{ kind: Item['kind']; answer: () => void; verdict: RegExp; says: RegEx
       for (const name of ['alfa', 'means alfa', 'bravo', 'means charlie', 'charlie', 'means bravo']) press(name);
     },
     verdict: /^Partly correct, 33%/,
-    says: /^Wrong: means charlie\u00A0You chose this/,
+    says: /^Wrong: means charlie\u00A0$/,
   },
   {
     kind: 'numeric',

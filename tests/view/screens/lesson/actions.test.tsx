@@ -31,8 +31,8 @@ const reader: Reader = {
     const button =
       typeof which === 'string'
         ? await screen.findByRole('button', { name: which })
-        : (await inGroup('Your answer')).getAllByRole('button')[which]!;
-    if (button.getAttribute('aria-pressed') !== String(isMarked)) fireEvent.click(button);
+        : (await inGroup('Your answer')).getAllByRole('checkbox')[which]!;
+    if (button.matches('[aria-pressed=true], :checked') !== isMarked) fireEvent.click(button);
   },
   turn: async (position) => void fireEvent.click((await screen.findAllByRole('radio'))[position]!),
   move: async (name) => void fireEvent.click((await inGroup('Possible moves')).getByRole('button', { name })),

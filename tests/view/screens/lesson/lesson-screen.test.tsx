@@ -103,6 +103,8 @@ test('the text after a run is hidden until the prediction, and skipping shows ev
   expect(screen.queryByText('So North waits for ever.')).toBeNull();
   expect(screen.queryByRole('button', { name: 'Next' })).toBeNull();
   key(' ');
+  expect(screen.queryByText('So North waits for ever.')).toBeNull();
+  key('ArrowRight');
   expect(heading()).toBe('At the quay');
   expect(screen.getByRole('img', { name: /all 3 steps shown/ })).toBeTruthy();
   const inOrder = screen.getByRole('article').textContent;
@@ -159,13 +161,16 @@ test('texts have the right roles for a screen reader, and sources are numbered',
   expect(screen.getAllByRole('link', { name: 'Source 1' })[0]?.getAttribute('href')).toBe('#source-harbour-1999');
 });
 
-test('Space and the arrow keys turn the pages, unless a button or an option has the focus', async () => {
+test('Space and the arrow keys turn the pages, but Space skips no question, and a focused control keeps its keys', async () => {
   await show();
   await isFocused(/^How many harbours/);
   screen.getByRole('button', { name: 'One' }).focus();
   key(' ');
   expect(heading()).toBe('Two harbours');
   screen.getByRole('heading', { level: 1 }).focus();
+  key(' ');
+  expect(heading()).toBe('Two harbours');
+  fireEvent.click(screen.getByRole('button', { name: 'Show answer' }));
   key(' ');
   expect(heading()).toBe('At the quay');
   await isFocused(/^Case study: A ferry in fog$/);

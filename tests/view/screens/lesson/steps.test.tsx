@@ -236,18 +236,22 @@ test('a mistake plays out in the picture, and marks survive a step back', async 
   expect(await screen.findByRole('button', { name: 'North', pressed: true })).toBeTruthy();
 });
 
-test('several options that are only words are buttons, of which a miss names one', async () => {
+test('several options that are only words are checkboxes, of which a miss names one', async () => {
   const edited = fixtureContent((fixture) => {
     inSteps(fixture);
     const ask = Object.assign(askIn(fixture, 'choose'), { isSeveral: true });
     ask.options.push({ id: 'pair', text: 'A pair', isRight: true, why: 'Two things have another name.' });
   });
   await open('', { ...services, content: edited });
-  await pressAll('One', 'Two', 'Submit');
+  const submit = async (...toggled: (string | RegExp)[]) => {
+    for (const name of toggled) fireEvent.click(await screen.findByRole('checkbox', { name }));
+    await pressAll('Submit');
+  };
+  await submit('One', 'Two');
   await hasVerdict(/You selected “One”\. It has to land somewhere\./);
-  await pressAll(/One$/, 'Submit');
+  await submit(/One$/);
   await hasVerdict(/You’ve found 1 of 2\. About “A pair”: Two things have another name\./);
-  await pressAll('A pair', 'Submit');
+  await submit('A pair');
   await hasVerdict(/^Correct\./);
 });
 

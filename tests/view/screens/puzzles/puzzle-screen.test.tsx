@@ -48,8 +48,7 @@ const arrive = /^Customer’s request to pay 20 \(try 1\) reaches Shop/;
 async function play(option = 'It can') {
   await show();
   await press(/^Guess first/);
-  await choose(option);
-  await press('Lock in my guess');
+  await press(option);
   await screen.findByRole('button', { name: /^Customer pays 20/ });
 }
 /** Plays the shortest solution of the first round. */
@@ -127,15 +126,14 @@ describe('before the first move', () => {
     await screen.findByRole('heading', { name: 'Solved' });
     await waitFor(async () => expect((await events()).map(({ kind }) => kind)).toContain('puzzleSolved'));
     expect((await events()).map(({ kind }) => kind)).not.toContain('puzzlePredicted');
-    expect(screen.queryByText(/^Your guess was/)).toBeNull();
+    expect(screen.queryByText('Your guess:')).toBeNull();
   });
 
   test('if a button disappears when it is pressed, the focus moves to the goal', async () => {
     await show();
     await press(/^Guess first/);
-    await choose('It can');
-    button('Lock in my guess').focus();
-    await press('Lock in my guess');
+    button('It can').focus();
+    await press('It can');
     await waitFor(() =>
       expect(document.activeElement).toBe(screen.getByRole('region', { name: 'Goal' }).querySelector('p')),
     );
@@ -584,7 +582,7 @@ describe('at the end', () => {
     expect(screen.getByText('Proof').closest('details')?.open).toBe(false);
     expect(screen.getByText('It stops listening.')).toBeTruthy();
     expect(screen.getByText('Whoever delivers in time tells all.')).toBeTruthy();
-    expect(screen.getByText('Your guess was wrong:').closest('details')).toBeNull();
+    expect(screen.getByText('Your guess:').closest('[data-right=false]')?.closest('details')).toBeNull();
     expect(
       screen.getByText(/After 6 positions it reached the goal in 3 moves, so there’s no shorter solution/),
     ).toBeTruthy();

@@ -1,6 +1,8 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen, waitFor } from '@testing-library/preact';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import { trackClickedButton } from '#ui/controls/key-owner.ts';
+import { onEnter } from '#ui/controls/on-enter.ts';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 
@@ -64,6 +66,31 @@ test('Space and Enter work as usual on a focused button, link or radio button, b
   expect(pressed).toEqual(['u', 'u', 'u']);
   key(screen.getByRole('heading'), ' ');
   expect(pressed.at(-1)).toBe('space');
+});
+
+test('a clicked button gets its keys back once a screen reader presses it or moves to it', () => {
+  onTestFinished(trackClickedButton());
+  render(
+    <div data-frame>
+      <Keys />
+    </div>,
+  );
+  const button = screen.getByRole('button');
+  const keepsEnterAfter = (detail: number, ...focused: readonly HTMLElement[]) => {
+    fireEvent.mouseDown(button, { detail });
+    for (const element of focused) element.focus();
+    return key(button, 'Enter');
+  };
+  expect(keepsEnterAfter(1, button)).toBe(false);
+  expect(keepsEnterAfter(1, screen.getByRole('link'), button)).toBe(true);
+  expect(keepsEnterAfter(0, button)).toBe(true);
+});
+
+test('Enter doesn’t submit a field while it confirms a composed word, or while it’s held', () => {
+  render(<input {...onEnter('go', () => pressed.push('submit'))} />);
+  for (const more of [{ isComposing: true }, { keyCode: 229 }, { repeat: true }, {}])
+    key(screen.getByRole('textbox'), 'Enter', more);
+  expect(pressed).toEqual(['submit']);
 });
 
 test('the arrow keys work as usual on a radio button, on a slider and in a table that scrolls', () => {

@@ -6,7 +6,6 @@ import { plainText } from '#content/markup.ts';
 import { Prose } from '#figures/prose.tsx';
 import { FoldedOptions } from '#ui/answers/other-options.tsx';
 import { ChoiceBlank, FilledBlank } from '#ui/answers/choice-blank.tsx';
-import { chosenNote } from '../answer-words.ts';
 import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';
 import { drawnOptions, optionReasons, rightTexts } from './one-option.tsx';
 
@@ -67,7 +66,7 @@ const plainOptions = ({ blanks }: ShownParts, id: string) =>
   (blanks[id] ?? []).map((option) => ({ id: option.id, text: plainText(option.text) }));
 
 /** Why each option of each gap is right or wrong. */
-function Reasons({ item: { blanks }, shown, draft, confidence }: ClozeProps) {
+function Reasons({ item: { blanks }, shown, draft }: ClozeProps) {
   return (
     <>
       {blanks.map((blank, index) => (
@@ -81,7 +80,6 @@ function Reasons({ item: { blanks }, shown, draft, confidence }: ClozeProps) {
             options={drawnOptions(blank.options, { parts: shown.blanks[blank.id] ?? [] })}
             chosen={[draft.pairs[blank.id] ?? '']}
             right={rightIds(blank.options)}
-            chosenNote={chosenNote(confidence)}
           />
         </section>
       ))}

@@ -2,7 +2,6 @@ import type { OneChosen } from '#assessment/kinds/options.ts';
 import type { ItemOf } from '#content/item.ts';
 import { HotSpotList, HotSpotRun } from '#figures/player/hot-spot-question.tsx';
 import styles from '../item.module.css';
-import { chosenNote } from '../answer-words.ts';
 import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';
 import { arranged, oneOption, optionReasons, rightTexts } from './one-option.tsx';
 
@@ -15,14 +14,7 @@ export const drawnHotSpot: DrawnKind<ItemOf<'hot-spot'>, OneChosen> = {
       <HotSpotRun {...spotsOf(props)} run={props.item.run} title="Diagram for this question" />
     </div>
   ),
-  Answer: (props) => (
-    <HotSpotList
-      {...spotsOf(props)}
-      labelledBy={props.labelledBy}
-      hasKeys={props.hasKeys}
-      chosenNote={chosenNote(props.confidence)}
-    />
-  ),
+  Answer: (props) => <HotSpotList {...spotsOf(props)} labelledBy={props.labelledBy} hasKeys />,
 };
 
 const spotsOf = ({ item, shown, draft, onChange, isAnswered }: AnswerProps<ItemOf<'hot-spot'>>) => ({

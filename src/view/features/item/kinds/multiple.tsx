@@ -2,25 +2,23 @@ import type { AnswerTo } from '#assessment/kinds.ts';
 import { rightIds } from '#assessment/kinds/options.ts';
 import type { ItemOf } from '#content/item.ts';
 import { CheckboxList, toggled } from '#ui/answers/checkbox-list.tsx';
-import { chosenNote } from '../answer-words.ts';
 import type { DrawnKind } from '../drawn-kind.ts';
 import { drawnOptions, optionReasons, rightTexts } from './one-option.tsx';
 
 export const drawnMultiple: DrawnKind<ItemOf<'multiple'>, AnswerTo<'multiple'>> = {
   rightAnswer: ({ options }) => rightTexts(options),
   reasons: ({ options }, { chosen }) => optionReasons(options, chosen),
-  Answer: ({ item, shown, draft, onChange, isAnswered, ...rest }) => {
+  Answer: ({ item, shown, draft, onChange, isAnswered, labelledBy }) => {
     const right = rightIds(item.options);
     return (
       <CheckboxList
-        labelledBy={rest.labelledBy}
+        labelledBy={labelledBy}
         options={drawnOptions(item.options, shown)}
         chosen={draft.chosen}
         onChoose={(chosen) => onChange({ chosen })}
         count={right.length}
         right={isAnswered ? right : undefined}
-        chosenNote={chosenNote(rest.confidence)}
-        hasKeys={rest.hasKeys}
+        hasKeys
       />
     );
   },

@@ -1,13 +1,11 @@
 import type { AnswerTo } from '#assessment/kinds.ts';
 import { findTrap, numericRules } from '#assessment/kinds/numeric.ts';
-import type { Confidence } from '#assessment/response.ts';
 import type { ItemOf } from '#content/item.ts';
 import { withUnit } from '#content/with-unit.ts';
 import { Prose } from '#figures/prose.tsx';
 import { AnsweredOptions } from '#ui/answers/answered-options.tsx';
 import { NumberField } from '#ui/controls/number-field.tsx';
 import { numberTyped } from '#ui/controls/number-typed.ts';
-import { chosenNote } from '../answer-words.ts';
 import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';
 
 export const drawnNumeric: DrawnKind<ItemOf<'numeric'>, AnswerTo<'numeric'>> = {
@@ -35,9 +33,9 @@ function formatted(number: number): string {
  * A field for a number. Once the question is answered, it shows the right number and explains the mistake behind the
  * learner's own, if it is a common one.
  */
-function NumericAnswer({ item, draft, onChange, onSubmit, isAnswered, confidence }: AnswerProps<ItemOf<'numeric'>>) {
+function NumericAnswer({ item, draft, onChange, onSubmit, isAnswered }: AnswerProps<ItemOf<'numeric'>>) {
   const value = numberTyped(draft.typed, { unit: item.unit });
-  if (isAnswered && value !== undefined) return <NumericReasons item={item} value={value} confidence={confidence} />;
+  if (isAnswered && value !== undefined) return <NumericReasons item={item} value={value} />;
   return (
     <NumberField
       label="Your answer"
@@ -55,10 +53,9 @@ function NumericAnswer({ item, draft, onChange, onSubmit, isAnswered, confidence
 interface NumericReasonsProps {
   readonly item: ItemOf<'numeric'>;
   readonly value: number;
-  readonly confidence: Confidence | null;
 }
 
-function NumericReasons({ item, value, confidence }: NumericReasonsProps) {
+function NumericReasons({ item, value }: NumericReasonsProps) {
   const { answer, tolerance, unit, why } = item;
   const words = (number: number) => withUnit(formatted(number), unit);
   const right = { id: 'answer', value: answer, why };
@@ -75,7 +72,7 @@ function NumericReasons({ item, value, confidence }: NumericReasonsProps) {
       }))}
       chosen={[(isRight ? right : typed).id]}
       right={['answer']}
-      chosenNote={chosenNote(confidence, `You answered ${formatted(value)}`)}
+      chosenNote={isRight && value !== answer ? `You answered ${formatted(value)}.` : undefined}
     />
   );
 }

@@ -4,7 +4,6 @@ import type { ShownParts } from '#assessment/item-rules.ts';
 import type { ItemOf, Option } from '#content/item.ts';
 import { Prose } from '#figures/prose.tsx';
 import { OptionList } from '#ui/answers/option-list.tsx';
-import { chosenNote } from '../answer-words.ts';
 import type { AnswerDraft } from '../draft.ts';
 import type { AnswerProps, Reasons } from '../drawn-kind.ts';
 
@@ -28,17 +27,16 @@ export function Options({
   draft,
   onChange,
   isAnswered,
-  ...rest
+  labelledBy,
 }: AnswerProps<ItemOf<'single'> | ItemOf<'predict'>>) {
   return (
     <OptionList
-      labelledBy={rest.labelledBy}
+      labelledBy={labelledBy}
       options={drawnOptions(item.options, shown)}
       chosen={draft.chosen[0] ?? null}
       onChoose={(id) => onChange({ chosen: [id] })}
       right={isAnswered ? rightIds(item.options) : undefined}
-      chosenNote={chosenNote(rest.confidence)}
-      hasKeys={rest.hasKeys}
+      hasKeys
     />
   );
 }

@@ -1,4 +1,6 @@
 import { useId, useRef } from 'preact/hooks';
+import { KeyHint } from '#ui/controls/key-hint.tsx';
+import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { Icon } from '#ui/styles/icon.tsx';
 import { withUnits } from '#ui/text/with-units.tsx';
 import css from './dial.module.css';
@@ -22,9 +24,11 @@ interface DialProps {
 /** A finger has to move this far sideways before it drags, because one that scrolls also strays a little. */
 const DRAG_PX = 12;
 
-/** A row of positions, which can be tapped, dragged along, and reached by the arrow keys as radio buttons can. */
+/** A row of positions, which can be tapped, dragged along, and chosen with a digit or the arrow keys. */
 export function Dial({ name, positions, chosen, onTurn }: DialProps) {
   const group = useId();
+  const keys = dialKeys(positions.map(({ label }) => label));
+  useShortcuts(Object.fromEntries(positions.map(({ id }, index) => [keys[index], () => onTurn(id)])));
   const press = useRef<{ x: number; y: number; isDragging: boolean } | undefined>(undefined);
   const follow = ({ clientX, clientY, buttons }: PointerEvent): void => {
     const start = press.current;
@@ -45,7 +49,7 @@ export function Dial({ name, positions, chosen, onTurn }: DialProps) {
         onPointerMove={follow}
         onPointerUp={() => (press.current = undefined)}
       >
-        {positions.map(({ id, label, spoken, isRight }) => (
+        {positions.map(({ id, label, spoken, isRight }, index) => (
           <label key={id} data-position={id} data-right={isRight}>
             <input type="radio" name={group} checked={id === chosen} onChange={() => onTurn(id)} />
             <span>
@@ -53,10 +57,17 @@ export function Dial({ name, positions, chosen, onTurn }: DialProps) {
               {withUnits(label)}
               {spoken && <span class="hidden-text">, {spoken}</span>}
             </span>
+            <KeyHint name={keys[index] ?? ''} />
             {isRight !== undefined && <Icon name={isRight ? 'check' : 'cross'} />}
           </label>
         ))}
       </div>
     </div>
   );
+}
+
+/** If the positions are 0, 1 and 2 retries, the key 2 has to mean two retries. Other dials count their positions from 1. */
+function dialKeys(labels: readonly string[]): readonly string[] {
+  const values = labels.flatMap((label) => /^\d(?=\s|$)/.exec(label) ?? []);
+  return new Set(values).size === labels.length ? values : labels.map((_, index) => String(index + 1));
 }

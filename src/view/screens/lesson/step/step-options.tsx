@@ -1,10 +1,9 @@
 import type { StepOption } from '#content/action-rules.ts';
 import type { Picked } from '#content/actions/options.ts';
 import { Prose } from '#figures/prose.tsx';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
+import { Choices } from '#ui/answers/option-list.tsx';
 import { TryList } from '#ui/answers/try-list.tsx';
 import { OtherOptions } from '#ui/answers/other-options.tsx';
-import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';
 import { pickingOf } from './picking.tsx';
 import { StepFrame, type StepFrameProps } from './step-frame.tsx';
 import { AnswerVerdict, MissVerdict } from './verdicts.tsx';
@@ -15,11 +14,10 @@ interface StepWithOptionsProps extends Omit<StepFrameProps, 'answer' | 'layout'>
   readonly isSeveral?: boolean;
 }
 
-/** A step whose answers are buttons. If one tap answers, each verdict opens inside the option that it is about. */
+/** A step with a list of options. If one tap answers, each verdict opens inside the option that it is about. */
 export function StepWithOptions({ options, isSeveral = false, ...props }: StepWithOptionsProps) {
-  const { answer, mistake, misses } = props;
-  const { onTap, isRight, isMarked, frame } = pickingOf(options, isSeveral, props);
-  useShortcuts(onTap ? digitKeys(options.length, (index) => onTap(options[index]?.id ?? '')) : {});
+  const { answer, mistake, misses, draft = [] } = props;
+  const { onTap, isRight, frame } = pickingOf(options, isSeveral, props);
   const missed = mistake && options.find(({ id }) => misses.at(-1)?.includes(id));
   // A stored miss may name an option that an edit has removed or made right.
   const placesVerdicts = !isSeveral && (!mistake || (missed !== undefined && !missed.isRight));
@@ -35,8 +33,7 @@ export function StepWithOptions({ options, isSeveral = false, ...props }: StepWi
       id: option.id,
       text: <Prose text={option.text} />,
       isRight: isRight(option),
-      isMarked: isMarked(option.id),
-      reason: placesVerdicts && reasonOf(option),
+      why: placesVerdicts && reasonOf(option),
     }));
   return (
     <StepFrame
@@ -47,7 +44,11 @@ export function StepWithOptions({ options, isSeveral = false, ...props }: StepWi
       hint={isSeveral ? 'Select all that apply.' : undefined}
       controls={
         <>
-          <TryList options={tried} onTap={onTap} hasKeys={shortcutsEnabled.value} />
+          {isSeveral && onTap ? (
+            <Choices type="checkbox" label="Your answer" options={tried} chosen={draft} onChoose={onTap} hasKeys />
+          ) : (
+            <TryList options={tried} onTap={onTap} />
+          )}
           <OtherOptions
             options={folded.map(({ id, text, why }) => ({
               id,

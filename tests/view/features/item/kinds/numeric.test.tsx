@@ -24,9 +24,7 @@ function answered(typed: string, unit = item.unit): readonly string[] {
       draft={{ ...emptyDraft, typed }}
       onChange={() => {}}
       isAnswered
-      confidence="sure"
       labelledBy="question"
-      hasKeys={false}
     />,
   );
   return screen.getAllByRole('listitem').map((entry) => entry.textContent ?? '');
@@ -35,14 +33,12 @@ function answered(typed: string, unit = item.unit): readonly string[] {
 test('a wrong number that is no known mistake gets a line of its own, and mistakes that were not made are left out', () => {
   expect(answered('1')).toEqual([
     'Correct: 30 million calls, give or take 1\u00A0Add them.',
-    'Wrong: 1 million calls\u00A0You answered 1 and were sure. ',
+    'Wrong: 1 million calls\u00A0',
   ]);
 });
 
 test('a known mistake is explained together with the number that the learner typed', () => {
-  expect(answered('15.2')).toContain(
-    'Wrong: 15.2 million calls\u00A0You answered 15.2 and were sure. No halving is needed.',
-  );
+  expect(answered('15.2')).toContain('Wrong: 15.2 million calls\u00A0No halving is needed.');
 });
 
 test.each([
@@ -50,5 +46,5 @@ test.each([
   ['people', '1'],
   ['ms', '1 ms'],
 ])('a 1 in %s is shown as “%s”', (unit, words) => {
-  expect(answered('1', unit)).toContain(`Wrong: ${words}\u00A0You answered 1 and were sure. `);
+  expect(answered('1', unit)).toContain(`Wrong: ${words}\u00A0`);
 });

@@ -2,7 +2,7 @@
 import { fireEvent, render, screen } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
 import { assert } from '#base/assert.ts';
-import { QuestionActions } from '#features/cards/question-actions.tsx';
+import { QuestionMenu } from '#features/cards/question-menu.tsx';
 import { cardTextOf } from '#progress/own-card-fields.ts';
 import { ServicesContext } from '#services/services.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
@@ -21,7 +21,7 @@ async function show(isMissed: boolean) {
   assert(item !== undefined, 'the check has a question');
   render(
     <ServicesContext.Provider value={services}>
-      <QuestionActions item={item} isMissed={isMissed} />
+      <QuestionMenu item={item} isMissed={isMissed} />
     </ServicesContext.Provider>,
   );
   return { services, item };
@@ -29,6 +29,7 @@ async function show(isMissed: boolean) {
 
 test('a missed question becomes a card with its concept and its paragraph', async () => {
   const { services, item } = await show(true);
+  await press('Question options');
   await press('Make a card');
   await press('Save');
   await screen.findByText('Added 1 card to the deck “Cards you wrote”.');
@@ -39,6 +40,7 @@ test('a missed question becomes a card with its concept and its paragraph', asyn
 test('a report goes to the address of the course, with the id and the revision of the question', async () => {
   const opened = vi.spyOn(window, 'open').mockReturnValue(null);
   const { item } = await show(false);
+  await press('Question options');
   expect(screen.queryByRole('button', { name: 'Make a card' })).toBeNull();
   await press('Report a mistake');
   fireEvent.input(await screen.findByLabelText('What’s wrong?'), { target: { value: 'Two are right.' } });

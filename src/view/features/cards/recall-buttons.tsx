@@ -1,0 +1,31 @@
+import type { VNode } from 'preact';
+import { Button } from '#ui/controls/button.tsx';
+import { KeyHint } from '#ui/controls/key-hint.tsx';
+import { useShortcuts } from '#ui/controls/shortcuts.ts';
+import { type CardActions, cardKeys } from './card-keys.ts';
+
+/** The buttons and keys of a card that is either missed or known. */
+export function RecallButtons(actions: CardActions): VNode {
+  const { isShown, show, answer } = actions;
+  const miss = (): void => answer(false);
+  const know = (): void => answer(true);
+  // 2 is the second button here, and 3 is Good in a review.
+  useShortcuts({ ...cardKeys(actions), ...(isShown && { 1: miss, 2: know, 3: know }) });
+  if (!isShown)
+    return (
+      <Button variant="go" onClick={show}>
+        Show answer
+      </Button>
+    );
+  return (
+    <>
+      <Button onClick={miss}>
+        Missed it
+        <KeyHint name={1} />
+      </Button>
+      <Button variant="go" onClick={know}>
+        Got it
+      </Button>
+    </>
+  );
+}

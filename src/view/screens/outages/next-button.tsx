@@ -1,0 +1,19 @@
+import type { VNode } from 'preact';
+import { Button } from '#ui/controls/button.tsx';
+import { useShortcuts } from '#ui/controls/shortcuts.ts';
+
+/** Continues an outage, also with Space, as in a lesson. */
+export function NextButton({
+  label = 'Next',
+  onNext,
+}: {
+  readonly label?: string;
+  readonly onNext: () => void;
+}): VNode {
+  useShortcuts({ ' ': onNext });
+  return (
+    <Button variant="go" onClick={onNext}>
+      {label}
+    </Button>
+  );
+}

@@ -1,0 +1,10 @@
+import type { VNode } from 'preact';
+import { shortcutsEnabled } from './shortcuts-enabled.ts';
+
+/** Shows a control's key, unless shortcuts are off. The styles hide it on touch screens. */
+export const KeyHint = ({ name }: { readonly name: string | number }): VNode | null =>
+  shortcutsEnabled.value ? (
+    <kbd class="key" aria-hidden="true">
+      {name}
+    </kbd>
+  ) : null;
