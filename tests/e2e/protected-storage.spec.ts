@@ -23,9 +23,13 @@ async function answerWith(page: Page, answer: 'yes' | 'no' | 'prompt'): Promise<
 
 /** Opens the settings, and waits until the app has had the time for its chores. */
 async function rest(page: Page): Promise<void> {
+  // Clearing the badge is the chore that follows the one that asks.
+  await page.addInitScript(
+    () => (navigator.clearAppBadge = async () => void Reflect.set(globalThis, 'hasChoresRun', true)),
+  );
   await open(page, 'you/settings/');
   await button(page, 'Ask the browser to keep it').waitFor();
-  await page.waitForLoadState('networkidle');
+  await expect.poll(() => page.evaluate(() => 'hasChoresRun' in globalThis)).toBe(true);
   for (let turn = 0; turn < 10; turn++)
     await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
 }
@@ -66,6 +70,8 @@ test('a prompt that was ignored returns only after a month', async ({ page }) =>
   await page.clock.setFixedTime(morningAfter(2));
   await rest(page);
   expect(requests()).toBe(1);
+  // A page that saw the new date could ask while it unloads, and that request wouldn't be counted.
+  await page.goto('about:blank');
   await page.clock.setFixedTime(morningAfter(30));
   await open(page, '');
   await expect.poll(requests).toBe(2);
