@@ -4,9 +4,11 @@ import { dismiss } from '#services/device/dismissals.ts';
 import { whenIdle } from '#services/device/when-idle.ts';
 import type { Services } from '#services/services.ts';
 import { allStyles } from '#ui/styles/stylesheets.ts';
+import { keepPlace } from './keep-place.ts';
 
 /** `isHeld` says whether the learner is in the middle of something. */
 export function startChores(services: Services, isHeld: () => boolean): void {
+  keepPlace();
   whenIdle(allStyles);
   services.device.install.subscribe((install) => {
     isInstallLineDue.value = install !== 'installed';

@@ -1,4 +1,4 @@
-import { useMemo } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import type { ModuleSummary } from '#content/compiled.ts';
 import { type CardFilter, type CardState, noFilter } from '#services/cards/card-filter.ts';
 import type { CardList } from '#services/cards/card-list.ts';
@@ -43,6 +43,9 @@ export function CardFilters(props: CardFiltersProps) {
 
 function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
   const isWide = useMedia('(min-width: 1100px)');
+  // A wide window opens the menus, but narrowing it doesn't close them.
+  const wasWide = useRef(false);
+  wasWide.current ||= isWide;
   const tags = useMemo(() => mostUsedTags(list?.own ?? []), [list?.own]);
   const concepts = useMemo(() => conceptOptions(list?.queue.deck.concepts ?? []), [list?.queue.deck]);
   const hasOptionalCards = list?.queue.deck.cards.some(({ isDeeper }) => isDeeper);
@@ -109,7 +112,7 @@ function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
           </div>
         ))}
       </div>
-      <details class={styles.more} open={isWide && list !== null}>
+      <details class={styles.more} open={wasWide.current && list !== null}>
         <summary>
           <span class="hidden-text">More filters</span>
           <Icon name="filters" />

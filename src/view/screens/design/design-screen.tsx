@@ -33,20 +33,24 @@ function DesignView({ design }: { readonly design: Design }) {
   const { visit, linkError, isAddressRead, setVisit } = useVisit(model);
   const { setUp, view } = visit;
   const isWide = useIsWide();
+  // Either part may be in use when the window narrows, so both stay until the learner asks for one.
+  const showsBoth = useRef(false);
+  showsBoth.current ||= isWide;
   const refusal = useMemo(() => model.refusal?.(setUp.settings) ?? null, [setUp]);
   const isUsable = linkError === null && refusal === null;
   const report = useDesignReport(isAddressRead && isUsable ? setUp : null, page.advice);
   const failure = report.hasFailed ? SEARCH_FAILED : null;
   const result = report.answers ? verdictHeadline(page, setUp, report.answers.answers) : failure;
   const path = setUpPath(model, setUp);
-  const hasVerdict = view !== 'first' && (isWide || (view === 'verdict' && refusal === null));
+  const hasVerdict = view !== 'first' && (showsBoth.current || (view === 'verdict' && refusal === null));
   const news = refusal ?? (view === 'first' ? null : result);
   const { heading, requestFocus } = useHeading(news, isAddressRead ? path : null, hasVerdict && refusal === null);
   const show = (next: Visit): void => {
+    showsBoth.current = isWide;
     setVisit(next);
     requestFocus();
   };
-  const hasForm = !hasVerdict || isWide;
+  const hasForm = !hasVerdict || showsBoth.current;
   const headline = refusal === null ? (result ?? 'Searching…') : 'There are no answers for these settings.';
   const notes = <ModelNotes design={design} />;
   return (
