@@ -74,7 +74,7 @@ test('an unsafe change says so first, shows the run that breaks it, and leads ba
   await expect(button(page, 'Show the run that breaks it')).toBeInViewport({ ratio: 1 });
   await button(page, 'Show the run that breaks it').tap();
   await expectAnnounced(page, 'The run that breaks it starts here.');
-  await button(page, 'Run').tap();
+  await button(page, 'Play').tap();
   await expect(page.getByRole('region', { name: 'Safety check' })).toContainText(
     'A read returned nothing, although an earlier read had already returned x.',
     { timeout: 60_000 },

@@ -14,7 +14,7 @@ const moment = (page: Page): Promise<string | null> => page.locator('[data-momen
 /** Opens the fullest board, at a moment when messages are on their way. */
 async function openLab(page: Page): Promise<void> {
   await open(page, 'lab/#protocol=raft&size=7&seed=1&rounds=50&time=900');
-  do await button(page, 'Step').press('Enter');
+  do await button(page, 'Next step').press('s');
   while (await button(page, 'Messages (0)').isVisible());
 }
 
@@ -82,7 +82,7 @@ for (const { name, opener, words, move, told } of kinds) {
     await button(page, move).first().press('Enter');
     await expectAnnounced(page, told);
     await expect(opener(page)).toBeFocused();
-    expect(await exposed(page, 'button')).toContain('Step');
+    expect(await exposed(page, 'button')).toContain('Next step');
     expect(await exposed(page, 'status')).toHaveLength(1);
   });
 }
@@ -113,7 +113,7 @@ test('Tab and Shift+Tab go round the controls of the dialog, and nothing behind 
 test('a tap beside the dialog does not reach the control under it', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await openLab(page);
-  const { x, y, width, height } = (await button(page, 'Step').boundingBox())!;
+  const { x, y, width, height } = (await button(page, 'Next step').boundingBox())!;
   const before = await moment(page);
   await labNode(page, 'A').press('Enter');
   await expectFocusOn(page, 'On disk');
@@ -124,7 +124,7 @@ test('a tap beside the dialog does not reach the control under it', async ({ pag
 
 test('after a tap on a drawn message, which cannot take the focus, the focus goes to the title', async ({ page }) => {
   await openLab(page);
-  await button(page, 'Step').blur();
+  await button(page, 'Next step').blur();
   await page.locator('[data-message]:not([data-state=cause], [data-state=lost])').first().dispatchEvent('click');
   await expectFocusOn(page, 'Messages in flight');
   await page.keyboard.press('Escape');
@@ -142,7 +142,7 @@ test('the shortcuts of the lab rest while the dialog is open', async ({ page }) 
     expect(await moment(page)).toBe(before);
   }
   await page.keyboard.press('Escape');
-  await expect(button(page, 'Run')).toBeVisible();
+  await expect(button(page, 'Play')).toBeVisible();
   await page.keyboard.press('s');
   await expect.poll(() => moment(page)).not.toBe(before);
 });

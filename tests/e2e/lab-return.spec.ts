@@ -12,7 +12,7 @@ const labLink = (page: Page) => page.locator('main a[href$="/lab/"]').first();
 /** Crashes B and plays on. Returns a check that the lab shows just that moment. */
 async function play(page: Page): Promise<() => Promise<void>> {
   await tapNode(page, 'B', 'Crash');
-  await page.getByRole('button', { name: 'Next event' }).click();
+  await page.getByRole('button', { name: 'Next step' }).click();
   await expect(moment(page)).not.toHaveText(/move [01]$/);
   const [time, node] = [await moment(page).textContent(), await labNode(page, 'B').ariaSnapshot()];
   expect(node).toMatch(/down|crashed/);
@@ -40,7 +40,8 @@ test('the run outlasts Back and Forward, a reload and a visit to the search, but
   await expectSameRun();
   await page.goBack();
   await labLink(page).click();
-  await expect(moment(page)).toHaveText(/move 0$/);
+  await expect(page.getByRole('button', { name: 'Start your own run' })).toBeVisible();
+  await expect(labNode(page, 'B')).not.toContainText('down');
 });
 
 test('a link to the same set-up starts at its own moment', async ({ page }) => {

@@ -21,7 +21,7 @@ test('a learner can harm a running cluster, take over, go back, and share the mo
 }) => {
   await open(page, 'lab/');
   await expect(button(page, 'Pause')).toBeVisible();
-  await expect(narration(page)).toContainText('election');
+  await expect(button(page, 'Crash all five')).toBeInViewport({ ratio: 1 });
   // The run goes on while the learner cuts off two of the five servers.
   for (const name of ['D', 'E']) {
     await tapNode(page, name, 'Cut off');
@@ -29,7 +29,7 @@ test('a learner can harm a running cluster, take over, go back, and share the mo
   }
   await button(page, 'Pause').tap();
 
-  while (await button(page, 'Messages (0)').isVisible()) await button(page, 'Step').tap();
+  while (await button(page, 'Messages (0)').isVisible()) await button(page, 'Next step').tap();
   await page.getByRole('button', { name: /^Messages \(/ }).tap();
   await button(page, 'Lose').first().tap();
   await expect(narration(page)).toContainText('is lost on its way to');
@@ -38,10 +38,10 @@ test('a learner can harm a running cluster, take over, go back, and share the mo
   await button(page, 'Split Client and A from the rest').tap();
   await expect(labNode(page, 'A')).toContainText('cut off from B, C, D, E');
   const here = await position(page);
-  await button(page, 'Previous event').tap();
+  await button(page, 'Previous step').tap();
   expect(await position(page)).not.toEqual(here);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phone.width);
-  await button(page, 'Next event').tap();
+  await button(page, 'Next step').tap();
   expect(await position(page)).toEqual(here);
 
   await button(page, 'History').tap();
@@ -54,7 +54,7 @@ test('a learner can harm a running cluster, take over, go back, and share the mo
   await installed(other);
   await context.setOffline(true);
   await open(other, link);
-  await expect(button(other, 'Run')).toBeVisible();
+  await expect(button(other, 'Play')).toBeVisible();
   expect(await position(other)).toEqual(here);
   await context.close();
 });
@@ -94,9 +94,9 @@ test('the set-up refuses an impossible quorum, and offers the run that breaks an
   await open(page, 'lab/');
   await expect(page.locator('main header').first()).toContainText('Raft');
   await expect(page.getByRole('list', { name: 'Active faults' })).toHaveCount(0);
-  await button(page, 'Configure').tap();
+  for (const name of ['Protocol: Raft', 'Quorum register', 'Start your own run', 'Configure'])
+    await button(page, name).tap();
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('combobox', { name: /^Protocol/ }).selectOption('quorum-register');
   const type = async (label: RegExp, value: string) => {
     await dialog.getByRole('textbox', { name: label }).fill(value);
     await page.keyboard.press('Enter');
@@ -111,7 +111,7 @@ test('the set-up refuses an impossible quorum, and offers the run that breaks an
   await expect(page.locator('main header').first()).toContainText('Quorum register');
   await expect(page.getByText(/^Unsafe: R \+ W = 5 is not more than N = 5.* Step through/)).toBeVisible();
   const broken = page.getByRole('region', { name: 'Safety check' }).getByText(/That violates/);
-  while ((await broken.count()) === 0) await button(page, 'Step').tap();
+  while ((await broken.count()) === 0) await button(page, 'Next step').tap();
   await expect(broken).toContainText('Linearizability');
 });
 
@@ -121,7 +121,7 @@ test('all seven servers of a busy cluster stay in view, also when some of them a
   await tapNode(page, 'G', 'Crash');
   const parts = [labNode(page, 'A'), labNode(page, 'G'), page.getByRole('table', { name: 'Logs' }), narration(page)];
   for (let step = 0; step < 8; step++) {
-    await button(page, 'Next event').tap();
+    await button(page, 'Next step').tap();
     for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
   }
 });
@@ -132,7 +132,7 @@ test('the nodes and the buttons stay where they are while faults come and go and
   const links = (at: number, kind: string) => [0, 2, 3, 4].map((other) => `${at}~${kind}~1~${other}`).join('_');
   const faults = `${links(900, 'cut')}_${links(2000, 'heal')}`;
   await open(page, `lab/#protocol=raft&size=5&seed=1&rounds=50&loss=0&copies=0&faults=${faults}&time=850`);
-  const parts = [labNode(page, 'E'), narration(page), button(page, 'Next event')];
+  const parts = [labNode(page, 'E'), narration(page), button(page, 'Next step')];
   const boxes = () => Promise.all(parts.map((part) => part.boundingBox()));
   await expect(labNode(page, 'E')).toBeVisible();
   const first = await boxes();
@@ -147,8 +147,9 @@ test('the nodes and the buttons stay where they are while faults come and go and
 test('on a phone that lies on its side, the whole lab is in view', async ({ page }) => {
   await page.setViewportSize({ width: phone.height, height: phone.width });
   await open(page, 'lab/');
+  await button(page, 'Start your own run').tap();
   const logs = page.getByRole('table', { name: 'Logs' });
-  for (const part of [labNode(page, 'A'), labNode(page, 'E'), logs, narration(page), button(page, 'Pause')])
+  for (const part of [labNode(page, 'A'), labNode(page, 'E'), logs, narration(page), button(page, 'Play')])
     await expect(part).toBeInViewport({ ratio: 0.99 });
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(phone.width);
 });

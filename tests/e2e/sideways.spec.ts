@@ -75,5 +75,5 @@ test('on an upright phone, the lab keeps its buttons in view below a broken rule
   await page.setViewportSize({ width: 360, height: 740 });
   await open(page, 'lab/#protocol=quorum-register&without=versionIsNotAsked&seed=1&rounds=3&time=500');
   await expect(page.getByText('What the clients saw')).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Step', exact: true })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('button', { name: 'Next step', exact: true })).toBeInViewport({ ratio: 1 });
 });

@@ -15,7 +15,6 @@ const fullBoard = 'lab/#protocol=raft&size=7&seed=1&rounds=50&time=900';
 interface TapTimes {
   readonly server: readonly number[];
   readonly deliver: readonly number[];
-  readonly step: readonly number[];
   readonly event: readonly number[];
 }
 
@@ -27,8 +26,7 @@ const MOST_TURNS = 9;
 const rows = [
   { tapped: 'server', what: 'a tap on a server in the lab', goals: { [STEPS_RELEASE]: 0.5 } },
   { tapped: 'deliver', what: 'a delivery in the lab', goals: { [STEPS_RELEASE]: 0.6 } },
-  { tapped: 'step', what: 'a step in the lab', goals: {} },
-  { tapped: 'event', what: 'the next event in the lab', goals: {} },
+  { tapped: 'event', what: 'the next step in the lab', goals: {} },
 ] as const;
 
 /** Measures how long the paused lab and the timeline of a puzzle take to answer a tap, with a slowed-down processor. */
@@ -53,7 +51,7 @@ export async function benchBoard(bench: Bench): Promise<readonly Measured[]> {
 }
 
 const timeTaps = (browser: Browser, root: string): Promise<TapTimes> =>
-  onPage(browser, root, { path: fullBoard, button: 'Step' }, tapInPage);
+  onPage(browser, root, { path: fullBoard, button: 'History' }, tapInPage);
 
 /** This puzzle has five lanes, and opens with the longest past. A tap may make several single moves. */
 const timeMoves = (browser: Browser, root: string): Promise<readonly number[]> =>
@@ -118,15 +116,14 @@ async function tapInPage(count: number): Promise<TapTimes> {
   };
   /** Contains the number of the move that happened last, so every move changes it. */
   const shown = () => document.querySelector('[data-moment]')?.textContent;
-  const times = { server: [] as number[], deliver: [] as number[], step: [] as number[], event: [] as number[] };
+  const times = { server: [] as number[], deliver: [] as number[], event: [] as number[] };
   while (times.deliver.length < count) {
-    const beforeStep = shown();
-    times.step.push(await tap(named('Step'), () => shown() !== beforeStep));
     const servers = buttons('[data-node]');
     times.server.push(await tap(servers[times.server.length % servers.length], () => chosen() !== null));
     await tap(named('Close'), () => chosen() === null);
     const beforeEvent = shown();
-    times.event.push(await tap(named('Next event'), () => shown() !== beforeEvent));
+    // Releases up to 1.5.0 have the second label.
+    times.event.push(await tap(named('Next step') ?? named('Next event'), () => shown() !== beforeEvent));
     // Between two heartbeats of the leader, nothing is on its way.
     if (named('Messages (0)')) continue;
     await tap(

@@ -13,6 +13,8 @@ const pressing =
 
 /** The lab with each of its pictures, and everything that can be opened on it. */
 export const labScenes: readonly Scene[] = [
+  { name: 'lab-intro', path: 'lab/', shows: 'Start your own run' },
+  { name: 'lab-protocols', path: lab, act: pressing('Protocol: Raft'), shows: 'Choose a protocol' },
   { name: 'lab', path: lab, shows: /· move \d/ },
   { name: 'lab-server', path: lab, act: (page) => tapNode(page, 'D', 'Split the network'), shows: 'Who stays with D?' },
   { name: 'lab-question', path: lab, act: pressing('What if?', 'Cut off two of five'), shows: 'Yes' },

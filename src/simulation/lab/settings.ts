@@ -106,3 +106,6 @@ export const healthyNetwork = { loss: 0, duplication: 0 } as const;
 
 /** Five Raft servers, and a client that keeps writing. */
 export const firstSettings: LabSettings = { protocol: 'raft', size: 5, seed: 1, rounds: 50, ...healthyNetwork };
+
+export const defaultSettings = (protocol: string): LabSettings =>
+  protocol === firstSettings.protocol ? firstSettings : { protocol, seed: 1, ...healthyNetwork };

@@ -1,11 +1,13 @@
+import type { VNode } from 'preact';
+import { PlayerButton } from '#figures/player/player-button.tsx';
 import { moveSentence } from '#simulator/sentence.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { PlayerSymbol } from '#ui/controls/player-symbol.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import type { LabModel } from './lab-model.ts';
 import styles from './lab-screen.module.css';
 import { narrationOf } from './narration.tsx';
+import layout from './workspace.module.css';
 
 /** The result is announced, because a screen reader does not reliably say that the label of a button has changed. */
 export function runOrPause(model: LabModel): void {
@@ -26,49 +28,79 @@ interface ControlsProps {
   readonly model: LabModel;
   readonly hasMotion: boolean;
   readonly hasQuestions: boolean;
-  readonly onOpen: (dialog: 'whatIf' | 'again' | 'history') => void;
+  readonly onOpen: (dialog: 'whatIf' | 'again' | 'history' | 'setUp') => void;
 }
 
 /** What moves the run. A paused run is in the reader’s hands, and continues from wherever they leave it. */
-export function Controls({ model, hasMotion, hasQuestions, onOpen }: ControlsProps) {
-  const isPlaying = model.isPlaying.value;
+export function Controls(props: ControlsProps): VNode {
+  const { model, hasMotion } = props;
+  const [isPlaying, isIntro] = [model.isPlaying.value, model.isIntro.value];
   const run = model.progress.value?.run;
   /** Whether nothing is left to happen, and nothing to be shown again either. */
   const isOver = run?.hasEnded() === true && model.cursor.value === run.kept().length - 1;
-  const back = () => (model.previousEvent(), announce(narrationOf(model)));
-  const next = () => (model.nextEvent(), announce(narrationOf(model)));
-  const step = () => (model.step(), announce(lastMoveOf(model)));
-  useShortcuts({ ...(hasMotion && { ' ': () => runOrPause(model) }), ArrowLeft: back, ArrowRight: next, s: step });
-  const tool = (label: string, onClick: () => void) => (
-    <button type="button" class={styles.tool} onClick={onClick}>
+  // The primary button would give away the answer.
+  const isGuessing = model.asked.value?.guess === null && !isPlaying;
+  const announced =
+    (command: () => void, textOf = narrationOf) =>
+    (): void => {
+      model.isIntro.value = false;
+      command();
+      announce(textOf(model));
+    };
+  const [back, next] = [announced(model.previousEvent), announced(model.nextEvent)];
+  const start = announced(() => model.change(model.settings.peek()));
+  const toggle = (): void => runOrPause(model);
+  useShortcuts({
+    ...(hasMotion && { ' ': toggle }),
+    ArrowLeft: back,
+    ArrowRight: next,
+    s: announced(model.step, lastMoveOf),
+  });
+  return (
+    <div class={layout.foot} data-foot="words">
+      <div data-whole>
+        {!isIntro && <Tools {...props} />}
+        {!isGuessing && (
+          <div class={layout.player}>
+            {!isIntro && (
+              <PlayerButton symbol="previous" label="Previous step" isOff={model.cursor.value < 0} onClick={back} />
+            )}
+            {hasMotion && (
+              <PlayerButton
+                symbol={isPlaying ? 'pause' : 'play'}
+                label={isPlaying ? 'Pause' : 'Play'}
+                isOff={isOver}
+                onClick={toggle}
+              />
+            )}
+            {hasMotion && !isIntro && (
+              <Button isOff={isOver} onClick={model.changeSpeed}>
+                <span class="hidden-text">Speed </span>
+                {`${model.speed.value}×`}
+              </Button>
+            )}
+            <Button key="primary" variant="go" isOff={isOver && !isIntro} onClick={isIntro ? start : next}>
+              {isIntro ? 'Start your own run' : 'Next step'}
+            </Button>
+          </div>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function Tools({ model, hasQuestions, onOpen }: ControlsProps): VNode {
+  const tool = (label: string, dialog: Parameters<typeof onOpen>[0]): VNode => (
+    <button type="button" class={styles.tool} onClick={() => onOpen(dialog)}>
       {label}
     </button>
   );
   return (
-    <>
-      <div class={styles.tools}>
-        {hasQuestions && tool('What if?', () => onOpen('whatIf'))}
-        {tool(model.comparison.value ? 'Comparison' : 'Compare', () => onOpen('again'))}
-        {tool('History', () => onOpen('history'))}
-      </div>
-      <div class={styles.player}>
-        <Button isOff={model.cursor.value < 0} onClick={back}>
-          <PlayerSymbol name="previous" />
-          <span class="hidden-text">Previous event</span>
-        </Button>
-        {hasMotion && (
-          <Button isOff={isOver} onClick={() => runOrPause(model)}>
-            {isPlaying ? 'Pause' : 'Run'}
-          </Button>
-        )}
-        <Button isOff={isOver} onClick={isPlaying ? model.changeSpeed : step}>
-          {isPlaying && <span class="hidden-text">Speed </span>}
-          {isPlaying ? `${model.speed.value}×` : 'Step'}
-        </Button>
-        <Button variant="go" isOff={isOver} onClick={next}>
-          Next event
-        </Button>
-      </div>
-    </>
+    <div class={styles.tools}>
+      {hasQuestions && tool('What if?', 'whatIf')}
+      {tool(model.comparison.value ? 'Comparison' : 'Compare', 'again')}
+      {tool('History', 'history')}
+      {tool('Configure', 'setUp')}
+    </div>
   );
 }

@@ -20,7 +20,7 @@ export function FaultsPart({ model, progress: { setUp, run }, onRepaired }: Faul
   const isAsked = model.asked.value !== null;
   const faults = activeFaults(setUp, world, model.pastHere()).filter(({ ends }) => !isAsked || ends === undefined);
   // The hint takes the same room, so that the cluster stays where it is when the first fault comes.
-  if (faults.length === 0 && isAsked) return null;
+  if (faults.length === 0 && isAsked) return <div class={styles.hint} />;
   if (faults.length === 0 && run.hasEnded() && model.cursor.value === run.kept().length - 1)
     return (
       <p class={styles.hint}>

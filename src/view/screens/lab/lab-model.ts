@@ -8,7 +8,7 @@ import { comparisonSettings } from '#lab/comparison/comparison-link.ts';
 import type { Side } from '#lab/comparison/parting.ts';
 import type { Mark } from '#lab/comparison/timeline.ts';
 import { createLabRun, nothingYet } from '#lab/lab-run.ts';
-import { firstSettings, type LabSettings, type Past } from '#lab/settings.ts';
+import { defaultSettings, firstSettings, type LabSettings, type Past } from '#lab/settings.ts';
 import { placeOf, takeTo } from '#lab/start-run.ts';
 import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
 import { createHarmSearch } from './harm-search.ts';
@@ -19,8 +19,13 @@ export type LabModel = ReturnType<typeof createLabModel>;
 
 type Act = Pick<ActiveFault, 'moves' | 'ends'>;
 
-export function createLabModel(entries: readonly CatalogEntry[], first: LabSettings = firstSettings) {
-  const state = createLabState(entries, first);
+/** By this time, Raft has a leader and some log entries, so there's something to look at. */
+const introSettings: LabSettings = { ...firstSettings, time: 900 };
+
+/** Without settings, the lab opens with its introduction. */
+export function createLabModel(entries: readonly CatalogEntry[], first?: LabSettings) {
+  const state = createLabState(entries, first ?? introSettings);
+  state.isIntro.value = first === undefined;
   const { settings, error, progress, isPlaying, asked, time, isQuiet, own, moment } = state;
   return {
     entries,
@@ -32,12 +37,14 @@ export function createLabModel(entries: readonly CatalogEntry[], first: LabSetti
     time,
     isQuiet,
     own,
+    isIntro: state.isIntro,
     comparison: state.comparison,
     isComparisonLinked: state.isComparisonLinked,
     moment,
     ...createPlayback(state),
     ...createHarmSearch(state),
     change: state.begin,
+    chooseProtocol: (protocol: string) => chooseProtocol(state, protocol),
     pastHere: () => pastHere(state),
     settingsHere: () => settingsHere(state),
     act: (made: Act) => act(state, made),
@@ -46,6 +53,15 @@ export function createLabModel(entries: readonly CatalogEntry[], first: LabSetti
     closeComparison: () => closeComparison(state),
     guess: (option: string, hasMotion: boolean) => guess(state, option, hasMotion),
   };
+}
+
+/** The introduction stays, and shows the new protocol's questions. */
+function chooseProtocol(state: LabState, protocol: string): void {
+  const isIntro = state.isIntro.peek();
+  batch(() => {
+    state.begin(defaultSettings(protocol));
+    state.isIntro.value = isIntro;
+  });
 }
 
 /** What led to the moment that is looked at. */
@@ -70,6 +86,7 @@ function settingsHere(state: LabState): LabSettings {
 function act(state: LabState, { moves, ends = [] }: Act): void {
   // What happens from here on has nothing to do with the question any more.
   state.asked.value = null;
+  state.isIntro.value = false;
   const shown = state.progress.peek();
   if (shown === null) return;
   // With a new move, the reader's own run is no longer the one that was compared.
@@ -84,11 +101,11 @@ function act(state: LabState, { moves, ends = [] }: Act): void {
 /** Asks a question about a cluster of its own. The run stops where the question is asked, and waits for a guess. */
 function ask(state: LabState, whatIf: WhatIf): void {
   const { protocol, system, seed, from, faults } = whatIf;
-  const left = state.own.peek() ?? settingsHere(state);
+  const left = state.isIntro.peek() ? null : (state.own.peek() ?? settingsHere(state));
   state.begin({ protocol, ...system, seed, told: faults, time: from });
   state.asked.value = { whatIf, guess: null, isAnswered: false };
   // Whoever has followed a link to a question has no run of their own.
-  state.own.value = left.ask === undefined ? left : null;
+  state.own.value = left?.ask === undefined ? left : null;
 }
 
 /** Puts one of the two runs on the board, at a moment of its timeline. */

@@ -2,8 +2,9 @@ import { useState } from 'preact/hooks';
 import { Deferred } from '#ui/layout/deferred.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
 import type { Screen } from '#features/page/screen.ts';
-import page from '#features/page/board-page.module.css';
-import styles from './lab-header.module.css';
+import { StudyFrame } from '#ui/layout/study-frame.tsx';
+import { Icon } from '#ui/styles/icon.tsx';
+import styles from './lab-page.module.css';
 
 export const labScreen: Screen<object> = {
   isFocused: true,
@@ -17,18 +18,23 @@ const loadLab = async () => (await import('./lab.tsx')).Lab;
 /** The page without the simulator, which is loaded after the first paint. */
 function LabView() {
   const [protocol, setProtocol] = useState<string | undefined>(undefined);
+  const [isChoosing, setChoosing] = useState(false);
+  const picker = protocol && (
+    <button
+      type="button"
+      class={styles.protocol}
+      aria-haspopup="dialog"
+      aria-label={`Protocol: ${protocol}`}
+      onClick={() => setChoosing(true)}
+    >
+      {protocol}
+      <Icon name="chevron" />
+    </button>
+  );
+  const header = <PageHeader title="Lab" back={{ path: '/practise/', name: 'Practise' }} end={picker} />;
   return (
-    <div class={page.page} data-wide>
-      <PageHeader
-        title="Lab"
-        back={{ path: '/practise/', name: 'Practise' }}
-        end={
-          <b class={styles.protocol} data-long={(protocol?.length ?? 0) > 16}>
-            {protocol}
-          </b>
-        }
-      />
-      <Deferred load={loadLab} props={{ onProtocol: setProtocol }} />
-    </div>
+    <StudyFrame class={styles.page} hue="indigo" header={header}>
+      <Deferred load={loadLab} props={{ onProtocol: setProtocol, isChoosing, onChosen: () => setChoosing(false) }} />
+    </StudyFrame>
   );
 }

@@ -42,6 +42,8 @@ export function createLabState(entries: readonly CatalogEntry[], first: LabSetti
   const isQuiet = signal(false);
   /** The reader's own run, while a question has put another cluster on the board. */
   const own = signal<LabSettings | null>(null);
+  /** Whether the lab is showing its introduction, with a run that the learner hasn't touched. */
+  const isIntro = signal(false);
 
   /** The comparison that the run on the board belongs to. */
   const comparison = signal<Comparison | null>(null);
@@ -75,6 +77,7 @@ export function createLabState(entries: readonly CatalogEntry[], first: LabSetti
     isPlaying.value = false;
     asked.value = null;
     own.value = null;
+    isIntro.value = false;
     looked.value = null;
     const start = startCompared(entries, next);
     comparison.value = start.comparison;
@@ -96,6 +99,7 @@ export function createLabState(entries: readonly CatalogEntry[], first: LabSetti
     time,
     isQuiet,
     own,
+    isIntro,
     comparison,
     isComparisonLinked,
     moment,

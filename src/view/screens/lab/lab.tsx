@@ -7,6 +7,7 @@ import { useMedia } from '#ui/layout/use-media.ts';
 import { Workspace } from './workspace.tsx';
 import { settingsOnArrival, useKeptRun } from './kept-run.ts';
 import { createLabModel, type LabModel } from './lab-model.ts';
+import { ProtocolDialog } from './protocol-dialog.tsx';
 import { settingsIn } from './settings-link.ts';
 import { guideOf } from '#lab/guides/guides.ts';
 import { linkText } from '#lab/settings-text.ts';
@@ -14,10 +15,13 @@ import { linkText } from '#lab/settings-text.ts';
 interface LabProps {
   /** Tells the page which protocol is on the board, by its name. */
   readonly onProtocol: (name: string | undefined) => void;
+  /** Whether the list of protocols is open. Its button is in the page's header. */
+  readonly isChoosing: boolean;
+  readonly onChosen: () => void;
 }
 
 /** The lab itself, once all protocols have been loaded. */
-export function Lab({ onProtocol }: LabProps) {
+export function Lab({ onProtocol, isChoosing, onChosen }: LabProps) {
   const { content, navigation } = useServices();
   const [loaded, setLoaded] = useState<{ readonly model: LabModel; readonly whatIfs: readonly WhatIf[] } | null>(null);
   const [isUnavailable, setUnavailable] = useState(false);
@@ -44,25 +48,34 @@ export function Lab({ onProtocol }: LabProps) {
   useEffect(() => onProtocol(name), [name]);
   if (isUnavailable)
     return <p>The protocols haven’t been downloaded to this device yet. Connect to the internet and reload.</p>;
-  return loaded && <Workspace {...loaded} hasMotion={hasMotion} />;
+  return (
+    loaded && (
+      <>
+        <Workspace {...loaded} hasMotion={hasMotion} />
+        {isChoosing && <ProtocolDialog model={loaded.model} onClose={onChosen} />}
+      </>
+    )
+  );
 }
 
 /** With the options that the reader has switched on, such as "Raft + Pre-Vote", because the board does not show them. */
-function nameOf({ entries, settings }: LabModel): string | undefined {
+function nameOf({ entries, settings }: LabModel): string {
   const { protocol, options } = settings.value;
   const entry = entries.find(({ id }) => id === protocol);
   const switched = Object.keys(guideOf(protocol).switches ?? {}).filter((option) => options?.[option] === true);
-  return entry && [entry.name, ...switched.map((option) => entry.optionFields?.[option]?.label)].join(' + ');
+  if (entry === undefined) return 'Choose one';
+  return [entry.name, ...switched.map((option) => entry.optionFields?.[option]?.label)].join(' + ');
 }
 
-/** The address names the set-up, so that going back and bookmarks lead to it again. */
+/** The address names the set-up, so that going back and bookmarks lead to it again. The introduction has none. */
 function useSettingsInAddress(model: LabModel | undefined): void {
-  const settings = model?.settings.value;
+  const settings = model?.isIntro.value ? undefined : model?.settings.value;
   useAddress({
     fragment: settings && linkText(settings),
     onChange: ({ fragment }) => {
       const named = settingsIn(fragment);
-      if (model && named && linkText(named) !== linkText(model.settings.peek())) model.change(named);
+      if (!model || !named) return;
+      if (model.isIntro.peek() || linkText(named) !== linkText(model.settings.peek())) model.change(named);
     },
   });
   useLayoutEffect(() => () => model?.pause(), [model]);

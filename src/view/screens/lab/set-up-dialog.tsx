@@ -11,7 +11,7 @@ import { labSetUp } from '#lab/lab-set-up.ts';
 import { LabNumber } from './lab-number.tsx';
 import styles from './lab-fields.module.css';
 import { LabSelect } from './lab-select.tsx';
-import { firstSettings, healthyNetwork, limits, type LabSettings } from '#lab/settings.ts';
+import { defaultSettings, healthyNetwork, limits, type LabSettings } from '#lab/settings.ts';
 import { SavedSetUps } from './saved-set-ups.tsx';
 import { SurroundingsPart } from './surroundings-part.tsx';
 
@@ -46,19 +46,13 @@ export function SetUpDialog({ model, progress, isOpen, onClose }: SetUpDialogPro
 
 const SOUND = '';
 
-/** The protocol, the rule that it lacks, how many nodes it has, and the seed that decides all chance. */
+/** The rule that the protocol lacks, how many nodes it has, and the seed that decides all chance. */
 function Cluster({ model, onClose }: Pick<SetUpDialogProps, 'model' | 'onClose'>) {
   const { newSeed } = useServices();
   const settings = model.settings.value;
   const entry = model.entries.find(({ id }) => id === settings.protocol);
   return (
     <>
-      <LabSelect
-        label="Protocol"
-        options={model.entries.map(({ id, name }) => [id, name])}
-        value={settings.protocol}
-        onChange={(protocol) => model.change(firstOf(protocol))}
-      />
       {entry && Object.keys(entry.brokenRules).length > 0 && <Rules model={model} entry={entry} />}
       {entry && settings.broken === undefined && (
         <ClusterOptions key={entry.id} model={model} entry={entry} onRunShown={onClose} />
@@ -105,10 +99,7 @@ function Rules({ model, entry }: { readonly model: LabModel; readonly entry: Cat
 
 /** A rule that is missing shows best in the cluster of the example, so that is the one to begin with. */
 const withRule = ({ protocol, seed }: LabSettings, rule: string): LabSettings =>
-  rule === SOUND ? { ...firstOf(protocol), seed } : { protocol, seed, broken: rule, ...healthyNetwork };
-
-const firstOf = (protocol: string): LabSettings =>
-  protocol === firstSettings.protocol ? firstSettings : { protocol, seed: 1, ...healthyNetwork };
+  rule === SOUND ? { ...defaultSettings(protocol), seed } : { protocol, seed, broken: rule, ...healthyNetwork };
 
 /**
  * Switching a rule off can change which nodes the cluster has, and that would look like a mistake if we did not say so.

@@ -1,6 +1,7 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import type { WhatIf } from '#content/what-if.ts';
 import { Prose } from '#figures/prose.tsx';
+import { TryList } from '#ui/answers/try-list.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
@@ -8,7 +9,6 @@ import type { LabModel } from './lab-model.ts';
 import type { Asked } from './lab-state.ts';
 import { isAtAnswer } from './narration.tsx';
 import styles from './lab-screen.module.css';
-import page from '#features/page/board-page.module.css';
 import { useFocus } from '#ui/layout/focus.ts';
 
 interface WhatIfDialogProps {
@@ -25,14 +25,35 @@ export function WhatIfDialog({ model, whatIfs, isOpen, onClose }: WhatIfDialogPr
     <Dialog title="What if?" isOpen={isOpen} onClose={onClose}>
       <p class="quiet">Each question uses its own cluster and network. You can go back to your run afterwards.</p>
       {model.own.value && <Button onClick={() => (onClose(), goBack(model))}>Back to my run</Button>}
-      <div class={styles.choices}>
-        {whatIfs.map((whatIf) => (
-          <Button key={whatIf.id} onClick={() => (onClose(), model.ask(whatIf))}>
-            {whatIf.name}
-          </Button>
-        ))}
-      </div>
+      <WhatIfList whatIfs={whatIfs} onAsk={(whatIf) => (onClose(), model.ask(whatIf))} />
     </Dialog>
+  );
+}
+
+interface WhatIfListProps {
+  readonly whatIfs: readonly WhatIf[];
+  readonly onAsk: (whatIf: WhatIf) => void;
+}
+
+export function WhatIfSection(props: WhatIfListProps): VNode | null {
+  if (props.whatIfs.length === 0) return null;
+  return (
+    <section class="stack">
+      <h2 class={styles.heading}>What if?</h2>
+      <WhatIfList {...props} />
+    </section>
+  );
+}
+
+function WhatIfList({ whatIfs, onAsk }: WhatIfListProps): VNode {
+  return (
+    <div class={styles.tiles}>
+      {whatIfs.map((whatIf) => (
+        <Button key={whatIf.id} onClick={() => onAsk(whatIf)}>
+          {whatIf.name}
+        </Button>
+      ))}
+    </div>
   );
 }
 
@@ -75,19 +96,20 @@ function Question({ asked, onGuess, children }: QuestionProps) {
   const { whatIf, guess, isAnswered } = asked;
   const isRight = guess === whatIf.answer;
   const chosen = whatIf.options.find((option) => option.id === guess);
-  const verdict = isRight ? 'You were right.' : `You said “${chosen?.text ?? ''}”, and that isn’t what happened.`;
+  const answer = whatIf.options.find((option) => option.id === whatIf.answer);
+  const verdict = isRight ? 'Correct.' : `Not quite. The answer is “${answer?.text ?? ''}”.`;
   const openStage = guess === null ? 'asked' : 'playing';
   const words = useFocus<HTMLParagraphElement>(isAnswered ? 'answered' : openStage);
   const questionOrVerdict = () => {
     if (isAnswered)
       return (
-        <p key="verdict" ref={words}>
+        <p key="verdict" class={styles.answer} data-right={isRight} ref={words}>
           <b>{verdict}</b> <Prose text={whatIf.why} />
         </p>
       );
     if (guess === null)
       return (
-        <p key="question" ref={words}>
+        <p key="question" class={styles.question} ref={words}>
           <Prose text={whatIf.ask} />
         </p>
       );
@@ -104,15 +126,7 @@ function Question({ asked, onGuess, children }: QuestionProps) {
     <div class={styles.asked}>
       {questionOrVerdict()}
       {isAnswered && children}
-      {guess === null && (
-        <div class={page.actions} role="group" aria-label="Your guess">
-          {whatIf.options.map((option) => (
-            <Button key={option.id} onClick={() => onGuess(option.id)}>
-              {option.text}
-            </Button>
-          ))}
-        </div>
-      )}
+      {guess === null && <TryList options={whatIf.options} onTap={onGuess} />}
     </div>
   );
 }

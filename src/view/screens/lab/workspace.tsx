@@ -1,6 +1,5 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { WhatIf } from '#content/what-if.ts';
-import page from '#features/page/board-page.module.css';
 import type { LabMove } from '#lab/lab-moves.ts';
 import { moveFocus } from '#ui/layout/focus.ts';
 import { announce } from '#ui/layout/live-region.tsx';
@@ -20,7 +19,10 @@ import { MessagesDialog } from './stage/messages-dialog.tsx';
 import { NodeDialog } from './stage/node-dialog.tsx';
 import { useFrames } from './use-frames.ts';
 import { VerdictPart } from './verdict-part.tsx';
-import { WhatIfDialog, WhatIfPart } from './what-if-part.tsx';
+import { WhatIfDialog, WhatIfPart, WhatIfSection } from './what-if-part.tsx';
+import layout from './workspace.module.css';
+
+const PURPOSE = 'Crash nodes and cut links to see how a protocol copes. Pick a question, or start your own run.';
 
 interface WorkspaceProps {
   readonly model: LabModel;
@@ -41,11 +43,16 @@ type Opened =
 /** The cluster, the picture of what it holds, the sentence about what has just happened, and the controls. */
 export function Workspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
   const progress = model.progress.value;
-  const hasRoomBeside = useMedia('(min-width: 900px) and (min-height: 561px)');
+  const isWide = useMedia('(min-width: 900px) and (min-height: 561px) and (orientation: landscape)');
+  const isTall = useMedia('(min-width: 600px) and (min-height: 1000px)');
+  const hasRoom = isWide || isTall;
   const words = useRef<HTMLParagraphElement>(null);
   const { opened, open, close } = useDialogs(model);
   useFrames(model);
   const questions = whatIfs.filter(({ protocol }) => protocol === model.settings.value.protocol);
+  const isIntro = model.isIntro.value;
+  // Until a run has a history, the questions take its place.
+  const showsQuestions = isIntro || (hasRoom && progress?.count === 0 && model.asked.value === null);
   const make = (move: LabMove): void => {
     model.act(move);
     close();
@@ -71,39 +78,37 @@ export function Workspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
     [progress, moment?.cursor],
   );
   return (
-    <div class={styles.workspace} data-hue="indigo">
+    <div class={layout.workspace}>
       {/* The controls come after all nodes, which is too far for somebody who wants the narration to stop. */}
       {hasMotion && (
         <button type="button" class={classNames('hidden-text', styles.tool)} onClick={() => runOrPause(model)}>
           {model.isPlaying.value ? 'Pause the cluster' : 'Resume the cluster'}
         </button>
       )}
-      <button type="button" class={classNames(page.opener, styles.setUp)} onClick={() => open('setUp')}>
-        Configure
-      </button>
-      {model.error.value !== null && <p class={styles.error}>{model.error.value}</p>}
+      {model.error.value !== null && <p class={layout.error}>{model.error.value}</p>}
       {progress && moment && (
         <>
-          <div class={styles.scene}>
+          <div class={layout.panel} data-diagram="board" data-intro={isIntro}>
             {stage}
             <FaultsPart model={model} progress={progress} onRepaired={() => moveFocus(words.current)} />
-          </div>
-          <div class={styles.told}>
             {picture}
-            <Narration model={model} words={words} />
+          </div>
+          <div class={layout.text}>
+            {isIntro ? <p class={layout.purpose}>{PURPOSE}</p> : <Narration model={model} words={words} />}
             {/* The dialog has to close before the question that it has asked can take the focus. */}
             <WhatIfDialog model={model} whatIfs={questions} isOpen={opened === 'whatIf'} onClose={close} />
             <WhatIfPart model={model} hasMotion={hasMotion} onLeft={() => moveFocus(words.current)} />
             <VerdictPart model={model} progress={progress} />
+            {showsQuestions && <WhatIfSection whatIfs={questions} onAsk={model.ask} />}
+            {hasRoom && !showsQuestions && (
+              <aside class={layout.history} aria-label="Messages over time">
+                <HistoryPart model={model} progress={progress} />
+              </aside>
+            )}
           </div>
           <Controls model={model} hasMotion={hasMotion} hasQuestions={questions.length > 0} onOpen={open} />
-          {hasRoomBeside && (
-            <aside class={page.beside} aria-label="Messages over time">
-              <HistoryPart model={model} progress={progress} />
-            </aside>
-          )}
           {/* A new child of the workspace would make the browser style all of it again. */}
-          <div class={styles.sheets}>
+          <div class={layout.sheets}>
             {thing && 'node' in thing && <NodeDialog moment={moment} node={thing.node} onMove={make} onClose={close} />}
             {thing && 'message' in thing && (
               <MessagesDialog moment={moment} first={thing.message} onMove={make} onClose={close} />

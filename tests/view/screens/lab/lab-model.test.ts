@@ -189,7 +189,7 @@ test('the network can be split between any nodes', async () => {
   expect(runOf(model).events()).toBe(1);
 });
 
-test('a run that plays stops at each event for long enough to read it, and meets the same events as Next event', async () => {
+test('a run that plays stops at each event for long enough to read it, and meets the same events as Next step', async () => {
   const [played, jumped] = [await modelOf(firstSettings), await modelOf(firstSettings)];
   const lastEvent = (model: LabModel) =>
     runOf(model)
@@ -208,7 +208,7 @@ test('a run that plays stops at each event for long enough to read it, and meets
   expect(jumped.cursor.value).toBe(runOf(played).kept().length - 1);
 });
 
-test('Next event gives up on a cluster that has settled, and says so', async () => {
+test('Next step gives up on a cluster that has settled, and says so', async () => {
   const model = await modelOf({ protocol: 'heartbeats', seed: 1, loss: 0, duplication: 0 });
   model.nextEvent();
   expect(model.isQuiet.value).toBe(true);

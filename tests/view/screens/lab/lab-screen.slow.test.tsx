@@ -3,6 +3,7 @@ import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-libra
 import { afterEach, expect, test, vi } from 'vitest';
 import { labScreen } from '#screens/lab/lab-screen.tsx';
 import { settingsIn } from '#screens/lab/settings-link.ts';
+import { linkText } from '#lab/settings-text.ts';
 import { firstSettings } from '#lab/settings.ts';
 import { arriveAt } from '#tests/support/arrive-at.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
@@ -17,6 +18,7 @@ afterEach(() => {
 
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
 const choose = (label: string, value: string) => fireEvent.change(screen.getByLabelText(label), { target: { value } });
+const makeOneMove = () => fireEvent.keyDown(document.body, { key: 's' });
 const moment = () => document.querySelector('[data-moment]')?.textContent ?? '';
 const wrong = () => screen.getByRole('list', { name: 'Active faults' });
 const narration = () => document.querySelector('[data-narration]')?.textContent;
@@ -30,14 +32,14 @@ function tap(name: string, ...verbs: string[]): void {
 }
 function ask(name: string): void {
   fireEvent.click(button('What if?'));
-  fireEvent.click(button(name));
+  fireEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name }));
 }
 
-async function open(link = '', question = whatIf) {
+async function open(link = `#${linkText(firstSettings)}`, question = whatIf) {
   arriveAt(link);
   const services = fakeServices({ ...fixtureContent(), whatIfs: async () => ({ whatIfs: [question] }) });
   await renderScreen(labScreen, {}, services);
-  await screen.findByRole('button', { name: 'Configure' });
+  await screen.findByRole('button', { name: /^Protocol/ });
   return services;
 }
 
@@ -52,10 +54,15 @@ function preferStillness() {
 /** Lets frames be drawn for this long, by a clock that stands still otherwise. */
 const letFramesPass = (ms: number) => act(() => void vi.advanceTimersByTime(ms));
 
-test('the lab opens running, with five Raft servers and a client that writes', async () => {
+test('without a link, the lab shows a running cluster, and the learner can start their own run', async () => {
   vi.useFakeTimers({ toFake: ['requestAnimationFrame', 'cancelAnimationFrame', 'performance'] });
-  await open();
-  await waitFor(() => expect(settingsIn(location.hash)).toEqual(firstSettings));
+  await open('');
+  screen.getByText(/^Crash nodes and cut links/);
+  await letFramesPass(1_000);
+  expect(moment()).not.toMatch(/^900 ms /);
+  expect(location.hash).toBe('');
+  for (const name of ['Start your own run', 'Play']) fireEvent.click(button(name));
+  expect(settingsIn(location.hash)).toEqual(firstSettings);
   expect(nodes()).toHaveLength(6);
   await letFramesPass(3_000);
   expect(narration()).toContain('starts an election');
@@ -64,42 +71,62 @@ test('the lab opens running, with five Raft servers and a client that writes', a
   const paused = moment();
   await letFramesPass(2_000);
   expect(moment()).toBe(paused);
-  expect(button('Run')).toBeTruthy();
+  expect(button('Play')).toBeTruthy();
 });
 
 test('without motion nothing runs by itself, and a question is answered at once', async () => {
   preferStillness();
-  await open();
+  await open('');
+  expect(moment()).toMatch(/^900 ms /);
+  fireEvent.click(button('Start your own run'));
   expect(moment()).toBe('0 ms · move 0');
-  expect(screen.queryByRole('button', { name: /^(Run|Pause)/ })).toBeNull();
+  expect(screen.queryByRole('button', { name: /^(Play|Pause)/ })).toBeNull();
   fireEvent.keyDown(document.body, { key: ' ' });
   expect(screen.queryByRole('button', { name: /^Speed/ })).toBeNull();
-  fireEvent.click(button('Step'));
+  makeOneMove();
   expect(moment()).toMatch(/move 1$/);
   ask('Crash one of three');
   expect(screen.queryByText('Two of three are a majority.', { exact: false })).toBeNull();
   fireEvent.click(button('It goes on'));
-  expect(screen.getByText('You were right.')).toBeTruthy();
+  expect(screen.getByText('Correct.')).toBeTruthy();
   expect(node('B').textContent).toBe('B, down');
   expect(moment()).toMatch(/^900 ms /);
 });
 
 test('a question about a broken rule shows only its own answer, until the reader takes the run further', async () => {
   preferStillness();
-  await open('', { ...whatIf, system: { broken: 'quorumIsHalf' } });
+  await open(undefined, { ...whatIf, system: { broken: 'quorumIsHalf' } });
   const verdict = () => screen.queryByRole('region', { name: 'Safety check' });
   ask('Crash one of three');
   expect(verdict()).toBeNull();
   fireEvent.click(button('It goes on'));
   expect(verdict()).toBeNull();
-  fireEvent.click(button('Step'));
+  makeOneMove();
   expect(verdict()).not.toBeNull();
+});
+
+test('the introduction lists the questions about the chosen protocol, and ends when one is asked', async () => {
+  preferStillness();
+  await open('');
+  for (const name of [/^Protocol/, 'Paxos']) fireEvent.click(button(name));
+  screen.getByText(/^Crash nodes and cut links/);
+  expect(screen.queryByText('Crash one of three')).toBeNull();
+  for (const name of [/^Protocol/, 'Raft', 'Crash one of three']) fireEvent.click(button(name));
+  expect(screen.queryByText(/^Crash nodes and cut links|^Next step/)).toBeNull();
+  fireEvent.click(button('It goes on'));
+  expect(screen.queryByText('Back to my run')).toBeNull();
+});
+
+test('after a link to an unknown protocol, the learner can choose another', async () => {
+  await open('#protocol=ferries');
+  for (const name of [/^Protocol/, 'Raft']) fireEvent.click(button(name));
+  expect(nodes()).toHaveLength(6);
 });
 
 test('a link to a question asks it', async () => {
   await open('#protocol=raft&seed=2&ask=crash-the-leader');
   expect(document.activeElement?.textContent).toBe('B crashes. Does the cluster still work?');
-  expect(screen.getByRole('group', { name: 'Your guess' }).contains(button('It stops'))).toBe(true);
+  expect(screen.getByRole('group', { name: 'Your answer' }).contains(button('It stops'))).toBe(true);
   expect(moment()).toMatch(/^300 ms /);
 });
 
@@ -111,19 +138,19 @@ test('a question waits for a guess, plays the answer, and says whether the guess
   fireEvent.click(button('It stops'));
   expect(screen.queryByRole('button', { name: 'It goes on' })).toBeNull();
   for (let taps = 0; taps < 40 && screen.queryByText('Skip to the answer'); taps++)
-    fireEvent.click(button('Next event'));
-  screen.getByText('You said “It stops”, and that isn’t what happened.');
+    fireEvent.click(button('Next step'));
+  screen.getByText('Not quite. The answer is “It goes on”.');
   expect(document.activeElement?.textContent).toContain('Two of three are a majority.');
   expect(moment()).toMatch(/^900 ms /);
   ask('Crash one of three');
   for (const name of ['It goes on', 'Skip to the answer']) fireEvent.click(button(name));
-  screen.getByText('You were right.');
+  screen.getByText('Correct.');
 });
 
 test('the reader can step through a run in both directions, and see what a server holds at each moment', async () => {
   await open('#protocol=raft&size=3&seed=3');
   expect(narration()).toMatch(/^There’s no leader yet\./);
-  for (let made = 0; made < 12; made++) fireEvent.click(button('Step'));
+  for (let made = 0; made < 12; made++) makeOneMove();
   expect(moment()).toMatch(/ move 12$/);
   expect(screen.getByRole('status').textContent).toMatch(/^\w.+\.$/);
   const slider = screen.getByRole('slider', { name: 'Moment' });
@@ -197,7 +224,7 @@ test('everything that is wrong can be seen while the cluster runs, and a tap rep
   tap('B', 'Crash');
   tap('C', 'Pause');
   tap('D', 'Cut off');
-  fireEvent.click(button('Run'));
+  fireEvent.click(button('Play'));
   const faults = () =>
     within(wrong())
       .getAllByRole('button')
@@ -215,10 +242,10 @@ test('everything that is wrong can be seen while the cluster runs, and a tap rep
   expect(screen.getByRole('status').textContent).toMatch(/^B restarts/);
 });
 
-test('Next event leads from one event to the next, and screen readers hear each with its cause', async () => {
+test('Next step leads from one event to the next, and screen readers hear each with its cause', async () => {
   await open('#protocol=raft&size=3&seed=1&loss=0&copies=0');
   const seen = Array.from({ length: 3 }, () => {
-    fireEvent.click(button('Next event'));
+    fireEvent.click(button('Next step'));
     expect(screen.getByRole('status').textContent).toBe(narration());
     return narration();
   });
@@ -227,7 +254,7 @@ test('Next event leads from one event to the next, and screen readers hear each 
     'C votes for B, because it has cast no other vote in term 1, and B’s log is not behind its own.',
     'B becomes leader in term 1, because A and B voted for it, and 2 of 3 are a majority.',
   ]);
-  fireEvent.click(button('Previous event'));
+  fireEvent.click(button('Previous step'));
   expect(narration()).toBe(seen[1]);
   fireEvent.click(within(screen.getByRole('list', { name: 'Latest events' })).getAllByRole('button')[0]!);
   expect(narration()).toBe(seen[0]);
@@ -245,15 +272,14 @@ test('the replicas of an OR-Set stand side by side with their elements', async (
   await open('#protocol=or-set&seed=1');
   const replicas = () => screen.getByRole('table', { name: 'The replicas' }).textContent;
   expect(replicas()).not.toContain('milk');
-  fireEvent.click(button('Next event'));
+  fireEvent.click(button('Next step'));
   expect(replicas()).toContain('milk');
   screen.getByText('They’re in 2 different states.');
 });
 
 test('another protocol, another rule or another seed starts a new run, and changes the address', async () => {
   await open();
-  fireEvent.click(button('Configure'));
-  choose('Protocol', 'quorum-register');
+  for (const name of ['Protocol: Raft', 'Quorum register', 'Configure']) fireEvent.click(button(name));
   choose('Rules', 'noWriteBack');
   fireEvent.click(button('New seed'));
   expect(settingsIn(location.hash)).toEqual({
@@ -280,12 +306,12 @@ test('whoever takes a rule away is told how that changes the cluster, and keeps 
 
 test('a link to a moment opens the same moment on another device, and is hidden when the moment changes', async () => {
   await open('#protocol=raft&size=3&seed=1');
-  for (let made = 0; made < 30; made++) fireEvent.click(button('Step'));
+  for (let made = 0; made < 30; made++) makeOneMove();
   tap('B', 'Crash');
   fireEvent.click(button('Copy a link to this moment'));
   const link = screen.getByText(/\/lab\/#protocol=raft/).textContent!;
   const [seen, there] = [nodes(), moment()];
-  fireEvent.click(button('Previous event'));
+  fireEvent.click(button('Previous step'));
   expect(screen.queryByText(/\/lab\/#protocol=raft/)).toBeNull();
   cleanup();
   await open(link.slice(link.indexOf('#')));
@@ -326,8 +352,8 @@ test('a set-up can be saved under a name, opened again and deleted', async () =>
   expect(await services.progress.row('labSetUp', 'Duel')).toMatchObject({
     value: { versions: [{ text: 'protocol=paxos&seed=8' }] },
   });
-  choose('Protocol', 'gossip');
-  expect(settingsIn(location.hash)?.protocol).toBe('gossip');
+  fireEvent.click(button('New seed'));
+  expect(settingsIn(location.hash)?.seed).toBe(2);
   fireEvent.click(link);
   expect(settingsIn(location.hash)).toEqual({ protocol: 'paxos', seed: 8 });
   fireEvent.click(button('Delete “Duel”'));
@@ -336,7 +362,7 @@ test('a set-up can be saved under a name, opened again and deleted', async () =>
 
 test('a planned fault is listed, happens at its time, and can be removed', async () => {
   await open('#protocol=gossip&seed=1&faults=0~crash~0');
-  for (let made = 0; made < 3; made++) fireEvent.click(button('Step'));
+  for (let made = 0; made < 3; made++) makeOneMove();
   expect(node('A').textContent).toBe('A, down');
   fireEvent.click(button('Configure'));
   fireEvent.click(button(/^Remove: At 0 ms: A crashes/));

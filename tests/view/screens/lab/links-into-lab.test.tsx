@@ -13,7 +13,7 @@ import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 async function open(link: string) {
   arriveAt(link);
   await renderScreen(labScreen, {}, fakeServices());
-  await screen.findByRole('button', { name: 'Run' });
+  await screen.findByRole('button', { name: 'Play' });
 }
 
 const moment = () => document.querySelector('[data-moment]')?.textContent;
@@ -88,7 +88,7 @@ test('the position of a puzzle opens in the lab, and goes on there', async () =>
   fireEvent.click(screen.getByRole('button', { name: 'Messages (1)' }));
   expect(screen.getByRole('group', { name: /^Anna’s request to pay 30 .*, to Shop/ })).toBeTruthy();
   fireEvent.click(screen.getByRole('button', { name: 'Close' }));
-  fireEvent.click(screen.getByRole('button', { name: 'Step' }));
+  fireEvent.keyDown(document.body, { key: 's' });
   expect(moment()).toMatch(/\bmove 2$/);
 });
 

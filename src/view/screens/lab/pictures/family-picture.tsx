@@ -8,7 +8,7 @@ import css from './pictures.module.css';
 /** What the nodes hold, in the form that explains their family of protocols. It scrolls if it lacks room. */
 export function FamilyPicture({ model, moment }: { readonly model: LabModel; readonly moment: Moment }) {
   return (
-    <div class={css.card} role="group" aria-label="Node state" tabIndex={0}>
+    <div class={css.card} role="group" aria-label="Node state" tabIndex={0} data-node-state>
       {pictureOf(model, moment)}
     </div>
   );

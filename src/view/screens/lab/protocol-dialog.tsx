@@ -1,0 +1,31 @@
+import type { VNode } from 'preact';
+import { useLayoutEffect } from 'preact/hooks';
+import { Button } from '#ui/controls/button.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import type { LabModel } from './lab-model.ts';
+import styles from './lab-screen.module.css';
+
+interface ProtocolDialogProps {
+  readonly model: LabModel;
+  readonly onClose: () => void;
+}
+
+export function ProtocolDialog({ model, onClose }: ProtocolDialogProps): VNode {
+  useLayoutEffect(model.pause, []);
+  const current = model.settings.value.protocol;
+  const choose = (protocol: string): void => {
+    if (protocol !== current || model.progress.peek() === null) model.chooseProtocol(protocol);
+    onClose();
+  };
+  return (
+    <Dialog title="Choose a protocol" isOpen onClose={onClose}>
+      <div class={styles.tiles}>
+        {model.entries.map(({ id, name }) => (
+          <Button key={id} isPressed={id === current} onClick={() => choose(id)}>
+            {name}
+          </Button>
+        ))}
+      </div>
+    </Dialog>
+  );
+}
