@@ -46,12 +46,12 @@ export function HistoryPart({ model, progress }: HistoryPartProps) {
   const isPlaying = model.isPlaying.value;
   return (
     <div class={styles.stack}>
+      {!isPlaying && <PausedDiagram model={model} progress={progress} />}
       <Events model={model} progress={progress} />
       {isPlaying ? (
         <p class="quiet">Pause the run to see its messages over time.</p>
       ) : (
         <>
-          <PausedDiagram model={model} progress={progress} />
           <Operations model={model} progress={progress} />
           {/* A link that was made for another moment must not stay on the screen. */}
           <LinkToMoment key={`${progress.count} ${model.cursor.value}`} model={model} />
@@ -62,7 +62,7 @@ export function HistoryPart({ model, progress }: HistoryPartProps) {
 }
 
 /** The latest events up to the moment that is looked at. A tap on one goes back to it. */
-function Events({ model, progress: { setUp, run } }: HistoryPartProps) {
+export function Events({ model, progress: { setUp, run } }: HistoryPartProps) {
   const cursor = model.cursor.value;
   const events = run
     .kept()

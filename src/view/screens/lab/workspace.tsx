@@ -8,7 +8,7 @@ import { classNames } from '#ui/styles/class-names.ts';
 import { AgainDialog } from './comparison/again-dialog.tsx';
 import { Controls, runOrPause } from './controls.tsx';
 import { FaultsPart } from './faults-part.tsx';
-import { HistoryDialog, HistoryPart } from './history-part.tsx';
+import { Events, HistoryDialog, HistoryPart } from './history-part.tsx';
 import type { LabModel } from './lab-model.ts';
 import styles from './lab-screen.module.css';
 import { Narration, narrationOf } from './narration.tsx';
@@ -101,8 +101,12 @@ export function Workspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
             <VerdictPart model={model} progress={progress} />
             {showsQuestions && <WhatIfSection whatIfs={questions} onAsk={model.ask} />}
             {hasRoom && !showsQuestions && (
-              <aside class={layout.history} aria-label="Messages over time">
-                <HistoryPart model={model} progress={progress} />
+              <aside class={layout.history} aria-label="Recent history">
+                {isWide ? (
+                  <HistoryPart model={model} progress={progress} />
+                ) : (
+                  <Events model={model} progress={progress} />
+                )}
               </aside>
             )}
           </div>
