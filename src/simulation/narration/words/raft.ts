@@ -117,7 +117,7 @@ function steppedDown(step: ServerStep): string {
 
 function whySteppedDown({ self, names, from, sender, was, is, after }: ServerStep): string {
   if (from === self) return 'it hasn’t heard from a majority for a whole election timeout (CheckQuorum)';
-  if (is.currentTerm <= was.currentTerm) return `${sender} is leader in the same term`;
+  if (is.currentTerm <= was.currentTerm) return `${sender} leads the same term`;
   // The sender may only pass on a term that another server has begun.
   const origin = after.nodes.findIndex(
     ({ durable }, node) => durable.currentTerm === is.currentTerm && durable.votedFor === node,
@@ -174,7 +174,7 @@ function whyRefused({ names, self, from, sender, is }: ServerStep, term: number,
   if (isSameTerm && is.votedFor !== null && is.votedFor !== from)
     return `it already voted for ${is.votedFor === self ? 'itself' : names[is.votedFor]} in term ${is.currentTerm}`;
   if (isSameTerm && isPreVote && is.leader !== undefined)
-    return `${names[is.leader]} is already leader in term ${is.currentTerm}`;
+    return `${names[is.leader]} already leads term ${is.currentTerm}`;
   return `${sender}’s log is behind its own`;
 }
 
@@ -199,7 +199,7 @@ function askedToAppend(step: ServerStep, { term, prevLogIndex, prevLogTerm }: Me
   }
   if ((is.log[prevLogIndex - 1]?.term ?? 0) !== prevLogTerm)
     return recurring(
-      `${name}’s log doesn’t match ${sender}’s at entry ${prevLogIndex}, so it rejects the append, and ${sender} will backtrack`,
+      `${name}’s log doesn’t match ${sender}’s at entry ${prevLogIndex}, so it rejects the append, and ${sender} will go back`,
       `${name} doesn’t match`,
     );
   const added = is.log.slice(was.log.length);

@@ -35,7 +35,7 @@ export function HistoryDialog({
   ...rest
 }: HistoryPartProps & { readonly isOpen: boolean; readonly onClose: () => void }) {
   return (
-    <Dialog title="What happened" isOpen={isOpen} onClose={onClose}>
+    <Dialog title="History" isOpen={isOpen} onClose={onClose}>
       <HistoryPart {...rest} />
     </Dialog>
   );
@@ -170,7 +170,7 @@ function Operations({ model, progress: { setUp, run } }: HistoryPartProps) {
         <tr>
           <th scope="col">Client</th>
           <th scope="col">Request</th>
-          <th scope="col">Answer</th>
+          <th scope="col">Response</th>
         </tr>
       </thead>
       <tbody>
