@@ -65,8 +65,6 @@ export const chunks: Readonly<Record<string, Chunk>> = {
     ],
   },
 
-  // The diagrams estimate the width of words too, and must not load the pictures of steps for that.
-  'text-width': { files: ['src/view/ui/space-time/text-width.ts'] },
   // A review loads it while the learner thinks about a card that has a figure.
   pictures: { folders: ['src/view/figures/pictures'] },
 

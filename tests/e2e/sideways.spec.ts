@@ -32,8 +32,8 @@ test('a finished figure is shown whole, with its verdict beside it', async ({ pa
   await open(page, 'learn/5.1/what-a-design-assumes/#retry-meets-a-restart');
   await expect(page.getByText('your prediction').first()).toBeVisible();
   await playRuns(page);
-  const picture = page.getByRole('img', { name: /Space-time diagram/ });
-  expect(await picture.locator('..').evaluate((frame) => frame.scrollHeight - frame.clientHeight)).toBe(0);
+  const picture = page.getByRole('img', { name: /Timeline of/ });
+  expect(await picture.locator('../..').evaluate((frame) => frame.scrollHeight - frame.clientHeight)).toBe(0);
   await expect(picture).toBeInViewport({ ratio: 0.7 });
 });
 

@@ -7,12 +7,11 @@ import type { Lesson, LessonStep } from '#content/lesson.ts';
 import type { Block, ScreenBlock } from '#content/section.ts';
 import { ProseBlock } from '#features/reading/prose-block.tsx';
 import { ToldStep } from '#features/reading/told-step.tsx';
-import { runSummary } from '#figures/player/run-summary.ts';
 import { Prose } from '#figures/prose.tsx';
 import { seenOnAndWhen } from '#figures/transcript/seen-on.ts';
 import { Banner } from '#ui/drawing/banner.tsx';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';
-import { SpaceTimeDiagram } from '#ui/space-time/space-time-diagram.tsx';
+import { RunDiagram } from '#figures/player/run-diagram.tsx';
 import css from './printed-reading.module.css';
 
 interface PrintedStepsProps {
@@ -148,7 +147,7 @@ function PrintedRun({ run, title }: { readonly run: Run; readonly title: string 
   return (
     <div class={css.run}>
       <div class={css.picture}>
-        <SpaceTimeDiagram run={run} label={runSummary(run, run.events.length, title)} />
+        <RunDiagram run={run} title={title} />
       </div>
       <ol class={css.steps} aria-label={`Steps in: ${title}`}>
         {run.events.map(({ text }) => (

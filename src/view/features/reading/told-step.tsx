@@ -3,9 +3,8 @@ import type { RecordSummary } from '#content/compiled.ts';
 import { answeredPicture, openingPicture } from '#content/step-pictures.ts';
 import type { Step } from '#content/step.ts';
 import { PictureView } from '#figures/pictures/picture-view.tsx';
-import { runSummary } from '#figures/player/run-summary.ts';
 import { Prose } from '#figures/prose.tsx';
-import { SpaceTimeDiagram } from '#ui/space-time/space-time-diagram.tsx';
+import { RunDiagram } from '#figures/player/run-diagram.tsx';
 import { SeenOn } from './prose-block.tsx';
 import css from './told-step.module.css';
 
@@ -42,9 +41,7 @@ export function ToldStep({ steps, step, records, isNamed = true }: ToldStepProps
         </p>
       )}
       {opening && <PictureView picture={answeredPicture(opening, step)} />}
-      {diagram && (
-        <SpaceTimeDiagram run={diagram.run} label={runSummary(diagram.run, diagram.run.events.length, diagram.title)} />
-      )}
+      {diagram && <RunDiagram run={diagram.run} title={diagram.title} />}
     </div>
   );
 }

@@ -6,7 +6,7 @@ import type { Point } from '#content/drawing.ts';
 import type { Server, Tone } from '#content/picture.ts';
 import type { Scene, SceneNote } from '#content/scene.ts';
 import { nodeBox } from '#ui/drawing/geometry.ts';
-import { balanced, isWhole, textWidth } from '#ui/space-time/text-width.ts';
+import { balanced, isWhole, textWidth } from './text-width.ts';
 
 /** How many pixels a unit has at the usual size of text, which makes the letters 13.2 px high. */
 export const UNIT_PX = 1.2;

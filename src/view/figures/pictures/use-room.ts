@@ -13,7 +13,7 @@ export interface Room {
 const USUAL: Room = { widthPx: USUAL_PX, scale: 1, isMeasured: false };
 
 /** The next picture most likely has the room of the last one of its kind, and is then laid out only once. */
-const lastRooms = { picture: USUAL, timeline: USUAL };
+const lastRooms = { picture: USUAL, timeline: USUAL, run: USUAL };
 
 export const expectedRoom = (): Room => lastRooms.picture;
 

@@ -15,7 +15,7 @@ export function GrowingDiagram({ run, title }: GrowingDiagramProps) {
   const [chosen, setChosen] = useState<number | null>(null);
   useLayoutEffect(() => setChosen(null), [run]);
   const latest = useMemo(() => latestOf(run), [run]);
-  if (run.events.length === 0) return <Nothing run={run} />;
+  if (run.events.length === 0) return <p class="quiet">Each move will be drawn here, from top to bottom.</p>;
   const chosenEvent = chosen === null ? undefined : run.events[chosen];
   const caption = chosenEvent && <p class={css.says}>{plainText(chosenEvent.text)}</p>;
   return (
@@ -40,18 +40,4 @@ function latestOf({ events }: Run): number | null {
   const ends = events.map(endOf);
   const last = Math.max(...ends);
   return last < 0 ? null : ends.lastIndexOf(last);
-}
-
-/** Before the first move, only the nodes are shown. */
-function Nothing({ run }: { readonly run: Run }) {
-  return (
-    <div class={css.nothing}>
-      <ul class={css.columns}>
-        {run.nodes.map(({ id, name }) => (
-          <li key={id}>{name}</li>
-        ))}
-      </ul>
-      <p>Nothing has happened yet. Each move will be drawn here, with time running down.</p>
-    </div>
-  );
 }

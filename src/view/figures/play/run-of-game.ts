@@ -14,7 +14,7 @@ import { drawnCells } from '#figures/runs/drawn-cells.ts';
 /** In a game written by hand, messages have no travel time of their own, so each is drawn with this length. */
 const UNITS_A_MESSAGE = 3;
 
-/** For a game that is written by hand. The run of a protocol has a timeline instead. */
+/** For a game that is written by hand. The run of a protocol becomes a story directly. */
 export function runOfGame(game: Game, { states, moves }: Replay<unknown, unknown>): Run {
   assert(game.picture.kind === 'steps', 'only a game that is written by hand draws its own moves');
   const { draw } = game.picture;

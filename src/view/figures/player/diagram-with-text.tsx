@@ -3,9 +3,8 @@ import { useMemo, useState } from 'preact/hooks';
 import type { Run } from '#content/figure.ts';
 import { plainText } from '#content/markup.ts';
 import type { ButtonProps } from '#ui/controls/button.tsx';
-import { SpaceTimeDiagram } from '#ui/space-time/space-time-diagram.tsx';
-import { StepList } from '#ui/space-time/step-list.tsx';
-import { runSummary } from './run-summary.ts';
+import { RunDiagram } from './run-diagram.tsx';
+import { StepList } from './step-list.tsx';
 
 interface DiagramWithTextProps {
   readonly run: Run;
@@ -23,14 +22,14 @@ interface DiagramWithTextProps {
   readonly children: (textSwitch: ButtonProps) => ComponentChildren;
 }
 
-/** A space-time diagram with the switch "As text", which lists the same events as sentences. */
+/** The diagram of a run with the switch "As text", which lists the same events as sentences. */
 export function DiagramWithText(props: DiagramWithTextProps) {
   const { run, title, until = run.events.length, isOpen = false, selected = null, onSelect, caption } = props;
   const [isText, setText] = useState(false);
   const sentences = useMemo(() => run.events.map(({ text }) => plainText(text)), [run]);
   return (
     <>
-      <SpaceTimeDiagram {...{ run, until, isOpen, selected, onSelect }} label={runSummary(run, until, title)} />
+      <RunDiagram {...{ run, until, isOpen, selected, onSelect }} title={title} />
       {isText ? <StepList steps={sentences} until={until} current={selected} onChoose={onSelect} /> : caption}
       {props.children({ children: 'As text', isPressed: isText, onClick: () => setText(!isText) })}
     </>

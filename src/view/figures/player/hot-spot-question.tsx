@@ -1,14 +1,12 @@
-import { useMemo } from 'preact/hooks';
 import type { ItemOf } from '#content/item.ts';
 import { plainText } from '#content/markup.ts';
 import { classNames } from '#ui/styles/class-names.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import { OptionList, type OptionListProps } from '#ui/answers/option-list.tsx';
-import { SpaceTimeDiagram } from '#ui/space-time/space-time-diagram.tsx';
+import { RunDiagram } from './run-diagram.tsx';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { Prose } from '../prose.tsx';
 import css from './hot-spot-question.module.css';
-import { runSummary } from './run-summary.ts';
 
 interface SpotsProps {
   readonly spots: ItemOf<'hot-spot'>['spots'];
@@ -27,22 +25,14 @@ const rightSpots = ({ spots, isAnswered }: SpotsProps): readonly string[] | unde
 
 /** A run in which the learner points at a place. */
 export function HotSpotRun(props: HotSpotRunProps) {
-  const { run, spots, title, chosen, onChoose, isAnswered } = props;
-  const points = useMemo(() => spots.map(({ id, node, at }) => ({ id, node, at })), [spots]);
+  const { run, spots, title, chosen, onChoose } = props;
   const point = (id: string) => {
     onChoose(id);
     announce(`Chosen: ${plainText(spots.find((spot) => spot.id === id)?.text ?? '')}`);
   };
   return (
     <div class={css.question}>
-      <SpaceTimeDiagram
-        run={run}
-        label={runSummary(run, run.events.length, title)}
-        spots={points}
-        selectedSpot={chosen}
-        rightSpots={rightSpots(props)}
-        {...(!isAnswered && { onSelectSpot: point })}
-      />
+      <RunDiagram run={run} title={title} choice={{ spots, chosen, right: rightSpots(props), onChoose: point }} />
       <Disclosure summary="Steps as text">
         {/* The steps have no numbers, which would be mistaken for those of the places. */}
         <ul class={`box lines ${css.steps}`} aria-label="Steps as text">

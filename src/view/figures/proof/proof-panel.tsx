@@ -4,7 +4,7 @@ import type { SearchOutcome, SearchQuestion } from '#services/simulation/search-
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { StepList } from '#ui/space-time/step-list.tsx';
+import { StepList } from '#figures/player/step-list.tsx';
 import { classNames } from '#ui/styles/class-names.ts';
 import { DEVICE_LIMIT, shownIn } from './figure-question.ts';
 import css from './proof-panel.module.css';

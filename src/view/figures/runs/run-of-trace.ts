@@ -1,5 +1,5 @@
 /**
- * Turns a run of the simulator into events that the space-time diagram can draw. Everything in the diagram is read from
+ * Turns a run of the simulator into events that the timeline can draw. Everything in the diagram is read from
  * the worlds of the run, so a figure cannot show anything that its protocol does not do.
  */
 import { assert } from '#base/assert.ts';
@@ -60,6 +60,7 @@ export function runOfTrace<P extends AnyProtocol>(
   const drawing: Drawing<P> = { config, options, events: [], sentAt: new Map(), open: new Map(), cutAt: new Map() };
   let before = start;
   for (const packet of before.network) drawing.sentAt.set(packet.key, 0);
+  for (const link of before.cuts) drawing.cutAt.set(link.join(), 0);
   before.nodes.forEach((node, self) => followRole(drawing, 0, self, null, node));
   let end = 0;
   for (const [index, { at, move, world }] of happenings.entries()) {

@@ -18,19 +18,19 @@ interface LabelPlace {
   readonly isAbove?: boolean;
 }
 
-type Span = readonly [left: number, right: number];
+export type Span = readonly [left: number, right: number];
 
 const LINE = 13;
 /** The space that stays free beside another machine's lane, and at the edge of the canvas. */
 const [CLEARANCE, MARGIN] = [8, 2];
 
 /** Where the words of these neighbouring nodes may stand, which is anywhere short of the next lane on either side. */
-export function spanOf({ xOf, pitch, width }: Sheet, ...nodes: readonly number[]): Span {
+export function spanOf({ xOf, pitch, width, gutter }: Sheet, ...nodes: readonly number[]): Span {
   const [lanes, reach] = [nodes.map(xOf), pitch - CLEARANCE];
-  return [Math.max(MARGIN, Math.min(...lanes) - reach), Math.min(width - MARGIN, Math.max(...lanes) + reach)];
+  return [Math.max(gutter + MARGIN, Math.min(...lanes) - reach), Math.min(width - MARGIN, Math.max(...lanes) + reach)];
 }
 
-export const fullSpan = ({ width }: Sheet): Span => [MARGIN, width - MARGIN];
+export const fullSpan = ({ width, gutter }: Sheet): Span => [gutter + MARGIN, width - MARGIN];
 
 export function labelOn(sheet: Sheet, text: string, { x, span, room = Infinity, isAbove }: LabelPlace): Label {
   const lines = wrapped(text, Math.min(room, span[1] - span[0]));
@@ -64,8 +64,7 @@ export function labelBeside(sheet: Sheet, text: string, node: number, offset: nu
 }
 
 /** A long fact wraps inside one pill, because two pills would read as two facts. */
-export function pillOn(sheet: Sheet, label: string, node: number): Label {
-  const span = spanOf(sheet, node);
+export function pillOn(sheet: Sheet, label: string, node: number, span: Span): Label {
   const text = pillText(label, Math.min(span[1] - span[0], sheet.width * 0.75));
   const [across, high] = pillSize(text);
   const x = centreIn(sheet, span, sheet.xOf(node), across);

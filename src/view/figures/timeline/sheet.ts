@@ -1,5 +1,8 @@
 /** The canvas of a timeline while it is filled from the top. */
+import type { Point } from '#content/drawing.ts';
+import type { SceneNote } from '#content/scene.ts';
 import { emptySketch, most, type Sketch } from '#figures/pictures/sketch.ts';
+import type { StoryEvent } from './story.ts';
 
 /** The room that a part needs: where it begins and ends, and how far it reaches above and below its event. */
 export interface Box {
@@ -9,14 +12,36 @@ export interface Box {
   readonly down: number;
 }
 
+export interface Area extends Box {
+  readonly y: number;
+}
+
+/** A rectangle that pictures don't have. A `gap` hides a part of a lane, and a `rule` belongs to the time axis. */
+export interface Shape {
+  readonly kind: 'partition' | 'rule' | 'bar' | 'gap' | 'box' | 'committed' | 'pill';
+  /** Its top left corner. */
+  readonly at: Point;
+  readonly size: Point;
+  readonly lines?: readonly string[];
+  readonly tone?: SceneNote['tone'];
+}
+
 export interface Sheet {
   readonly sketch: Sketch;
+  readonly shapes: Shape[];
+  readonly envelopes: Point[];
+  /** Where each event has been drawn. */
+  readonly areas: Map<StoryEvent, Area>;
+  /** The room for a time axis, to the left of the lanes. */
+  readonly gutter: number;
   readonly width: number;
   /** The distance between two lanes. */
   readonly pitch: number;
   readonly xOf: (node: number) => number;
   /** Returns the height of the next event, which lies at least `step` below the last one and covers nothing. */
   readonly place: (boxes: readonly Box[], step?: number) => number;
+  /** Keeps all later boxes below the last event. */
+  readonly close: () => void;
   readonly bottom: () => number;
 }
 
@@ -24,24 +49,42 @@ export interface Sheet {
 const STEP = 12;
 const TOP = 6;
 
-export function emptySheet(lanes: readonly number[], width: number): Sheet {
-  const pitch = width / lanes.length;
+/** `spacing` is added between events, where height is less scarce than on a board. */
+export function emptySheet(lanes: readonly number[], width: number, { gutter = 0, spacing = 0 } = {}): Sheet {
+  const pitch = (width - gutter) / lanes.length;
   const taken = [{ left: 0, right: width, bottom: TOP }];
   let y = 0;
   const freeAt = ({ left, right, up }: Box): number =>
     up + most(taken.filter((other) => other.left < right + 3 && left - 3 < other.right).map(({ bottom }) => bottom));
   return {
     sketch: emptySketch(),
+    shapes: [],
+    envelopes: [],
+    areas: new Map(),
+    gutter,
     width,
     pitch,
-    xOf: (node) => (lanes.indexOf(node) + 0.5) * pitch,
+    xOf: (node) => gutter + (lanes.indexOf(node) + 0.5) * pitch,
     place: (boxes, step = STEP) => {
-      y = Math.max(y + step, ...boxes.map(freeAt));
+      y = Math.max(y + (step && step + spacing), ...boxes.map((box) => freeAt(box) + spacing));
       taken.push(...boxes.map(({ left, right, down }) => ({ left, right, bottom: y + down })));
       return y;
     },
+    close: () => taken.push({ left: 0, right: width, bottom: y }),
     bottom: () => most(taken.map(({ bottom }) => bottom)),
   };
+}
+
+export function placeEvent(sheet: Sheet, event: StoryEvent, boxes: readonly Box[], step?: number): number {
+  const y = sheet.place(boxes, step);
+  claim(sheet, event, y, boxes);
+  return y;
+}
+
+export function claim({ areas }: Sheet, event: StoryEvent, y: number, boxes: readonly Box[]): void {
+  const furthest = (side: keyof Box): number => most(boxes.map((box) => box[side]));
+  const left = Math.min(...boxes.map((box) => box.left));
+  areas.set(event, { y, left, right: furthest('right'), up: furthest('up'), down: furthest('down') });
 }
 
 export const boxBetween = (one: number, other: number, half: number): Box => ({

@@ -6,29 +6,39 @@ import type { ComponentChildren, VNode } from 'preact';
 import { groupedBy } from '#base/grouped-by.ts';
 import type { Point } from '#content/drawing.ts';
 import type { Scene } from '#content/scene.ts';
+import { PILL_LINE } from '#figures/pictures/pill-size.ts';
 import { Bar, Words } from '#figures/pictures/scene-parts.tsx';
 import sceneCss from '#figures/pictures/scene.module.css';
 import { canvas as canvasClass } from '#ui/drawing/canvas.ts';
 import { Cross, Node } from '#ui/drawing/parts.tsx';
 import { envelopeAt } from './envelope.ts';
 import type { StoryLayout } from './lay-out-story.ts';
+import type { Shape } from './sheet.ts';
 import css from './timeline.module.css';
 
 interface StoryCanvasProps {
   readonly layout: StoryLayout;
+  /** Drawn below everything else. */
+  readonly ground?: ComponentChildren;
   /** Drawn above everything else. */
   readonly children?: ComponentChildren;
 }
 
-export function StoryCanvas({ layout: { scene, width, height, inFlight }, children }: StoryCanvasProps): VNode {
+export function StoryCanvas({
+  layout: { scene, width, height, shapes, envelopes },
+  ground,
+  children,
+}: StoryCanvasProps): VNode {
   const { meaning, wires = [], bars = [], nodes = [], crosses = [], notes = [] } = scene;
   const kinds = groupedBy(wires, ({ state, tone }) => `${state} ${tone}`);
   const seen = new Map<string, number>();
   const keyOf = (text: string): string => `${text} ${seen.set(text, (seen.get(text) ?? 0) + 1).get(text)}`;
   return (
-    <div class={sceneCss.scene}>
+    <div class={`${sceneCss.scene} ${css.story}`}>
       <svg class={canvasClass} viewBox={`0 0 ${width} ${height}`} role="img" aria-label={meaning}>
         {bars.map((bar, index) => bar.tone === 'frame' && <Bar key={index} {...bar} />)}
+        {ground}
+        {shapes.map((shape, index) => !shape.lines && <Rectangle key={index} {...shape} />)}
         {[...kinds].map(([kind, all]) => (
           <path
             key={kind}
@@ -39,13 +49,14 @@ export function StoryCanvas({ layout: { scene, width, height, inFlight }, childr
           />
         ))}
         {bars.map((bar, index) => bar.tone !== 'frame' && <Bar key={index} {...bar} />)}
-        <path class={css.envelopes} d={inFlight.flatMap(({ envelopes }) => envelopes.map(envelopeAt)).join('')} />
+        <path class={css.envelopes} d={envelopes.map(envelopeAt).join('')} />
         {nodes.map((node, index) => (
           <Node key={index} {...node} />
         ))}
         {crosses.map(({ at }, index) => (
           <Cross key={index} at={at} />
         ))}
+        {shapes.map((shape, index) => shape.lines && <Rectangle key={index} {...shape} />)}
         {notes.map((note) => (
           <Words key={keyOf(note.text)} {...note} />
         ))}
@@ -55,9 +66,29 @@ export function StoryCanvas({ layout: { scene, width, height, inFlight }, childr
   );
 }
 
-/** A story's wires run between points, and those with an arrow are level. */
+function Rectangle({ kind, at: [x, y], size: [width, height], lines, tone }: Shape): VNode {
+  const rect = (
+    <rect data-shape={kind} {...{ x, y, width, height }} rx={Math.min(kind === 'pill' ? 10 : 5, width / 2)} />
+  );
+  if (!lines) return rect;
+  return (
+    <g data-tone={tone}>
+      {rect}
+      {lines.map((line, index) => (
+        <text key={index} x={x + width / 2} y={y + height / 2 + (index - (lines.length - 1) / 2) * PILL_LINE}>
+          {line}
+        </text>
+      ))}
+    </g>
+  );
+}
+
+/** A story's wires run between points. */
 function lineOf({ from, to, hasArrow }: NonNullable<Scene['wires']>[number]): string {
   const [[fromX, fromY], [x, y]] = [from, to] as [Point, Point];
-  const back = x < fromX ? 5 : -5;
-  return `M${fromX} ${fromY}L${x} ${y}${hasArrow ? `m${back} -4l${-back} 4l${back} 4` : ''}`;
+  const angle = Math.atan2(y - fromY, x - fromX);
+  const barb = (turn: number): string => rounded(x - 6.4 * Math.cos(angle + turn), y - 6.4 * Math.sin(angle + turn));
+  return `M${rounded(fromX, fromY)}L${rounded(x, y)}${hasArrow ? `M${barb(0.67)}L${rounded(x, y)}L${barb(-0.67)}` : ''}`;
 }
+
+const rounded = (x: number, y: number): string => `${Math.round(x * 10) / 10} ${Math.round(y * 10) / 10}`;

@@ -5,6 +5,7 @@ import type { Finding } from '#design/answers.ts';
 import page from '#features/page/board-page.module.css';
 import { Board } from '#figures/stage/board.tsx';
 import { sceneryOf } from '#figures/stage/scenery.ts';
+import { PlayerButton } from '#figures/player/player-button.tsx';
 import type { RunPlayer } from '#figures/player/use-run-player.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
@@ -62,9 +63,13 @@ export function FindingPlayer({ children, atEnd, besideEnd, ...playback }: Findi
       <div class={page.bottom}>
         {children}
         <div class={page.actions}>
-          <Button isOff={step === 0} onClick={back} shortcut="ArrowLeft">
-            Step back
-          </Button>
+          <PlayerButton
+            symbol="previous"
+            label="Previous step"
+            isOff={step === 0}
+            onClick={back}
+            shortcut="ArrowLeft"
+          />
           {isOver && besideEnd}
           <Button variant="go" onClick={main?.onClick ?? next} shortcut={main ? undefined : 'ArrowRight'}>
             {main?.label ?? 'Next step'}

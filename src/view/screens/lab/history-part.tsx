@@ -1,12 +1,11 @@
 import { useMemo, useState } from 'preact/hooks';
 import { plainText } from '#content/markup.ts';
-import { runSummary } from '#figures/player/run-summary.ts';
 import { siteOrigin } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
-import { SpaceTimeDiagram } from '#ui/space-time/space-time-diagram.tsx';
-import { StepList } from '#ui/space-time/step-list.tsx';
+import { RunDiagram } from '#figures/player/run-diagram.tsx';
+import { StepList } from '#figures/player/step-list.tsx';
 import type { LabModel } from './lab-model.ts';
 import type { RunProgress } from './lab-state.ts';
 import type { Kept } from '#lab/lab-run.ts';
@@ -95,12 +94,7 @@ function PausedDiagram({ model, progress: { setUp, run, count } }: HistoryPartPr
     <>
       {picture.run.events.length > 0 && (
         <div class={past.still}>
-          <SpaceTimeDiagram
-            run={picture.run}
-            selected={picture.latest}
-            onSelect={choose}
-            label={runSummary(picture.run, picture.run.events.length, setUp.entry.name)}
-          />
+          <RunDiagram run={picture.run} selected={picture.latest} onSelect={choose} title={setUp.entry.name} />
         </div>
       )}
       <p class="quiet">The diagram leaves out routine messages, such as heartbeats, and repeated losses.</p>

@@ -12,7 +12,6 @@ import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { Deferred, loadAhead } from '#ui/layout/deferred.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { StudyFrame } from '#ui/layout/study-frame.tsx';
-import { ExpectedWidth, useExpectedWidth } from '#ui/space-time/use-width.ts';
 import { onTimePassed } from '#services/device/time-passed.ts';
 import { BookmarkButton } from './bookmark-button.tsx';
 import { useBookmarks, type Bookmarks } from './bookmarks.tsx';
@@ -94,7 +93,6 @@ function LessonView({ data }: { readonly data: LessonData }) {
   };
 
   const title = useTitle(model);
-  const pageWidthPx = useExpectedWidth(page);
   const bookmarks = useBookmarks(at);
   const question = isOnePage ? undefined : content.questions.find(({ id }) => id === step?.question);
   // The focus goes to the words of the step, which stand below the question.
@@ -123,13 +121,13 @@ function LessonView({ data }: { readonly data: LessonData }) {
             <QuestionBanner question={question} />
           </div>
         )}
-        <ExpectedWidth.Provider value={pageWidthPx}>
-          {isOnePage ? (
-            <Deferred load={loadOnePage} props={{ ...data, model, bookmarks, turnPage }} />
-          ) : (
-            <OpenPlace {...data} {...{ model, bookmarks, exits, stepsBack }} />
-          )}
-        </ExpectedWidth.Provider>
+
+        {isOnePage ? (
+          <Deferred load={loadOnePage} props={{ ...data, model, bookmarks, turnPage }} />
+        ) : (
+          <OpenPlace {...data} {...{ model, bookmarks, exits, stepsBack }} />
+        )}
+
         {(step || isOnePage) && <CardFromSelection module={content.module.id} section={section.id} />}
         <StorageNotice error={error} onRetry={() => void model.retry()} />
       </StudyFrame>

@@ -133,7 +133,7 @@ test('a history is shown as a picture and as text', () => {
   show();
   fireEvent.click(node('Linear'));
   expect(screen.getByRole('img').getAttribute('aria-label')).toBe(
-    'History 1 of 2. Space-time diagram of A and B, time running down, all 2 steps shown.',
+    'History 1 of 2. Timeline of A and B, time running down, all 2 steps shown.',
   );
   press('As text');
   const steps = within(screen.getByRole('list', { name: 'Steps as text' })).getAllByRole('listitem');

@@ -50,9 +50,7 @@ const playOn = (steps: number) => {
 
 test('before the prediction, only the first events are shown, and the run cannot be played', () => {
   show();
-  expect(picture()).toBe(
-    'A charge, sent again. Space-time diagram of You and Payments, time running down, 3 of 5 steps shown.',
-  );
+  expect(picture()).toBe('A charge, sent again. Timeline of You and Payments, time running down, 3 of 5 steps shown.');
   expect(screen.queryByRole('button', { name: 'Next step' })).toBeNull();
   expect(screen.queryByText('Nothing tells the two charges apart.')).toBeNull();
   press('As text');
@@ -199,7 +197,7 @@ test('if there is a second run, the outcome is explained only after both', () =>
   expect(screen.queryByText('You were right.')).toBeNull();
   press('Play the second run');
   expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Pause' }));
-  expect(picture()).toBe('With a key. Space-time diagram of You and Payments, time running down, 1 of 4 steps shown.');
+  expect(picture()).toBe('With a key. Timeline of You and Payments, time running down, 1 of 4 steps shown.');
   playOn(3);
   expect(screen.getByText('You were right.')).toBeTruthy();
   press('Watch the first run again');

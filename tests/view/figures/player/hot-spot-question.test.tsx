@@ -69,8 +69,8 @@ test('a spot can be chosen in the list or in the picture', () => {
 test('after the answer, every spot explains itself, and the picture no longer reacts to taps', () => {
   const { chose, container } = show('first', true);
   expect(screen.getByText('Nobody wanted it.')).toBeTruthy();
-  expect(container.querySelector('[data-spot="second"]')?.getAttribute('class')).toContain('spotRight');
-  expect(container.querySelector('[data-spot="first"]')?.getAttribute('class')).toContain('spotWrong');
+  expect(container.querySelector('[data-spot="second"]')?.getAttribute('data-look')).toBe('right');
+  expect(container.querySelector('[data-spot="first"]')?.getAttribute('data-look')).toBe('wrong');
   const spot = container.querySelector('[data-spot="again"]');
   if (spot) fireEvent.click(spot);
   expect(chose).toEqual([]);

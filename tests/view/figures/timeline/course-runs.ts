@@ -40,11 +40,12 @@ function gameOf(system: PuzzleSystem): Game {
   return game.value;
 }
 
-export const rounds = puzzles
-  .flatMap((puzzle) =>
-    puzzle.rounds.map((round) => ({ id: `${puzzle.id}/${round.id}`, puzzle, round, game: gameOf(round.system) })),
-  )
-  .filter(({ game }) => hasTimeline(game));
+const allRounds = puzzles.flatMap((puzzle) =>
+  puzzle.rounds.map((round) => ({ id: `${puzzle.id}/${round.id}`, puzzle, round, game: gameOf(round.system) })),
+);
+
+export const rounds = allRounds.filter(({ game }) => hasTimeline(game));
+export const roundsOnStage = allRounds.filter(({ game }) => !hasTimeline(game));
 
 export const roundOf = (id: string): (typeof rounds)[number] => rounds.find((each) => each.id === id)!;
 
@@ -71,7 +72,7 @@ export function runOf(id: string, game: Game, path: MovePath, telling: Telling):
 
 const WALK_LENGTH = 14;
 
-function walksFrom(id: string, game: Game, start: MovePath): readonly MovePath[] {
+export function walksFrom(id: string, game: Game, start: MovePath): readonly MovePath[] {
   const random = randomFrom(hashText(id));
   return Array.from({ length: sampleOrWhole(1, 25) }, () => {
     const path = [...start];

@@ -58,6 +58,22 @@ describe('what stops being true', () => {
     expect(losses.map(({ labels }) => labels).join()).toMatch(/steps down.*its lock|its lock.*steps down/);
   });
 
+  test('a leader’s bar covers exactly the moves after which it still leads', () => {
+    const { story } = played(
+      'two-who-lead/at-the-same-moment',
+      'B’s election timer runs out',
+      'B’s request for a vote in term 2 reaches A',
+      'A’s vote in term 2 reaches B',
+    );
+    const { shapes, heights, height } = layOutStory(story, 300);
+    const heightOf = (label: string, offset = 0) =>
+      heights[story.events.findIndex((event) => event.label === label) + offset]!;
+    const endOfBar = (label: string) =>
+      shapes.flatMap(({ at, size }) => (at[1] === heightOf(label) ? at[1] + size[1] : []));
+    expect(endOfBar('leads term 1')).toEqual([expect.closeTo(heightOf('steps down', -1), -1)]);
+    expect(endOfBar('leads term 2')).toEqual([expect.closeTo(height, -1)]);
+  });
+
   test('a watch that has fired does not stay the last fact on its lane', () => {
     const herds = runs.filter(({ id }) => id.startsWith('waking-the-herd/the-herd'));
     const labels = herds.flatMap(({ story }) => eventsOn(story, story.names.indexOf('ZooKeeper')));
@@ -191,12 +207,12 @@ describe('both ends', () => {
   test('a message in flight has an envelope on an arrow that points at its receiver and reaches no lane', () => {
     expect.hasAssertions();
     for (const { id, story } of runs) {
-      const { scene, inFlight } = layOutStory(story, WIDTH);
+      const { scene, inFlight, envelopes } = layOutStory(story, WIDTH);
       const pitch = WIDTH / story.lanes.length;
       const xOf = (node: number): number => (story.lanes.indexOf(node) + 0.5) * pitch;
       for (const { node, waiting } of story.events.filter((event) => event.kind === 'sending'))
         for (const { key, to } of waiting) {
-          const { y, envelopes } = inFlight.find(({ keys }) => keys.includes(key))!;
+          const { y } = inFlight.find(({ keys }) => keys.includes(key))!;
           const isOnItsWay = ([x, height]: Point): boolean =>
             height === y && (x - xOf(node)) * (xOf(to) - xOf(node)) > 0 && Math.abs(x - xOf(node)) < 0.7 * pitch;
           const tips = scene.wires!.filter(({ hasArrow }) => hasArrow).map((wire) => wire.to as Point);
@@ -205,7 +221,7 @@ describe('both ends', () => {
     }
   });
 
-  test('a bar runs from a crash or pause to the recovery of the same machine, or else to the bottom', () => {
+  test('a dotted lane runs from a crash or pause to the recovery of the same machine, or else to the bottom', () => {
     const events: readonly StoryEvent[] = [
       { kind: 'crash', move: 1, node: 0, label: 'A crashes' },
       { kind: 'pause', move: 2, node: 1, label: 'B pauses' },
@@ -218,7 +234,9 @@ describe('both ends', () => {
     // The canvas is so wide that every label stands level with its event.
     const { scene, height } = layOutStory(story, 900);
     const labelAt = (y: number) => (y === height ? 'bottom' : scene.notes!.find(({ at }) => at[1] === y)?.text);
-    expect(scene.bars!.map(({ at: [x, y], size }) => [x + size[0] / 2, labelAt(y), labelAt(y + size[1])])).toEqual([
+    expect(
+      (scene.wires as { from: Point; to: Point }[]).map(({ from: [x, y], to }) => [x, labelAt(y), labelAt(to[1])]),
+    ).toEqual([
       [450, 'A crashes', 'A restarts'],
       [750, 'B pauses', 'B continues'],
       [150, 'C crashes', 'bottom'],

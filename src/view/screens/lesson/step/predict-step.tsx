@@ -2,12 +2,11 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Picked } from '#content/actions/options.ts';
 import { plainText } from '#content/markup.ts';
 import type { AskOf } from '#content/step.ts';
-import { UNIT_PX } from '#figures/pictures/sketch.ts';
 import { useRunPlayer } from '#figures/player/use-run-player.ts';
 import { FootAction } from '#ui/layout/study-foot.tsx';
 import { scrollBehavior } from '#ui/layout/bring-into-view.ts';
 import { Deferred } from '#ui/layout/deferred.tsx';
-import { SpaceTimeDiagram } from '#ui/space-time/space-time-diagram.tsx';
+import { RunDiagram } from '#figures/player/run-diagram.tsx';
 import { StepWithOptions } from './step-options.tsx';
 import css from './step.module.css';
 import type { ActionWidget, WidgetProps } from './widget.ts';
@@ -37,13 +36,7 @@ function PredictStep(props: WidgetProps<AskOf<'predict'>, Picked>) {
         options={options}
         picture={
           <div class={css.run}>
-            <SpaceTimeDiagram
-              {...{ run, until }}
-              isOpen={!answer}
-              selected={until > 0 ? until - 1 : null}
-              label={title}
-              zoom={UNIT_PX}
-            />
+            <RunDiagram {...{ run, until }} isOpen={!answer} selected={until > 0 ? until - 1 : null} title={title} />
             <ol class="hidden-text" aria-label="What happened">
               {run.events.slice(0, answer ? undefined : shownBefore).map(({ text }, index) => (
                 <li key={index}>{plainText(text)}</li>

@@ -22,11 +22,9 @@ function reckon(character: string): number {
   return width;
 }
 
-export interface Font {
+interface Font {
   /** CSS pixels. */
   readonly size: number;
-  /** Whether the font is monospaced. */
-  readonly isMono?: boolean;
   /** Bold is wider. */
   readonly isBold?: boolean;
 }
@@ -34,7 +32,7 @@ export interface Font {
 /** In CSS pixels. */
 export function textWidth(text: string, font: Font): number {
   let width = 0;
-  for (const character of text) width += font.isMono ? 0.62 : reckon(character);
+  for (const character of text) width += reckon(character);
   return width * font.size * (font.isBold ? 1.07 : 1);
 }
 
@@ -46,7 +44,7 @@ export const isWhole = (text: string, roomPx: number, font: Font): boolean =>
   piecesOf(text).every((piece) => textWidth(piece.trimEnd(), font) <= roomPx);
 
 /** Wraps the text into lines no wider than `roomPx`. A single word that is wider than that is broken. */
-export function wrapText(text: string, roomPx: number, font: Font): string[] {
+function wrapText(text: string, roomPx: number, font: Font): string[] {
   const lines: string[] = [];
   let line = '';
   for (const piece of piecesOf(text).flatMap((each) => broken(each, roomPx, font))) {

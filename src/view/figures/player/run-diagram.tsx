@@ -1,0 +1,110 @@
+/** Draws a `Run` on the timeline. It doesn't know where the run comes from, and loads neither the simulator nor a board. */
+import type { RefObject, VNode } from 'preact';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { listed } from '#base/listed.ts';
+import type { Run } from '#content/figure.ts';
+import scene from '#figures/pictures/scene.module.css';
+import { useRoom } from '#figures/pictures/use-room.ts';
+import { canvasWidth, isCrowded, LaneNames } from '#figures/timeline/lane-names.tsx';
+import { playbackOf } from '#figures/timeline/playback.ts';
+import { StoryCanvas } from '#figures/timeline/story-canvas.tsx';
+import { storyOfRun } from '#figures/timeline/story-of-run.ts';
+import { classNames } from '#ui/styles/class-names.ts';
+import css from './run-diagram.module.css';
+import { areaOfEvent, EventTargets, Highlight, Spots, type SpotChoice } from './run-targets.tsx';
+import { useOverflow } from './use-overflow.ts';
+
+interface RunDiagramProps {
+  readonly run: Run;
+  readonly title: string;
+  /** How many events have been played. The diagram leaves room for the rest, unless `isOpen` is set. */
+  readonly until?: number;
+  /** Whether the learner has yet to predict what happens next. */
+  readonly isOpen?: boolean;
+  /** The index of the event to highlight and keep in view. */
+  readonly selected?: number | null;
+  /** Called when an event is tapped. A list must offer the same, because not everybody can tap. */
+  readonly onSelect?: ((index: number) => void) | undefined;
+  readonly choice?: SpotChoice;
+}
+
+export function RunDiagram(props: RunDiagramProps): VNode {
+  const { run, title, until = run.events.length, isOpen = false, selected = null, onSelect, choice } = props;
+  const frame = useRef<HTMLDivElement>(null);
+  const room = useRoom(frame, 'run');
+  const width = canvasWidth(room, run.nodes.length + (run.timeAxis ? 1 : 0));
+  const known = isOpen ? until : run.events.length;
+  const story = useMemo(() => storyOfRun(run, known, choice?.spots), [run, known, choice?.spots]);
+  const layoutAt = useMemo(() => playbackOf(story, width), [story, width]);
+  const layout = useMemo(() => layoutAt(until), [layoutAt, until]);
+  const height = Math.max(layout.height, layoutAt(known).height) + 4;
+  const area = selected === null ? undefined : areaOfEvent(layout, selected);
+  const scrolls = useOverflow(frame, [room, height]);
+  const unitPx = room.widthPx / width;
+  // Playback follows the end of what is drawn, and a tap follows its event.
+  const followed = selected === until - 1 || until === 0 ? layout.height : area && area.y + area.down;
+  useKeptInView(frame, followed && followed * unitPx);
+  useNamesInWindow(frame);
+  return (
+    <div
+      class={classNames(scene.picture, css.frame)}
+      ref={frame}
+      data-run
+      data-crowded={isCrowded(story, width)}
+      // A prerendered page may not have a `style` attribute.
+      style={room.isMeasured ? { '--unit': `${unitPx}px` } : undefined}
+      {...(scrolls && { tabIndex: 0, role: 'group', 'aria-label': 'Diagram' })}
+    >
+      <LaneNames story={story} />
+      <StoryCanvas
+        layout={{ ...layout, height, scene: { ...layout.scene, meaning: runSummary(run, until, title) } }}
+        ground={
+          <>
+            {area && <Highlight area={area} width={width} />}
+            <path class={css.lanes} d={layout.laneXs.map((x) => `M${x} 0V${height - 4}`).join('')} />
+          </>
+        }
+      >
+        {onSelect && <EventTargets {...{ layout, until, onSelect }} />}
+        {choice && <Spots {...choice} layout={layout} />}
+      </StoryCanvas>
+      {isOpen && (
+        <p class={css.open} aria-hidden="true">
+          your prediction
+        </p>
+      )}
+    </div>
+  );
+}
+
+function runSummary({ nodes, events }: Run, until: number, title: string): string {
+  const shown = until >= events.length ? `all ${events.length}` : `${until} of ${events.length}`;
+  return `${title}. Timeline of ${listed(nodes.map(({ name }) => name))}, time running down, ${shown} steps shown.`;
+}
+
+/** Room for the names above the canvas, and for the event that ends at the height to be shown. */
+const MARGIN_PX = 72;
+
+/** Scrolls a long diagram within its frame. The page stays where it is. */
+function useKeptInView(frame: RefObject<HTMLElement | null>, heightPx: number | undefined): void {
+  useEffect(() => {
+    const element = frame.current;
+    if (!element || heightPx === undefined) return;
+    element.scrollTop = Math.max(
+      heightPx + MARGIN_PX - element.clientHeight,
+      Math.min(element.scrollTop, heightPx - MARGIN_PX),
+    );
+  }, [heightPx]);
+}
+
+/** The names stick to the frame, so they have to move down by as much of the frame as has left the window. */
+function useNamesInWindow(frame: RefObject<HTMLElement | null>): void {
+  useEffect(() => {
+    const follow = (): void => {
+      const names = frame.current?.firstElementChild as HTMLElement | undefined;
+      names?.style.setProperty('top', `${Math.max(0, -(frame.current?.getBoundingClientRect().top ?? 0))}px`);
+    };
+    addEventListener('scroll', follow, true);
+    return () => removeEventListener('scroll', follow, true);
+  }, []);
+}

@@ -1,0 +1,65 @@
+/** What can be tapped or highlighted in the diagram of a run. */
+import type { VNode } from 'preact';
+import type { StoryLayout } from '#figures/timeline/lay-out-story.ts';
+import type { Area } from '#figures/timeline/sheet.ts';
+import { SPOT_RADIUS } from '#figures/timeline/story-marks.ts';
+import type { Spot } from '#figures/timeline/story-of-run.ts';
+import css from './run-diagram.module.css';
+
+export interface SpotChoice {
+  readonly spots: readonly Spot[];
+  readonly chosen: string | null;
+  /** The IDs of the correct spots, once the question is answered. */
+  readonly right: readonly string[] | undefined;
+  readonly onChoose: (id: string) => void;
+}
+
+/** Where the words of a run's event are. */
+export const areaOfEvent = ({ areas }: StoryLayout, index: number): Area | undefined =>
+  [...areas].find(([{ move }]) => move === index + 1)?.[1];
+
+export function Highlight({ area: { left, right, y, up, down }, width }: { readonly area: Area; readonly width: number }): VNode {
+  const x = Math.max(0, left - 4);
+  return <rect class={css.highlight} x={x} y={y - up - 2} width={Math.min(width, right + 4) - x} height={up + down + 4} rx={10} />;
+}
+
+interface EventTargetsProps {
+  readonly layout: StoryLayout;
+  readonly until: number;
+  readonly onSelect: (index: number) => void;
+}
+
+export function EventTargets({ layout, until, onSelect }: EventTargetsProps): VNode {
+  return (
+    <g class={css.targets}>
+      {[...layout.areas].map(
+        ([{ move, kind }, { left, right, y, up, down }], key) =>
+          move <= until && kind !== 'end' && (
+            <rect key={key} data-event={move - 1} x={left} y={y - up} width={right - left} height={up + down} onClick={() => onSelect(move - 1)} />
+          ),
+      )}
+    </g>
+  );
+}
+
+export function Spots({ layout, spots, chosen, right, onChoose }: SpotChoice & { readonly layout: StoryLayout }): VNode {
+  const lookOf = (id: string): string | undefined => {
+    if (right?.includes(id)) return 'right';
+    if (id !== chosen) return undefined;
+    return right ? 'wrong' : 'chosen';
+  };
+  return (
+    <g>
+      {spots.map(({ id }, index) => {
+        const area = [...layout.areas].find(([{ kind, label }]) => kind === 'spot' && label === id)?.[1] as Area;
+        return (
+          <g key={id} class={css.spot} data-spot={id} data-look={lookOf(id)} transform={`translate(${area.left + SPOT_RADIUS} ${area.y})`} onClick={() => !right && onChoose(id)}>
+            <rect x={-14} y={-20} width={60} height={40} />
+            <circle r={SPOT_RADIUS} />
+            <text>{index + 1}</text>
+          </g>
+        );
+      })}
+    </g>
+  );
+}

@@ -1,0 +1,143 @@
+/** Draws what the machines know and hold: pills, log cells and the boxes of operations. */
+import type { DrawnCell } from '#content/figure.ts';
+import { linesOf, most, onCanvas, sum, widthOf } from '#figures/pictures/sketch.ts';
+import { PILL_LINE, pillSize } from '#figures/pictures/pill-size.ts';
+import { pillOn, spanOf, type Label, type Span } from './labels.ts';
+import { claim, type Box, type Sheet } from './sheet.ts';
+import type { EventOf } from './story.ts';
+
+type Fact = EventOf<'fact'>;
+
+/** One label, which can stand for the same fact on neighbouring lanes. */
+interface Part {
+  readonly facts: readonly Fact[];
+  readonly label: Label;
+  readonly boxes: readonly Box[];
+}
+
+const CROWN = { halfWidth: 9, height: 14 };
+const CELL = { height: 18, padding: 10, gap: 2 };
+
+/** Draws simultaneous facts side by side. One that doesn't fit beside its neighbour goes directly below. */
+export function drawFacts(sheet: Sheet, facts: readonly Fact[], step?: number): void {
+  const tiers: Part[][] = [];
+  for (const part of partsOf(sheet, facts)) {
+    const tier = tiers.find((others) => others.every(({ label }) => label.right <= part.label.left));
+    if (tier) tier.push(part);
+    else tiers.push([part]);
+  }
+  for (const [index, tier] of tiers.entries()) {
+    const y = sheet.place(
+      tier.flatMap(({ boxes }) => boxes),
+      index > 0 ? 0 : step,
+    );
+    for (const part of tier) drawPart(sheet, part, y);
+  }
+}
+
+function drawPart(sheet: Sheet, { facts, label, boxes }: Part, y: number): void {
+  label.writeAt(y, facts[0]?.tone);
+  for (const fact of facts) {
+    claim(sheet, fact, y, boxes);
+    const [x, { hasCrown }] = [sheet.xOf(fact.node), fact];
+    // Only a node wears a crown, so a faint dot stands below it, which the timeline does not paint.
+    if (hasCrown)
+      sheet.sketch.nodes.push({
+        id: `crown ${x} ${y}`,
+        at: [x, y - label.up + 8],
+        size: 'dot',
+        state: 'faint',
+        hasCrown,
+      });
+  }
+}
+
+function partsOf(sheet: Sheet, row: readonly Fact[]): readonly Part[] {
+  const { xOf, pitch } = sheet;
+  const groups: Fact[][] = [];
+  for (const fact of row.toSorted((one, other) => xOf(one.node) - xOf(other.node))) {
+    const last = groups.at(-1)?.at(-1);
+    const isRepeat =
+      last?.label === fact.label && last.tone === fact.tone && xOf(fact.node) - xOf(last.node) < 1.5 * pitch;
+    const isPlain = !fact.cells && !fact.hasCrown && fact.lasts !== 'box';
+    if (isRepeat && isPlain && pillSize(fact.label)[0] > pitch) groups.at(-1)?.push(fact);
+    else groups.push([fact]);
+  }
+  return groups.map((facts) => {
+    const fact = facts[0] as Fact;
+    const x = xOf(fact.node);
+    const label =
+      facts.length > 1
+        ? pillOfWidth(sheet, fact.label, x + ((facts.length - 1) * pitch) / 2, facts.length * pitch - 6)
+        : labelOfFact(sheet, fact, spanInRow(sheet, fact, row));
+    const crown = { left: x - CROWN.halfWidth, right: x + CROWN.halfWidth, up: label.up + CROWN.height, down: 0 };
+    return { facts, label, boxes: fact.hasCrown ? [label, crown] : [label] };
+  });
+}
+
+/** A fact gets half of the way to the others in its row. */
+function spanInRow(sheet: Sheet, { node }: Fact, row: readonly Fact[]): Span {
+  const { xOf } = sheet;
+  const x = xOf(node);
+  const borders = row.map((other) => (x + xOf(other.node)) / 2);
+  const [left, right] = spanOf(sheet, node);
+  return [
+    Math.max(left, ...borders.flatMap((border) => (border < x ? border + 1 : []))),
+    Math.min(right, ...borders.flatMap((border) => (border > x ? border - 1 : []))),
+  ];
+}
+
+function labelOfFact(sheet: Sheet, { label, node, cells = [], lasts }: Fact, span: Span): Label {
+  if (cells.length > 0) return cellsOn(sheet, cells, sheet.xOf(node), span);
+  // On a time axis, the next lane may have a label at the same height.
+  if (sheet.gutter > 0 && lasts !== 'box')
+    return pillOfWidth(sheet, label, sheet.xOf(node), widthOf(...linesOf(label, sheet.pitch - 8)) + 8);
+  if (lasts !== 'box') return pillOn(sheet, label, node, span);
+  // A box begins at its event, and is drawn once its end is known.
+  const [x, half] = [sheet.xOf(node), Math.min(sheet.pitch / 2 - 2.5, 60)];
+  return {
+    left: x - half,
+    right: x + half,
+    up: 0,
+    down: boxLines(label, 2 * half).length * PILL_LINE + 9,
+    writeAt: () => {},
+  };
+}
+
+/** Breaks between the operations of a transaction before it breaks within one. */
+export const boxLines = (label: string, width: number): readonly string[] =>
+  widthOf(label) <= width - 4 ? [label] : label.split(/ · |, /).flatMap((part) => linesOf(part, width));
+
+function pillOfWidth(sheet: Sheet, label: string, x: number, width: number): Label {
+  const left = onCanvas(x, width, sheet.width) - width / 2;
+  const lines = linesOf(label, width - 7);
+  const half = pillSize(lines.join('\n'))[1] / 2;
+  const writeAt: Label['writeAt'] = (y, tone) =>
+    sheet.shapes.push({ kind: 'pill', at: [left, y - half], size: [width, 2 * half], lines, tone });
+  return { left, right: left + width, up: half + 1.5, down: half + 1.5, writeAt };
+}
+
+const cellPitch = ({ text }: DrawnCell): number => widthOf(text) + CELL.padding + CELL.gap;
+
+/** A log that is too long for its span continues on the next line. */
+function cellsOn(sheet: Sheet, cells: readonly DrawnCell[], x: number, [from, to]: Span): Label {
+  const lines: DrawnCell[][] = [];
+  for (const cell of cells) {
+    const line = lines.at(-1);
+    if (line && sum([...line, cell].map(cellPitch)) <= to - from) line.push(cell);
+    else lines.push([cell]);
+  }
+  const width = most(lines.map((line) => sum(line.map(cellPitch)))) - CELL.gap;
+  const [left, half] = [onCanvas(x, width + 2, sheet.width) - width / 2, (lines.length * (CELL.height + CELL.gap)) / 2];
+  const writeAt = (y: number): void => {
+    for (const [row, line] of lines.entries())
+      for (const [index, cell] of line.entries())
+        sheet.shapes.push({
+          kind: cell.isCommitted ? 'committed' : 'box',
+          at: [left + sum(line.slice(0, index).map(cellPitch)), y - half + 1 + row * (CELL.height + CELL.gap)],
+          size: [cellPitch(cell) - CELL.gap, CELL.height],
+          lines: [cell.text],
+        });
+  };
+  return { left, right: left + width, up: half + 2, down: half + 2, writeAt };
+}

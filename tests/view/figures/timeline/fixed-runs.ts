@@ -1,0 +1,82 @@
+/** The runs that a course draws without a board, and what must hold for the drawing of any run. */
+import { join } from 'node:path';
+import { readContent } from '#authoring/parse/read-content.ts';
+import { runSimulation } from '#authoring/parse/run-simulation.ts';
+import { withSimulatedRuns } from '#authoring/parse/simulated-runs.ts';
+import type { Run } from '#content/figure.ts';
+import type { HistoryOperation } from '#content/models.ts';
+import { runOfHistory } from '#figures/model-map/model-history.ts';
+import { collisionsIn } from '#figures/pictures/collisions.ts';
+import type { StoryLayout } from '#figures/timeline/lay-out-story.ts';
+import { playbackOf } from '#figures/timeline/playback.ts';
+import { storyOfRun } from '#figures/timeline/story-of-run.ts';
+import { runOfRecord } from '#figures/transcript/run-of-record.ts';
+
+export interface NamedRun {
+  readonly name: string;
+  readonly run: Run;
+}
+
+export const fixedRuns = (): readonly NamedRun[] =>
+  readContent(join(import.meta.dirname, '../../../..')).flatMap(({ path, text }) => {
+    const named = (run: Run, index: number): NamedRun => ({ name: `${path.split('/').at(-1)} ${index + 1}`, run });
+    if (path.includes('/records/')) return [runOfRecord(JSON.parse(text)) ?? []].flat().map(named);
+    const filled = withSimulatedRuns(JSON.parse(text), runSimulation);
+    if (!filled.ok) throw new Error(`A simulation in ${path} fails.`);
+    return runsIn(filled.value).map(named);
+  });
+
+function runsIn(json: unknown): readonly Run[] {
+  if (typeof json !== 'object' || json === null) return [];
+  if ('operations' in json && 'forbiddenBy' in json) return [runOfHistory(json.operations as HistoryOperation[])];
+  return [...('nodes' in json && 'events' in json ? [json as Run] : []), ...Object.values(json).flatMap(runsIn)];
+}
+
+export const PHONE = 294;
+
+export const layoutOf = (run: Run, width = PHONE, known = run.events.length): StoryLayout =>
+  playbackOf(storyOfRun(run, known), width)(known);
+
+/** The labels that cover each other or leave the canvas. */
+export function collisionsOf({ scene, shapes, width, height }: StoryLayout): readonly string[] {
+  const inShapes = shapes.flatMap(({ at: [x, y], size, lines = [] }) =>
+    lines.map((text, index) => ({
+      text,
+      at: [x + size[0] / 2, y + size[1] / 2 + 13 * (index - (lines.length - 1) / 2)] as [number, number],
+    })),
+  );
+  return collisionsIn({ scene: { ...scene, notes: [...scene.notes!, ...inShapes] }, width, height }).map(
+    ({ shape, other }) => `${shape.name} ${other?.name ?? 'outside'}`,
+  );
+}
+
+/** The pairs of things on one lane that are drawn in another order than they happened. */
+export function misorderedIn(run: Run): readonly string[] {
+  const story = storyOfRun(run);
+  const { heights } = layoutOf(run);
+  const points = run.events.flatMap((event, index) => {
+    const own = story.events.flatMap((drawn, place) =>
+      drawn.move === index + 1 && drawn.kind !== 'sending' ? { drawn, y: heights[place]! } : [],
+    );
+    const { drawn, y } = own[0]!;
+    const { at, text } = event;
+    if (event.kind === 'cut') return [];
+    if (event.kind !== 'message')
+      return own.map((point, isEnd) => ({
+        text,
+        lane: event.node,
+        at: isEnd && 'until' in event ? event.until : at,
+        y: point.y,
+      }));
+    const sending = story.events.findIndex(
+      (other) => other.kind === 'sending' && 'sending' in drawn && other.id === drawn.sending,
+    );
+    const sent = { text, lane: event.from, at, y: heights[sending]! };
+    return event.isLost || event.isUnderWay ? [sent] : [sent, { text, lane: event.to, at: event.arrives, y }];
+  });
+  return points.flatMap((one) =>
+    points.flatMap((other) =>
+      one.lane === other.lane && one.at < other.at && !(one.y < other.y) ? `${one.text} / ${other.text}` : [],
+    ),
+  );
+}
