@@ -4,7 +4,7 @@ import { expect } from './support/app-test.ts';
 import { violationsOn } from './support/axe.ts';
 import { action, flawsOfBoard, machine, reachOf, tapFault, tapMachine, tapMessage } from './support/board.ts';
 import { press, tabTo } from './support/keyboard.ts';
-import { openPuzzle, openRound } from './support/puzzle-player.ts';
+import { expectMoves, openPuzzle, openRound } from './support/puzzle-player.ts';
 import { test } from './support/looking-test.ts';
 import { button } from './support/own-cards.ts';
 
@@ -32,7 +32,7 @@ test('a wrong tap leads back to the own position, and after a reload the right o
   await expect(machine(page, 'B')).toContainText('voted for B');
 
   await openPuzzle(page, PUZZLE);
-  await expect(page.getByText('1 move', { exact: true })).toBeVisible();
+  await expectMoves(page, 1);
   await button(page, 'Impossible').click();
   await button(page, 'A voter sticks with its first choice').tap();
   await expect(page.getByRole('heading', { name: 'Correct (with help): it’s impossible' })).toBeFocused();
@@ -68,7 +68,7 @@ test('in a possible round every rule is wrong, the player tries on, and no butto
   await expect(page.locator('[data-shown=true]')).toHaveCount(0);
   await tapMessage(page, 'Deliver');
   await action(page, 'C times out').click();
-  await expect(page.getByText('2 moves', { exact: true })).toBeVisible();
+  await expectMoves(page, 2);
   await expect(page.locator('[data-lane]', { hasText: 'Crash' })).toHaveCount(0);
   await expect(page.getByRole('main')).not.toContainText(/no longer save|kept in memory/);
   await tapFault(page, 'Crash');

@@ -62,7 +62,7 @@ test('without HTTPS, a learner reads, reviews and takes a check, and is told wha
 
   await openPuzzle(page, 'puzzles/charged-or-not/');
   await page.getByRole('group', { name: 'Possible moves' }).getByRole('button').first().press('Enter');
-  await page.getByText(/^1 move$/).click();
+  await page.getByRole('button', { name: 'More', exact: true }).click();
   await page.getByRole('button', { name: 'Copy a link to this position' }).click();
   await expect(page.getByText('This browser doesn’t allow copying.')).toBeAttached();
   expect(errors).toEqual([]);

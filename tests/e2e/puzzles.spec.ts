@@ -1,16 +1,7 @@
 /** A puzzle on a phone by touch, and with the keyboard alone. The long tests play all of them. */
 import type { Page } from '@playwright/test';
 import { expect, open, test } from './support/app-test.ts';
-import {
-  action,
-  brokenFacts,
-  waitingMessages,
-  machine,
-  node,
-  reachOf,
-  tapMachine,
-  tapMessage,
-} from './support/board.ts';
+import { action, brokenFacts, waitingMessages, machine, node, reachOf, tapMessage } from './support/board.ts';
 import { roundOf } from './support/course.ts';
 import { button } from './support/own-cards.ts';
 import { claimRightly, expectMoves, openPuzzle, openRound } from './support/puzzle-player.ts';
@@ -54,8 +45,8 @@ test('in a short window, the goal folds to what is still missing, opens with a t
   await openPuzzle(page, 'puzzles/where-to-lead/');
   const goal = page.getByRole('region', { name: 'Goal' });
   const whole = goal.locator('p', { hasText: /^Get median reads/ });
-  await tapMachine(page, 'Virginia', 'Put the leader here');
-  await tapMachine(page, 'Ireland', 'Put a replica here');
+  await action(page, 'Put the leader in Virginia').click();
+  await action(page, 'Put a replica in Ireland').click();
   const opener = goal.getByRole('button', { name: /^Remaining goals: ○ reads .*○ writes/ });
   // The folded sentence is clipped instead of removed, so that it can keep the focus.
   await expect(whole).toHaveCSS('clip-path', 'inset(50%)');
@@ -76,7 +67,7 @@ test('a message that is delivered is seen to travel to its receiver on the stage
   // Animations stand still, so that the test can look at any moment of them.
   const devTools = await page.context().newCDPSession(page);
   await openPuzzle(page, 'puzzles/three-terms-for-nothing/');
-  await tapMachine(page, 'A', /timer runs out/);
+  await action(page, 'A’s election timer').click();
   const inbox = page.locator('[data-inbox=C]');
   await inbox.click({ trial: true });
   await devTools.send('Animation.setPlaybackRate', { playbackRate: 0 });
@@ -121,36 +112,83 @@ for (const puzzle of ['new-then-old', 'stuck-in-doubt', 'a-write-too-late', 'acc
 
 test('once the replicas are placed, the targets and the choices of W and R are in view', async ({ page }) => {
   await openPuzzle(page, 'puzzles/where-to-lead/');
-  await tapMachine(page, 'Virginia', 'Put the leader here');
-  for (const site of ['California', 'Ireland']) await tapMachine(page, site, 'Put a replica here');
+  await action(page, 'Put the leader in Virginia').click();
+  for (const site of ['California', 'Ireland']) await action(page, `Put a replica in ${site}`).click();
   const goal = page.getByRole('region', { name: 'Goal' });
   for (const target of ['reads ≤ 100 ms (now 74+)', 'writes ≤ 150 ms (now 74+)'])
     await expect(goal.getByText(target).first()).toBeInViewport({ ratio: 1 });
-  const choices = machine(page, 'Virginia').locator('[data-makes]');
+  const choices = page.locator('[data-makes]');
   await expect(choices).toHaveText(['W = 1', 'W = 2', 'W = 3']);
   for (const choice of await choices.all()) expect((await reachOf(choice)).isInView).toBe(true);
   await choices.last().tap();
   await expect(choices).toHaveText(['R = 1', 'R = 2', 'R = 3']);
 });
 
-test('all logs stay in view while a move is chosen', async ({ page }) => {
+test('all logs and every possible move stay in view, and a forbidden move says why', async ({ page }) => {
   await openRound(page, 'puzzles/committed-and-gone/', 1);
-  const moves = [
-    ['S3', 'Win term 2 with S2’s vote'],
-    ['S3', 'Append an entry'],
-    ['S1', 'Win term 3 with S2’s vote'],
-    ['S1', 'Copy entry to S2'],
-  ] as const;
-  for (const [name, verb] of moves) {
-    await tapMachine(page, name, verb);
-    await page.locator('[data-menu]').waitFor();
-    expect((await reachOf(page.locator('[data-logs]'))).isInView).toBe(true);
-    for (const server of ['S1', 'S2', 'S3']) expect((await reachOf(node(page, server))).isInView).toBe(true);
-    for (const move of await page.locator('[data-menu] [data-makes]').all())
-      expect((await reachOf(move)).isInView).toBe(true);
-    await node(page, name).tap();
+  for (const label of ['S3: win term 2 with S2’s', 'S3: append', 'S1: win term 3 with S2’s', 'S1: copy entry to S2']) {
+    await action(page, label).click();
+    for (const part of await page.locator('[data-logs], [data-opens], [data-makes]').all())
+      expect((await reachOf(part)).isInView).toBe(true);
   }
+  await action(page, /S1: .*commit/).click();
+  await expect(page.locator('[data-caption]')).toContainText('an entry from its own term');
+  await expectMoves(page, 4);
 });
+
+test('on a laptop, the history beside the stage follows the latest move', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openPuzzle(page, 'puzzles/committed-and-gone/');
+  for (let made = 1; made <= 6; made++) {
+    await page.keyboard.press('2');
+    await expectMoves(page, made);
+  }
+  const labels = page.getByRole('complementary', { name: 'Messages over time' }).locator('svg text');
+  await expect(labels.last()).toBeInViewport({ ratio: 0.9 });
+  await expect(labels.first()).not.toBeInViewport();
+});
+
+test('of two envelopes that were sent together, a tap delivers the one that it touches', async ({ page }) => {
+  await openPuzzle(page, 'puzzles/one-vote-each/');
+  await action(page, 'B times out').click();
+  await page.locator('[data-drawn="2"]').click({ position: { x: 30, y: 25 } });
+  await expect(machine(page, 'A')).toContainText('voted for B');
+  await expect(machine(page, 'C')).not.toContainText('voted for B');
+});
+
+test('a wasted message is a dead end on the stage too', async ({ page }) => {
+  await openPuzzle(page, 'puzzles/all-eight/');
+  for (const label of ['A tells B', 'A tells C', 'B tells C']) await action(page, label).click();
+  await expect(page.locator('[data-lost]')).toContainText('C had already heard the news');
+  await button(page, 'Try another way').click();
+  await expectMoves(page, 2);
+});
+
+for (const [width, height] of [
+  [640, 360],
+  [568, 320],
+  [320, 568],
+] as const)
+  test(`at ${width} × ${height}, the footer’s labels fit, and a dead end moves no button sideways`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await openPuzzle(page, 'puzzles/charged-or-not/');
+    const measure = () =>
+      page.locator('[data-foot] button').evaluateAll((all: HTMLElement[]) =>
+        all.map((each) => {
+          // A word that would have been broken sticks out instead.
+          each.style.overflowWrap = 'normal';
+          return { left: each.offsetLeft, width: each.offsetWidth, fits: each.scrollWidth <= each.clientWidth };
+        }),
+      );
+    const before = await measure();
+    expect(before.map(({ fits }) => fits)).toEqual([true, true, true, true]);
+    await action(page, 'pays 20').click();
+    await tapMessage(page, 'Drop');
+    await button(page, 'Try another way').waitFor();
+    expect(await measure()).toEqual(before);
+  });
 
 test('the winning board of figure 8 shows each log once, so that none looks empty', async ({ page }) => {
   await openRound(page, 'puzzles/committed-and-gone/', 2);

@@ -1,6 +1,6 @@
 /** A phone that is held sideways has little height, and the way on must still be in view. */
 import { action } from './support/board.ts';
-import { openPuzzle } from './support/puzzle-player.ts';
+import { expectMoves, openPuzzle } from './support/puzzle-player.ts';
 import { expect, open } from './support/app-test.ts';
 import { conceptPages } from './support/course.ts';
 import { playRuns } from './support/learner.ts';
@@ -68,7 +68,7 @@ test('a puzzle shows its goal, all its machines and its buttons at once', async 
   for (const part of [...(await timers.all()), page.locator('[data-goal]'), page.getByRole('button', { name: 'Hint' })])
     await expect(part).toBeInViewport({ ratio: 1 });
   await timers.last().tap();
-  await expect(page.getByText('1 move', { exact: true })).toBeInViewport();
+  await expectMoves(page, 1);
 });
 
 test('on an upright phone, the lab keeps its buttons in view below a broken rule', async ({ page }) => {

@@ -1,9 +1,9 @@
 /** The board with large text, on short screens and by ear, in a puzzle and in a lesson. */
-import { openPuzzle, startRound } from './support/puzzle-player.ts';
+import { expectMoves, openPuzzle, startRound } from './support/puzzle-player.ts';
 import type { Page } from '@playwright/test';
 import type { Step } from '#content/step.ts';
 import { expect, open } from './support/app-test.ts';
-import { action, flawsOfBoard, reachOf, shapeOfFacts, tapMachine } from './support/board.ts';
+import { action, flawsOfBoard, reachOf, shapeOfFacts } from './support/board.ts';
 import { expectAnnounced } from './support/heard.ts';
 import { press, tabTo } from './support/keyboard.ts';
 import { openStep } from './support/open-step.ts';
@@ -23,7 +23,7 @@ test('the table of facts stays in its place from move to move, and its words gro
   const table = page.getByRole('table', { name: 'Server state' });
   const place = async () => [await table.boundingBox(), await shapeOfFacts(page)];
   const before = await place();
-  await tapMachine(page, 'A', /timer runs out/);
+  await action(page, 'A’s election timer').click();
   await page.locator('[data-inbox=B]').click();
   const vote = table.locator('[data-cell="voted for of B"] [data-tag]');
   await expect(vote).toContainText('A');
@@ -122,7 +122,7 @@ test('a move that a hint shows has the focus, and the list covers the board only
     `A good next move: ${await focused.evaluate(({ firstChild }) => firstChild?.textContent)}.`,
   );
   await page.keyboard.press('Enter');
-  await expect(page.getByText('1 move', { exact: true })).toBeVisible();
+  await expectMoves(page, 1);
 });
 
 test('a lesson says what each move did and which move is selected then, and tells no listener to tap', async ({

@@ -31,7 +31,6 @@ const chipOf = (page: Page, key: string): Locator => page.locator(`[data-chip*=$
 async function openerOf(page: Page, handle: Handle): Promise<Locator> {
   const fault = page.locator(`[data-fault="${faultsAmong([handle])[0]}"]`);
   if ((await fault.count()) > 0) return fault;
-  if (handle.on === 'node') return page.locator(`[data-opens="${handle.node}"]`);
   const chip = chipOf(page, handle.on === 'message' ? handle.key : '');
   return (await chip.count()) > 0 ? chip.first() : page.locator('[data-fold]');
 }
@@ -47,8 +46,6 @@ async function isCrowdedOut(page: Page, handle: Handle, recent: readonly Chip[])
 const MOST_OPENERS = 2;
 
 async function makeMove(page: Page, index: number, handle: Handle, tap: (target: Locator) => Promise<void>) {
-  // The list of moves for screen readers comes earlier on the page, and may have a button with the same words.
-  if (handle.on === 'board') return tap(page.getByRole('button', { name: handle.verb, exact: true }).last());
   const button = page.locator(`[data-makes="${index}"]`);
   for (let count = 0; count < MOST_OPENERS && (await button.count()) === 0; count++)
     await tap(await openerOf(page, handle));

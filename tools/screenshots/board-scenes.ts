@@ -117,7 +117,7 @@ export const boardScenes: readonly Scene[] = [
     path: puzzle,
     act: async (page) => {
       await ask(page);
-      await page.getByRole('button', { name: /\d moves?\b/ }).click();
+      await page.getByRole('button', { name: 'More', exact: true }).click();
     },
     shows: 'Copy a link to this position',
   },

@@ -4,7 +4,7 @@
  */
 import type { Locator, Page } from '@playwright/test';
 
-/** What a machine holds now and, on the stage, its buttons. */
+/** What a machine holds now. */
 export const machine = (page: Page, name: string): Locator => page.locator(`[data-machine][data-name="${name}"]`);
 
 /** A node of the stage, which opens its menu. */
@@ -16,20 +16,13 @@ export const waitingMessages = (page: Page): Locator => page.locator('[data-lane
 /** The facts that a timeline marks as what went wrong. */
 export const brokenFacts = (page: Page): Locator => page.locator('[data-timeline] [data-tone=bad] > rect + text');
 
-const inMenu = (page: Page, verb: string | RegExp): Locator =>
-  page.locator('[data-menu]').getByText(verb, { exact: true });
-
 export const action = (page: Page, label: string | RegExp): Locator =>
   page.locator('[data-kind=action]', { hasText: label });
 
-/** Lets a machine on the stage do something, with its own button or through its menu. On a timeline, it's a fault's target. */
+/** Taps the target of a fault in a machine's lane. */
 export async function tapMachine(page: Page, name: string, verb: string | RegExp): Promise<void> {
   const self = await machine(page, name).getAttribute('data-machine');
-  if ((await node(page, name).count()) === 0) return page.locator(`[data-lane="${self}"]`, { hasText: verb }).click();
-  const own = machine(page, name).locator('[data-makes]').getByText(verb, { exact: true });
-  if ((await own.count()) > 0) return own.click();
-  await node(page, name).click();
-  await inMenu(page, verb).click();
+  await page.locator(`[data-lane="${self}"]`, { hasText: verb }).click();
 }
 
 export const tapFault = (page: Page, words: string): Promise<void> =>

@@ -2,14 +2,11 @@
 import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
 import type { BoardState, Handle } from '#simulator/board.ts';
 import { Wire } from '#ui/drawing/wire.tsx';
-import { classNames } from '#ui/styles/class-names.ts';
 import { bendOf, crownOf, isClear, type Seat } from './board-layout.ts';
 import css from './board.module.css';
-import { choicesOn, forbiddenOn, nodeButtons, roomForButtons, type ButtonRoom } from '#figures/board/choices.ts';
 import { Flight } from './flight.tsx';
 import { isCutBetween } from '#figures/board/message-words.ts';
 import { ChipTargets, Messages, Routes, type MessagesProps } from './messages.tsx';
-import badge from './more-badge.module.css';
 import { along, distinctLinks, styleOf, targetOf, type Link } from './places.ts';
 import { Stage, type StageNode } from './stage.tsx';
 import { hasMark } from '#figures/board/tags.ts';
@@ -20,13 +17,11 @@ interface BoardStageProps extends MessagesProps {
   readonly lastMove: Handle | undefined;
   readonly wires: readonly Link[];
   readonly marks: BoardMarking | undefined;
-  /** The room in a node's column, which decides how many of its moves have a button of their own. */
-  readonly columnOf: (self: number) => ButtonRoom;
 }
 
 export function BoardStage(props: BoardStageProps) {
-  const { state, seats, wires, marks, controls, columnOf } = props;
-  const { moves, forbidden, open, toggle } = controls;
+  const { state, seats, wires, marks, controls } = props;
+  const { open, toggle } = controls;
   const subject = subjectOf(props);
   const isPointing = useIsPointing();
   const placeOf = (self: number) => (seats[self] as Seat).place;
@@ -43,7 +38,11 @@ export function BoardStage(props: BoardStageProps) {
       mark: marks && hasMark(node, marksOn(self, marks)) ? marks.meaning : undefined,
     };
   });
-  const used = distinctLinks([...wires, ...state.messages.map(({ from, to }): Link => [from, to])]);
+  // A move between two nodes shows as a wire while it's possible.
+  const possible = controls.moves.flatMap(({ handles: [one, other] }): readonly Link[] =>
+    one?.on === 'node' && other?.on === 'node' ? [[one.node, other.node]] : [],
+  );
+  const used = distinctLinks([...wires, ...possible, ...state.messages.map(({ from, to }): Link => [from, to])]);
   const trails = [...new Map(state.trails?.map((trail) => [trail.join(), trail])).values()];
   const drawn = new Set(distinctLinks(trails).map(String));
   // The servers of a table stand in one row, where wires between neighbours would look like a chain.
@@ -66,24 +65,19 @@ export function BoardStage(props: BoardStageProps) {
       </Stage>
       <div aria-hidden="true">
         {open !== null && <div class={css.outside} onClick={() => toggle(null)} />}
-        {state.nodes.map(({ name }, self) => {
-          const choices = choicesOn(moves, self);
-          const room = roomForButtons(state, moves, self, columnOf(self));
-          const hasMore = choices.length > (state.comparesLogs ? 0 : nodeButtons(name, choices, room).length);
-          return (
-            <button
-              key={self}
-              type="button"
-              class={classNames(css.node, (hasMore || forbiddenOn(forbidden, self).length > 0) && badge.onNode)}
-              style={styleOf(targetOf(placeOf(self)))}
-              tabIndex={-1}
-              title={name}
-              data-opens={self}
-              data-chosen={open === self}
-              onClick={() => toggle(self)}
-            />
-          );
-        })}
+        {state.nodes.map(({ name }, self) => (
+          <button
+            key={self}
+            type="button"
+            class={css.node}
+            style={styleOf(targetOf(placeOf(self)))}
+            tabIndex={-1}
+            title={name}
+            data-opens={self}
+            data-chosen={open === self}
+            onClick={() => toggle(self)}
+          />
+        ))}
         <Messages {...props} />
         <Flight {...props} />
       </div>

@@ -1,3 +1,4 @@
+import type { ComponentChildren, VNode } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import type { BoardMarking } from '#figures/play/marks.ts';
 import type { BoardNode, BoardState, Handle } from '#simulator/board.ts';
@@ -11,16 +12,18 @@ import { FactTable } from './fact-table.tsx';
 import { machineRows, machinesIn } from './machine-rows.ts';
 import { menuParts } from './menu-parts.tsx';
 import { MoveList } from '#figures/board/move-list.tsx';
-import { Forbidden, MoveMenu } from './move-menu.tsx';
-import { columnIn, mostCellsIn, NodeRow } from './node-row.tsx';
+import { MoveMenu } from './move-menu.tsx';
+import { mostCellsIn, NodeRow } from './node-row.tsx';
 import { longRow, nodeView } from '#figures/board/node-view.ts';
 import type { Scenery } from './scenery.ts';
+import { StageActions } from './stage-actions.tsx';
+import { ticksIn, TickBars } from './tick-bars.tsx';
 import { Disk } from './tag-list.tsx';
 import { tagsOf } from '#figures/board/tags.ts';
 import { Target, useIsPointing } from './target.tsx';
 import { letteringOfPage } from './text-size.ts';
 import { useChipPlaces } from './use-chip-places.ts';
-import { useControls, type Playable } from './use-controls.ts';
+import { useControls, type BoardControls, type Playable } from './use-controls.ts';
 import { useFactTable } from './use-fact-table.ts';
 import { useStageRoom } from './use-stage-room.ts';
 
@@ -32,19 +35,37 @@ interface BoardProps extends Playable {
   readonly lastMove?: Handle | undefined;
   /** What to point at when a run is over. */
   readonly marks?: BoardMarking | undefined;
+  /** Goes below the buttons of a board that is played. */
+  readonly caption?: ComponentChildren;
+  /** Whether the buttons wait while a mistake is explained. */
+  readonly isFrozen?: boolean;
+  /** Leaves out the tinted panel. */
+  readonly isBare?: boolean;
 }
 
 /**
  * A position on the stage, with the facts of its nodes and a chip for each send. The picture is also the control. The
  * keyboard and screen readers use a list of sentences instead.
  */
-export function Board(props: BoardProps) {
-  const { state, scenery, before, lastMove, marks } = props;
+export function Board(props: BoardProps): VNode {
+  const { state, scenery, before, caption, isFrozen = false } = props;
+  const controls = useControls(props);
+  const { isPlayed, moves, forbidden } = controls;
+  return (
+    <div class={css.board} data-board data-over={!isPlayed} data-frozen={isFrozen} onMouseDown={keepFocus}>
+      <Panel {...props} controls={controls} />
+      {isPlayed && <StageActions {...{ state, controls, caption, isFrozen }} grid={scenery.grid} />}
+      <LongRows state={state} before={before} />
+      {isPlayed && <MoveList moves={moves} forbidden={forbidden} onMove={controls.makeMove} />}
+    </div>
+  );
+}
+
+function Panel(props: BoardProps & { readonly controls: BoardControls }): VNode {
+  const { state, scenery, before, lastMove, marks, controls, isFrozen, isBare } = props;
   const isPointing = useIsPointing();
-  const board = useRef<HTMLDivElement>(null);
   const middle = useRef<HTMLDivElement>(null);
-  const controls = useControls(props, board);
-  const { isPlayed, moves, forbidden, open } = controls;
+  const { open } = controls;
   const room = useStageRoom(middle);
   const lettering = useMemo(letteringOfPage, [room]);
   const table = useFactTable(props, room.width, lettering);
@@ -55,8 +76,8 @@ export function Board(props: BoardProps) {
     [room, scenery, state.nodes.length, table.start],
   );
   const places = useChipPlaces(room, seats, controls, state, lettering);
-  const columnAbove = columnIn(room.width / lettering.scale, above.length, false);
-  const columnBelow = columnIn(
+  const cellsAbove = mostCellsIn(room.width / lettering.scale, above.length, false);
+  const cellsBelow = mostCellsIn(
     (room.width - (table.start ?? 0)) / lettering.scale,
     below.length,
     table.start !== undefined,
@@ -66,36 +87,25 @@ export function Board(props: BoardProps) {
   const isMenuAbove =
     typeof open === 'number' ? above.includes(open) : (places.get(open ?? '')?.[0][1] ?? 0) > room.height / 2;
   const side = isMenuAbove ? 'above' : 'below';
-  const menu = parts.length > 0 && (
-    <MoveMenu parts={parts} side={state.comparesLogs ? 'belowLogs' : side} controls={controls} />
-  );
-  const shared = { state, before, seats, marks, controls };
+  const shared = { state, before, seats, marks };
+  const ticks = above.length === 0 ? ticksIn(state) : undefined;
+  const needs = isPointing ? leastRoom(state, above.length === 0) : roomFor(props, above.length === 0);
+  const isQuiet = needs === 'chips' && above.length === 0 && state.messages.length === 0;
   const insetOf = (row: readonly number[]): string =>
     `${Math.max(0, ...row.map((self) => (seats[self] as Seat).inset))}px`;
   return (
     <div
-      class={css.board}
-      ref={board}
+      class={css.panel}
       style={{ '--above': insetOf(above), '--below': insetOf(below), '--board-width': `${room.width}px` }}
-      data-board
-      onMouseDown={keepFocus}
+      data-panel={!isBare}
     >
       {state.distances && <DistanceTable distances={state.distances} nodes={state.nodes} />}
-      {above.length > 0 && <NodeRow {...shared} scenery={scenery} column={columnAbove} row={rows[0]} side="above" />}
-      <div
-        class={css.middle}
-        ref={middle}
-        data-stage
-        data-room={isPointing ? leastRoom(state, above.length === 0) : roomFor(props)}
-      >
-        <BoardStage
-          {...shared}
-          lastMove={lastMove}
-          places={places}
-          wires={scenery.wires}
-          columnOf={(self) => (above.includes(self) ? columnAbove : columnBelow)}
-        />
-        {!state.comparesLogs && menu}
+      {above.length > 0 && <NodeRow {...shared} scenery={scenery} mostCells={cellsAbove} row={rows[0]} side="above" />}
+      <div class={css.middle} ref={middle} data-stage data-room={ticks ? 'chips' : needs}>
+        {ticks && <TickBars ticks={ticks} seats={seats} />}
+        {isQuiet && <p class={css.quiet}>No messages in flight</p>}
+        <BoardStage {...shared} lastMove={lastMove} places={places} wires={scenery.wires} controls={controls} />
+        {parts.length > 0 && !isFrozen && <MoveMenu parts={parts} side={side} controls={controls} />}
       </div>
       <FactTable
         columns={scenery.table.servers.map((self, column) => {
@@ -104,7 +114,7 @@ export function Board(props: BoardProps) {
         })}
         rows={table.rows}
         headingWidth={table.start ?? 0}
-        mostCells={mostCellsIn(columnBelow)}
+        mostCells={cellsBelow}
         showsDisk={scenery.showsDisk}
         meaning={marks?.meaning}
       />
@@ -112,31 +122,29 @@ export function Board(props: BoardProps) {
         <NodeRow
           {...shared}
           scenery={scenery}
-          column={columnBelow}
+          mostCells={cellsBelow}
           row={rows[1]}
           side="below"
           tableStart={table.start}
         />
       )}
       {state.comparesLogs && <BoardLogs nodes={state.nodes} />}
-      {state.comparesLogs && isPlayed && <div class={css.belowLogs}>{menu}</div>}
       <Notes state={state} scenery={scenery} />
-      <div aria-hidden="true">
-        <Forbidden moves={forbidden.filter(({ handle }) => handle.on === 'board')} />
-      </div>
-      <LongRows state={state} before={before} />
-      {isPlayed && <MoveList moves={moves} forbidden={forbidden} onMove={controls.makeMove} />}
     </div>
   );
 }
 
 /** What the stage needs room for: a single row of nodes, two rows, or chips between them. */
-function roomFor({ state, before, moves, scenery: { wires, fullest } }: BoardProps): 'row' | 'rows' | 'chip' | 'chips' {
+function roomFor(
+  { state, before, moves, scenery: { wires, fullest } }: BoardProps,
+  isOneRow: boolean,
+): 'row' | 'rows' | 'chip' | 'chips' {
   if (state.comparesLogs) return 'row';
   // When a round opens, its whole goal is in view, so a single chip has to get by with less.
   if (moves && !before && chipsOf(state).length === 1) return 'chip';
   const expectsChips = wires.length > 0 && fullest.length > 0;
-  return expectsChips || state.messages.length > 0 ? 'chips' : 'rows';
+  if (expectsChips || state.messages.length > 0) return 'chips';
+  return isOneRow && !state.trails?.length ? 'row' : 'rows';
 }
 
 /** Targets are higher than tags, so the stage gets only the room that this one position needs. */
@@ -151,7 +159,7 @@ function Notes({ state: { nodes, notes = [] }, scenery }: Pick<BoardProps, 'stat
   const hasDisk =
     scenery.showsDisk &&
     [
-      ...scenery.fullest.flatMap(({ tags }) => tags),
+      ...scenery.fullest.flat(),
       ...scenery.table.rows.flatMap(({ contents }) => contents.flat()),
       ...nodes.flatMap((node) => tagsOf(node, undefined, scenery.hides, [])),
     ].some(({ isOnDisk }) => isOnDisk);

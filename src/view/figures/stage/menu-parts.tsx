@@ -7,7 +7,7 @@ import type { MenuPart } from './move-menu.tsx';
 import type { StageBox } from './places.ts';
 import { TagList } from './tag-list.tsx';
 import { tagsOf } from '#figures/board/tags.ts';
-import { FOLD, type BoardControls } from './use-controls.ts';
+import { DROPS, FOLD, type BoardControls } from './use-controls.ts';
 
 const MOST_CELLS = 16;
 
@@ -30,9 +30,15 @@ export function menuParts(
 ): readonly MenuPart[] {
   const { open, chips } = controls;
   if (typeof open === 'number') return [nodePart(open, state, controls, showsDisk)];
+  if (open === DROPS) return state.messages.flatMap((message) => dropPart(messagePart(message, state, controls)));
   const messages =
     open === FOLD ? foldedMessages(state, controls, places) : chips.find(({ key }) => key === open)?.messages;
   return messages?.map((message) => messagePart(message, state, controls)) ?? [];
+}
+
+function dropPart(part: MenuPart): MenuPart | [] {
+  const choices = part.choices.filter(({ kind }) => kind === 'drop');
+  return choices.length > 0 ? { ...part, choices } : [];
 }
 
 function nodePart(self: number, state: BoardState, { moves, forbidden }: BoardControls, showsDisk: boolean): MenuPart {
@@ -43,8 +49,7 @@ function nodePart(self: number, state: BoardState, { moves, forbidden }: BoardCo
     title: [node.name, ...node.troubles.map(({ text }) => text)].join(', '),
     choices: choicesOn(moves, self),
     forbidden: forbiddenOn(forbidden, self),
-    // Logs that are compared stay in view above the menu.
-    facts: !state.comparesLogs && (
+    facts: (
       <div class={css.facts}>
         <TagList
           tags={tagsOf(node, undefined, [], []).filter(({ kind }) => kind !== 'trouble')}
@@ -63,6 +68,8 @@ const messagePart = (
   { isPlayed, moves, forbidden }: BoardControls,
 ): MenuPart => ({
   title: messageWords(message, state, isPlayed && !deliveryOf(moves, message.key)),
-  choices: choicesOn(moves, message.key),
+  choices: choicesOn(moves, message.key).map((choice) =>
+    choice.kind === 'drop' ? { ...choice, verb: 'Drop' } : choice,
+  ),
   forbidden: forbiddenOn(forbidden, message.key),
 });

@@ -6,11 +6,10 @@ import { Cross } from '#ui/drawing/parts.tsx';
 import { Wire } from '#ui/drawing/wire.tsx';
 import type { Seat } from './board-layout.ts';
 import type { Chip } from '#figures/board/chips.ts';
-import { choicesOn, deliveryOf, forbiddenOn } from '#figures/board/choices.ts';
+import { deliveryOf } from '#figures/board/choices.ts';
 import { foldedMessages } from './menu-parts.tsx';
 import { isCutBetween } from '#figures/board/message-words.ts';
 import css from './messages.module.css';
-import badge from './more-badge.module.css';
 import { along, styleOf, TARGET, type StageBox } from './places.ts';
 import { chipWords } from './target-words.ts';
 import { Target } from './target.tsx';
@@ -146,12 +145,8 @@ export const ChipTargets = ({ state, places, controls }: MessagesProps) => (
 /** The first tap selects the chip, and a tap on the selected chip opens its menu. */
 function ChipButton({ chip, box, seats, controls }: MessagesProps & { readonly chip: Chip; readonly box: StageBox }) {
   const { key, from, messages, label, route } = chip;
-  const { moves, forbidden, selected, isPlayed, select, toggle } = controls;
+  const { selected, isPlayed, select, toggle } = controls;
   const isSelected = key === selected;
-  const hasMore = messages.some(
-    (each) =>
-      choicesOn(moves, each.key).some(({ kind }) => kind !== 'deliver') || forbiddenOn(forbidden, each.key).length > 0,
-  );
   const [x, y] = (seats[from] as Seat).place.at;
   return (
     <button
@@ -165,7 +160,7 @@ function ChipButton({ chip, box, seats, controls }: MessagesProps & { readonly c
       data-lost={messages.every(({ isLost }) => isLost)}
       onClick={() => (isSelected ? toggle(key) : select(key))}
     >
-      <span class={isSelected && hasMore ? badge.onChip : undefined}>
+      <span>
         <b>{label}</b> <small>{route}</small>
       </span>
     </button>

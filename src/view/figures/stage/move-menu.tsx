@@ -17,12 +17,12 @@ export interface MenuPart {
 
 interface MoveMenuProps {
   readonly parts: readonly MenuPart[];
-  /** The side of the stage from which it opens, unless it stands below a table of logs. */
-  readonly side: 'above' | 'below' | 'belowLogs';
+  /** The side of the stage from which it opens. */
+  readonly side: 'above' | 'below';
   readonly controls: BoardControls;
 }
 
-/** The moves that have no button of their own on the board. A forbidden move stands there too, with its rule. */
+/** The moves of a node or a message. A forbidden move stands there too, with its rule. */
 export function MoveMenu({ parts, side, controls: { shown, makeMove, toggle } }: MoveMenuProps) {
   const menu = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
@@ -35,10 +35,6 @@ export function MoveMenu({ parts, side, controls: { shown, makeMove, toggle } }:
     element.style.translate = `0 ${Math.max(board.top - top, Math.min(0, board.bottom - bottom))}px`;
     element.scrollIntoView?.({ block: 'nearest' });
   }, [parts.map(({ title }) => title).join(), side]);
-  // The menu stays open after a move, and its first moves must then be in view again.
-  useLayoutEffect(() => {
-    if (menu.current) menu.current.scrollTop = 0;
-  }, [parts.flatMap(({ choices }) => choices.map(({ verb }) => verb)).join()]);
   return (
     <div class={css.menu} ref={menu} data-menu data-side={side} aria-hidden="true">
       <button type="button" class={css.close} tabIndex={-1} onClick={() => toggle(null)}>

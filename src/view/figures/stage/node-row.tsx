@@ -1,15 +1,7 @@
-/** What stands outside the stage, beside each node of one row: its tags, its buttons, and the same in sentences. */
+/** What stands outside the stage, beside each node of one row: its tags, and the same in sentences. */
 import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
 import type { BoardNode, BoardState } from '#simulator/board.ts';
 import { GAP_OF_TWO, type Seat } from './board-layout.ts';
-import {
-  buttonWidth,
-  choicesOn,
-  nodeButtons,
-  roomForButtons,
-  type ButtonRoom,
-  type Choice,
-} from '#figures/board/choices.ts';
 import { machinesIn, type MachineRow } from './machine-rows.ts';
 import { waitingWords } from '#figures/board/message-words.ts';
 import { nodeSentences, nodeView, withoutFacts } from '#figures/board/node-view.ts';
@@ -18,7 +10,6 @@ import { TagList } from './tag-list.tsx';
 import css from './tags.module.css';
 import { hasMark, tagsOf, type Tag } from '#figures/board/tags.ts';
 import { useIsPointing } from './target.tsx';
-import type { BoardControls } from './use-controls.ts';
 
 export interface NodeRowProps {
   readonly row: MachineRow;
@@ -28,24 +19,20 @@ export interface NodeRowProps {
   readonly seats: readonly Seat[];
   readonly scenery: Scenery;
   readonly marks: BoardMarking | undefined;
-  readonly controls: BoardControls;
-  /** The room of one node's tags and buttons. */
-  readonly column: ButtonRoom;
+  /** How many cells of a log fit one node's column. */
+  readonly mostCells: number;
   /** Where the columns begin, in pixels, if the row stands below the table that has its facts. */
   readonly tableStart?: number | undefined;
 }
 
-/** Wider buttons would only look empty. */
 const WIDEST_COLUMN = 300;
 const PIXELS_A_CELL = 45;
 
-/** The room of one node in a row of so many. The row's `width` is in pixels at the usual size of text. */
-export function columnIn(width: number, count: number, isInTable: boolean): ButtonRoom {
+/** How many cells fit beside one node in a row of so many. The row's `width` is in pixels at the usual size of text. */
+export function mostCellsIn(width: number, count: number, isInTable: boolean): number {
   const share = count === 2 && !isInTable ? (1 - GAP_OF_TWO) / 2 : 1 / count;
-  return { width: Math.min(WIDEST_COLUMN, width * share - 4), lines: isInTable ? 3 : 2 };
+  return Math.max(2, Math.floor(Math.min(WIDEST_COLUMN, width * share - 4) / PIXELS_A_CELL));
 }
-
-export const mostCellsIn = ({ width }: ButtonRoom): number => Math.max(2, Math.floor(width / PIXELS_A_CELL));
 
 export function NodeRow(props: NodeRowProps) {
   const { row, side, tableStart } = props;
@@ -74,37 +61,17 @@ export function NodeRow(props: NodeRowProps) {
 
 const markWords = { broken: 'This is where it went wrong. ', safe: 'This is what prevents it. ' } as const;
 
-function Beside({
-  self,
-  state,
-  before,
-  seats,
-  scenery,
-  marks,
-  controls,
-  column,
-}: NodeRowProps & { readonly self: number }) {
+function Beside({ self, state, before, seats, scenery, marks, mostCells }: NodeRowProps & { readonly self: number }) {
   const node = state.nodes[self] as BoardNode;
   const isPointing = useIsPointing();
   const { label, inset, isInTable } = seats[self] as Seat;
   const pieces = marks ? marksOn(self, marks) : [];
   const meaning = hasMark(node, pieces) ? marks?.meaning : undefined;
   const name: readonly Tag[] = label === node.name ? [] : [{ kind: 'name', name: node.name }];
-  const list = { showsDisk: scenery.showsDisk, mostCells: mostCellsIn(column) };
+  const list = { showsDisk: scenery.showsDisk, mostCells };
   const tags = tagsOf(node, before?.nodes[self], scenery.hides, pieces);
   const inTable = isInTable ? tags.map((tag) => tag.name) : [];
-  const buttonsFor = (choices: readonly Choice[], room: ButtonRoom) =>
-    controls.isPlayed && !state.comparesLogs ? nodeButtons(node.name, choices, room) : [];
-  const room = roomForButtons(state, controls.moves, self, column);
   const fullest = scenery.fullest[self];
-  const spare =
-    fullest?.choices.map((choices) => buttonsFor(choices, column)).find((buttons) => buttons.length > 0) ?? [];
-  const spareRoom = (held: readonly Tag[], hasButtons: boolean) => (
-    <div class={css.column} aria-hidden="true" data-spare>
-      <div class={css.tags}>{!isInTable && <TagList {...list} tags={[...name, ...held]} />}</div>
-      {hasButtons && <div class={css.buttons} />}
-    </div>
-  );
   return (
     <li
       class={css.beside}
@@ -122,45 +89,15 @@ function Beside({
       </p>
       <div class={css.column} aria-hidden={isPointing ? undefined : true}>
         <div class={css.tags}>{!isInTable && <TagList {...list} tags={[...name, ...tags]} owner={node.name} />}</div>
-        <Buttons
-          buttons={buttonsFor(choicesOn(controls.moves, self), room)}
-          controls={controls}
-          lines={room.lines}
-          isSpread={room.width > column.width}
-        />
       </div>
       {/* Nobody sees this. It keeps room for what the node will come to hold, so that the nodes stay in their places. */}
-      {fullest && spareRoom(fullest.tags, false)}
-      {fullest && spare.length > 0 && spareRoom(fullest.tagsWithButtons, true)}
+      {fullest && !isInTable && (
+        <div class={css.column} aria-hidden="true" data-spare>
+          <div class={css.tags}>
+            <TagList {...list} tags={[...name, ...fullest]} />
+          </div>
+        </div>
+      )}
     </li>
-  );
-}
-
-interface ButtonsProps {
-  readonly buttons: readonly Choice[];
-  readonly controls: BoardControls;
-  readonly lines: number;
-  /** Whether they need more room than their column has. */
-  readonly isSpread: boolean;
-}
-
-function Buttons({ buttons, controls, lines, isSpread }: ButtonsProps) {
-  if (buttons.length === 0) return null;
-  return (
-    <div class={css.buttons} data-spread={isSpread}>
-      {buttons.map((choice) => (
-        <button
-          key={choice.verb}
-          type="button"
-          tabIndex={-1}
-          style={{ flexGrow: buttonWidth(choice, lines) }}
-          data-makes={choice.index}
-          data-shown={choice.index === controls.shown}
-          onClick={() => controls.makeMove(choice.index)}
-        >
-          <span>{choice.verb}</span>
-        </button>
-      ))}
-    </div>
   );
 }

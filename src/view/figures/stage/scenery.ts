@@ -4,7 +4,7 @@ import type { BoardMove } from '#puzzles/board-moves.ts';
 import type { Game } from '#puzzles/game.ts';
 import type { BoardNode, BoardState } from '#simulator/board.ts';
 import { replayAll } from '#simulator/replay.ts';
-import { choicesOn, type Choice } from '#figures/board/choices.ts';
+import { gridFor, type StageGrid } from './stage-buttons.ts';
 import { factRows, serversOfOneKind, type FactRow } from './fact-rows.ts';
 import { distinctLinks, type Link } from './places.ts';
 import { bulkOf, tagsOf, type Hidden, type Tag } from '#figures/board/tags.ts';
@@ -12,8 +12,9 @@ import { bulkOf, tagsOf, type Hidden, type Tag } from '#figures/board/tags.ts';
 export interface Scenery {
   /** The pairs of nodes that talk to each other. */
   readonly wires: readonly Link[];
-  /** By node. */
-  readonly fullest: readonly Fullest[];
+  /** The most that ever stands beside each node. */
+  readonly fullest: readonly (readonly Tag[])[];
+  readonly grid: StageGrid;
   /** The servers that share a table of facts instead of having tags, and the rows for which it keeps room. */
   readonly table: { readonly servers: readonly number[]; readonly rows: readonly FactRow[] };
   readonly hides: Hidden;
@@ -21,14 +22,6 @@ export interface Scenery {
   readonly showsDisk: boolean;
   /** Whether a line below the stage is kept for the board's notes. */
   readonly hasNotes: boolean;
-}
-
-/** The most that ever stands beside a node, and the moves that it may come to have. */
-interface Fullest {
-  readonly tags: readonly Tag[];
-  /** A client often has its button first and its tags later, and then needs no room for both. */
-  readonly tagsWithButtons: readonly Tag[];
-  readonly choices: readonly (readonly Choice[])[];
 }
 
 interface Position {
@@ -48,25 +41,16 @@ export function sceneryOf(
   const logs = boards[0]?.comparesLogs ? nodes.flatMap(({ summary }) => summary.row?.name ?? []) : [];
   const hidden: Hidden =
     'allBut' in hides ? { allBut: hides.allBut.filter((name) => !logs.includes(name)) } : [...hides, ...logs];
-  const fullestAmong = (some: readonly Position[], self: number): readonly Tag[] =>
-    some
+  const fullestOf = (self: number): readonly Tag[] =>
+    positions
       .map(({ board }) => (board.nodes[self] ? tagsOf(board.nodes[self], undefined, hidden, []) : []))
       .reduce((most, tags) => (bulkOf(tags) > bulkOf(most) ? tags : most), []);
-  const fullestOf = (self: number): Fullest => {
-    const tags = fullestAmong(positions, self);
-    const canAct = ({ moves = [] }: Position): boolean => choicesOn(moves, self).length > 0;
-    const whileActing = fullestAmong(all.filter(canAct), self);
-    return {
-      tags,
-      tagsWithButtons: bulkOf(whileActing) < bulkOf(tags) ? whileActing : tags,
-      choices: positions.map(({ moves = [] }) => choicesOn(moves, self)).filter((choices) => choices.length > 0),
-    };
-  };
   return {
     wires: distinctLinks(
       all.flatMap(({ board }) => [...(board.links ?? []), ...board.messages.map(({ from, to }): Link => [from, to])]),
     ),
     fullest: nodes.map((_, self) => fullestOf(self)),
+    grid: gridFor(nodes.length, [], false),
     table: { servers: [], rows: [] },
     hides: hidden,
     showsDisk: all.some(canCrash),
@@ -96,7 +80,13 @@ export function sceneryOfGame(game: Game, path: readonly number[], hides: Hidden
   const held = boards.flatMap(({ nodes }) =>
     servers.map((self) => tagsOf(nodes[self] as BoardNode, undefined, scenery.hides, [])),
   );
-  return { ...scenery, table: { servers, rows: factRows(held) } };
+  const count = game.names.length;
+  const grid = gridFor(
+    count,
+    [...positions, ...others].map(({ moves = [] }) => moves),
+    servers.length === count,
+  );
+  return { ...scenery, grid, table: { servers, rows: factRows(held) } };
 }
 
 function randomStates({ system, isWithin }: Game, first: unknown): readonly unknown[] {

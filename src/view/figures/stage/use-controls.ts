@@ -3,7 +3,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { BoardMove } from '#puzzles/board-moves.ts';
 import type { BoardState, ForbiddenMove } from '#simulator/board.ts';
 import { chipsOf, selectedAfter, type Chip } from '#figures/board/chips.ts';
-import { deliveryOf, isOn } from '#figures/board/choices.ts';
+import { deliveryOf } from '#figures/board/choices.ts';
 import { recentChips } from './recent-chips.ts';
 
 /** A node by its number, a chip by its key, or the fold. */
@@ -41,20 +41,18 @@ export interface Playable {
 /** The key of the count that stands for all messages without a chip of their own. */
 export const FOLD = 'fold';
 
+/** The key of the menu that lists the messages which can be dropped. */
+export const DROPS = 'drops';
+
 const none = [] as const;
 
-export function useControls(
-  { state, moves = none, forbidden = none, onMove, shown }: Playable,
-  board: { readonly current: HTMLElement | null },
-): BoardControls {
+export function useControls({ state, moves = none, forbidden = none, onMove, shown }: Playable): BoardControls {
   const [menu, setMenu] = useState<{ readonly of: Opened; readonly in: BoardState } | null>(null);
   const isPlayed = onMove !== undefined;
   const chips = useMemo(() => (isPlayed ? recentChips(chipsOf(state), moves) : chipsOf(state)), [state, moves.length]);
   const { selected, select } = useSelection(chips, moves);
   const handlesOf = (index: number | undefined) => moves.find((move) => move.index === index)?.handles ?? [];
-  // Where no message ever waits, a menu covers nothing, so it can stay open for the node's next move.
-  const canStayOpen = state.comparesLogs === true;
-  const open = menu && (menu.in === state || canStayOpen) ? menu.of : null;
+  const open = menu?.in === state ? menu.of : null;
   const show = (opened: Opened | null): void => setMenu(opened === null ? null : { of: opened, in: state });
   useLayoutEffect(() => {
     const [handle] = handlesOf(shown);
@@ -62,10 +60,7 @@ export function useControls(
       const chip = chips.find(({ messages }) => messages.some(({ key }) => key === handle.key));
       if (chip) select(chip.key);
       show(chip && handle.kind === 'deliver' ? null : (chip?.key ?? FOLD));
-    } else if (handle) {
-      const hasButton = board.current?.querySelector(`[data-machine] [data-makes="${shown}"]`);
-      show(handle.on === 'node' && !hasButton ? handle.node : null);
-    }
+    } else if (handle) show(null);
   }, [shown]);
   return {
     isPlayed,
@@ -76,7 +71,7 @@ export function useControls(
     selected,
     open,
     makeMove: (index) => {
-      if (!canStayOpen || open === null || !handlesOf(index).some((handle) => isOn(handle, open))) show(null);
+      show(null);
       onMove?.(index);
     },
     select: (chip) => {

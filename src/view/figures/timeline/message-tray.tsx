@@ -17,16 +17,7 @@ interface MessageTrayProps {
 }
 
 /** More rows scroll. */
-export const ROWS_IN_VIEW = 3;
-
-/** Two lanes are wide enough for two buttons each. */
-export const slotsPerRow = (lanes: readonly number[]): number => (lanes.length <= 2 ? 2 : 1);
-
-/** Counted from 0. Of two slots in a lane, the one nearer the middle fills first. */
-function columnOf({ group, slot }: Slotted<TrayButton>, lanes: readonly number[]): number {
-  const [lane, across] = [lanes.indexOf(group), slotsPerRow(lanes)];
-  return lane * across + (lane === 0 ? across - 1 - (slot % across) : slot % across);
-}
+export const ROWS_IN_VIEW = 4;
 
 const Envelope = (): VNode => (
   <svg class={css.envelope} viewBox="-8 -6 16 12">
@@ -36,16 +27,20 @@ const Envelope = (): VNode => (
 
 /** Slots count from the bottom, so that a further row moves no button. */
 export function MessageTray({ buttons, rows, lanes, fault, shown, onPress }: MessageTrayProps): VNode {
-  const across = slotsPerRow(lanes);
   return (
     <div class={css.rows} data-scrolls={rows > ROWS_IN_VIEW} aria-hidden="true" tabIndex={-1} onMouseDown={keepFocus}>
-      <div class={css.tray} style={{ '--rows': `${rows}`, '--columns': `${lanes.length * across}` }} data-aims={fault}>
+      <div
+        class={css.tray}
+        style={{ '--rows': `${rows}`, '--columns': `${lanes.length}` }}
+        data-aims={fault}
+        data-narrow={lanes.length > 2}
+      >
         {buttons.map((button) => (
           <button
             key={button.key}
             type="button"
             tabIndex={-1}
-            style={{ gridArea: `${rows - Math.floor(button.slot / across)} / ${columnOf(button, lanes) + 1}` }}
+            style={{ gridArea: `${rows - button.slot} / ${lanes.indexOf(button.group) + 1}` }}
             data-kind={button.kind}
             data-lane={button.group}
             data-idle={button.isIdle}

@@ -18,3 +18,6 @@ export function slotted<Button extends { readonly key: string; readonly group?: 
     return { ...button, slot };
   });
 }
+
+export const rowsFor = (buttons: readonly Slotted<object>[], across: number): number =>
+  Math.max(0, ...buttons.map(({ slot }) => 1 + Math.floor(slot / across)));

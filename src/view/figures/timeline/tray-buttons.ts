@@ -44,6 +44,15 @@ function messageButtons(
   });
 }
 
+/** Messages that were `sent` both ways have an envelope on each side of their sender. Returns the keys on the tapped side. */
+export function tappedAmong(sent: readonly BoardMessage[], lanes: readonly number[], share: number): readonly string[] {
+  const tapped = share * lanes.length - 0.5;
+  const near = sent.filter(
+    ({ from, to }) => (lanes.indexOf(to) - lanes.indexOf(from)) * (tapped - lanes.indexOf(from)) > 0,
+  );
+  return (near.length > 0 ? near : sent).map(({ key }) => key);
+}
+
 /** With two lanes, the sender is obvious. With long names, a phone only has room for the sender. */
 function routeOf({ from, to }: BoardMessage, { nodes }: BoardState): string | undefined {
   if (nodes.length <= 2) return undefined;

@@ -58,7 +58,7 @@ export function FindingPlayer({ children, atEnd, besideEnd, ...playback }: Findi
         </div>
       </div>
       <div class={page.board} role="region" aria-label="The servers" tabIndex={0}>
-        <Board state={boards[step] ?? finding.start} before={boards[step - 1]} scenery={scenery} />
+        <Board state={boards[step] ?? finding.start} before={boards[step - 1]} scenery={scenery} isBare />
       </div>
       <div class={page.bottom}>
         {children}

@@ -1,11 +1,10 @@
-import page from '#features/page/board-page.module.css';
 import { nearMissOf } from '#puzzles/start.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { useFocus } from '#ui/layout/focus.ts';
+import { BoardFoot } from './board-foot.tsx';
 import css from './claiming.module.css';
 import { Goal } from './goal.tsx';
-import styles from './puzzle-screen.module.css';
 import type { StageProps } from './stage-props.ts';
 import { PlayedRun } from './stored-run.tsx';
 import { roundTelling } from './telling.ts';
@@ -40,11 +39,9 @@ export function GoodTry({ model, roundInPlay: { game, round, start }, onWatched 
           onPlayedOut={onWatched}
         />
       </div>
-      <div class={page.bottom} data-foot="words">
-        <div class={`${page.actions} ${styles.wide}`} data-whole>
-          <Button onClick={onWatched}>Go to the question</Button>
-        </div>
-      </div>
+      <BoardFoot>
+        <Button onClick={onWatched}>Go to the question</Button>
+      </BoardFoot>{' '}
     </>
   );
 }

@@ -10,6 +10,7 @@ import { lastState } from '#simulator/replay.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import css from './playing.module.css';
+import { countWords } from './round-foot.tsx';
 import { RunHistory } from './run-history.tsx';
 import { ShareLink } from './share-link.tsx';
 import type { StageProps } from './stage-props.ts';
@@ -37,7 +38,7 @@ export function MoreDialog({ allMoves, isOpen, onClose, ...stage }: MoreDialogPr
         }}
       />
       <ShareLink {...stage} />
-      <h3>Everything so far</h3>
+      <h3>Everything so far ({countWords(stage)})</h3>
       <RunSoFar {...stage} />
     </Dialog>
   );

@@ -4,7 +4,7 @@ import { builtRepair, costOf, leastCost, verdictOfRepair, type RepairVerdict } f
 import { Prose } from '#figures/prose.tsx';
 import { OptionList } from '#ui/answers/option-list.tsx';
 import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { StopButton } from '#features/day/way-on.tsx';
 import type { PuzzleWay } from './way-on.ts';
 import type { PuzzleModel } from './puzzle-model.ts';
@@ -52,23 +52,30 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
   if (attacked !== null) {
     const isSolved = tried.some(holds);
     const hasCheaper = kit !== undefined && holds(attacked) && costOf(on) > leastCost(repair, kit);
-    const change = hasCheaper ? 'Find a cheaper fix' : 'Change your fix';
+    const rebuild = hasCheaper ? 'Find a cheaper fix' : 'Change your fix';
+    const change = kit ? rebuild : 'Try another fix';
+    const retry = (): void => setAttacked(null);
+    const secondary = (
+      <>
+        {isSolved && way.day && <StopButton day={way.day} />}
+        {isSolved && <FootAction onClick={retry}>{change}</FootAction>}
+        {!isSolved && way.isCourse && <FootAction href={way.href}>{way.label}</FootAction>}
+      </>
+    );
     return (
       <>
         <RepairResult repair={repair} choice={attacked} on={on} telling={tellingOf(model.puzzle, repair)} />
-        <Foot>
-          {(isSolved || way.isCourse) && (
-            <Button variant={isSolved ? 'go' : 'quiet'} href={way.href}>
+        <StudyFoot secondary={secondary}>
+          {isSolved ? (
+            <Button variant="go" href={way.href}>
               {way.label}
             </Button>
-          )}
-          <div class="buttons even">
-            <Button variant={isSolved ? 'quiet' : 'go'} onClick={() => setAttacked(null)}>
-              {kit ? change : 'Try another fix'}
+          ) : (
+            <Button variant="go" onClick={retry}>
+              {change}
             </Button>
-            {isSolved && way.day && <StopButton day={way.day} />}
-          </div>
-        </Foot>
+          )}
+        </StudyFoot>
       </>
     );
   }
@@ -104,11 +111,11 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
           hasKeys
         />
       )}
-      <Foot>
+      <StudyFoot>
         <Button variant="go" isOff={chosen === null} onClick={attack}>
           {kit && on.length === 0 ? 'Watch it fail without a fix' : 'Test my fix'}
         </Button>
-      </Foot>
+      </StudyFoot>
     </>
   );
 }

@@ -1,12 +1,10 @@
 import type { Ref, VNode } from 'preact';
 import { counted } from '#base/counted.ts';
-import page from '#features/page/board-page.module.css';
 import { givenMoves, lossIn } from '#puzzles/attempt.ts';
 import { guideAfter } from '#puzzles/guide/taps.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
-import css from './playing.module.css';
-import styles from './puzzle-screen.module.css';
+import { BoardFoot } from './board-foot.tsx';
 import type { StageProps } from './stage-props.ts';
 
 interface RoundFootProps extends StageProps {
@@ -31,22 +29,23 @@ export function RoundFoot({ onMore, onHint, onKeepPlaying, onClaim, claimButton,
   };
   useShortcuts({ u: undo, z: undo, h: onHint });
   return (
-    <div class={page.bottom} data-foot="words">
-      <div class={`${page.actions} ${styles.wide} ${css.foot}`} data-whole>
-        <button type="button" class={css.more} onClick={onMore}>
-          <b>More</b> <span>{countWords(stage)}</span>
-        </button>
-        <Button onClick={onKeepPlaying ?? onHint} shortcut={onKeepPlaying ? undefined : 'H'}>
-          {onKeepPlaying ? 'Keep playing' : 'Hint'}
-        </Button>
-        <Button variant={loss ? 'go' : 'plain'} isOff={!canUndo} onClick={undo} shortcut="Z">
-          {loss ? 'Try another way' : 'Undo'}
-        </Button>
-        <Button onClick={onClaim} elementRef={claimButton}>
-          Impossible
-        </Button>
-      </div>
-    </div>
+    <BoardFoot>
+      <Button variant="quiet" onClick={onMore}>
+        More
+      </Button>
+      <Button variant="quiet" onClick={onKeepPlaying ?? onHint} shortcut={onKeepPlaying ? undefined : 'H'}>
+        {onKeepPlaying ? 'Keep playing' : 'Hint'}
+      </Button>
+      <Button variant={loss ? 'go' : 'plain'} isOff={!canUndo} onClick={undo} shortcut="Z">
+        {loss ? 'Try another way' : 'Undo'}
+      </Button>
+      <Button onClick={onClaim} elementRef={claimButton}>
+        Impossible
+      </Button>
+      <p class="hidden-text">
+        <span>{countWords(stage)}</span> made
+      </p>
+    </BoardFoot>
   );
 }
 

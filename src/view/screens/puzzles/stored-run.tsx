@@ -31,6 +31,8 @@ interface RunProps {
   readonly given?: number;
   /** Called when the run has played to its end, but not when the player has stepped there. */
   readonly onPlayedOut?: () => void;
+  /** Whether a wide screen gives the run the panel beside the words. */
+  readonly isDiagram?: true;
 }
 
 /** Plays a stored run, move by move. */
@@ -42,7 +44,7 @@ export function StoredRun({ system, ...run }: RunProps & { readonly system: Puzz
   }, []);
   if (loaded === null) return null;
   return loaded.ok ? (
-    <PlayedRun game={loaded.value} {...run} />
+    <PlayedRun game={loaded.value} {...run} isDiagram />
   ) : (
     <p>This run can’t be shown: {loaded.error.reason}.</p>
   );
@@ -57,6 +59,7 @@ export function PlayedRun({
   title = 'The attack',
   given = 0,
   onPlayedOut,
+  isDiagram,
 }: RunProps & { readonly game: Game }) {
   const player = useRunPlayer(path.length, given);
   const { until, isPlaying, isAtEnd } = player;
@@ -80,7 +83,7 @@ export function PlayedRun({
         </p>
         <PlayerButtons player={player} />
       </div>
-      <div class={styles.attack}>
+      <div class={styles.attack} data-diagram={isDiagram && 'board'}>
         {hasTimeline(game) ? (
           <TimelineOfRun
             {...{ game, replay, telling }}

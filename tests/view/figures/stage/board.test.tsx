@@ -63,7 +63,7 @@ const flight = () => document.querySelector<HTMLElement>('[data-flight]')?.datas
 
 test('one tap lets a machine make its only move, and one tap delivers a message, which is seen to travel', () => {
   show();
-  tap('Pays 20');
+  tap(/pays\s20/);
   fireEvent.click(inboxes()[0]!);
   expect(screen.getByText(/^Shop is up: charged 20/)).toBeTruthy();
   expect(verbs()).not.toContain(chip);
@@ -72,18 +72,28 @@ test('one tap lets a machine make its only move, and one tap delivers a message,
 
 test('the menu of a message has its whole sentence, and a message that is lost does not arrive', () => {
   show();
-  tap('Pays 20');
+  tap(/pays\s20/);
   tap(chip);
   expect(screen.getByText(`${paid} is on its way to Shop.`)).toBeTruthy();
-  tap('Lose');
-  expect(verbs()).not.toContain('Lose');
+  tap(/^Drop$/);
+  expect(verbs()).not.toContain('Drop');
+  expect(flight()).toMatchObject({ flight: 'lost' });
+});
+
+test('the button for dropping lists the messages, or says that it can’t', () => {
+  show();
+  tap('Drop a message');
+  expect(screen.getByText('You can’t drop a message now.')).toBeTruthy();
+  tap(/pays/);
+  tap('Drop a message');
+  tap(/^Drop$/);
   expect(flight()).toMatchObject({ flight: 'lost' });
 });
 
 test('only the selected chip has inboxes, the newest one is selected by itself, and a tap selects another', () => {
   show({ broken: 'noIdempotencyKey' });
-  tap('Pays 20');
-  tap('Request times out');
+  tap(/pays\s20/);
+  tap('request times out');
   const selected = () => document.querySelector('[data-selected=true] b')?.textContent;
   expect([selected(), inboxes().length]).toEqual(['pay 20, try 2', 1]);
   tap('pay 20, try 1');
@@ -102,7 +112,7 @@ test('a second tap closes what the first one has opened', () => {
   press(/pays 20/);
   tap(chip);
   tap(chip);
-  expect(verbs()).not.toContain('Lose');
+  expect(verbs()).not.toContain('Drop');
 });
 
 test('a message that cannot arrive says why', () => {
@@ -139,7 +149,7 @@ test('only a message that has arrived has a line and an arrow to its receiver', 
 
 test('the way that a message has come is solid, and the way that it has yet to go is dashed', () => {
   show();
-  tap(/Pays/);
+  tap(/pays/);
   const lines = [...document.querySelectorAll('[data-routes] path')];
   expect(lines.map((line) => line.parentElement?.getAttribute('data-state'))).toEqual([null, 'dashed']);
 });

@@ -119,7 +119,7 @@ test('an optional round can be skipped, and a round that has a stand-in is not l
     { ...withKey, isExtra: true },
   );
   for (const move of [/^Customer pays 20/, /reaches Shop/, /times out/]) await press(move);
-  await press('Skip the optional round');
+  await press('Skip next round');
   await screen.findByText('Round 3 of 3');
   await press('Story');
   await screen.findByRole('button', { name: 'Round 3' });

@@ -186,12 +186,12 @@ describe('while playing', () => {
     await press(arrive);
     await press('Undo');
     await press(/^Customer’s request times out/);
-    await press(/2 moves$/);
+    await press('More');
     const happened = within(await dialog('More'));
     expect(happened.getByText('Other attempts (1)')).toBeTruthy();
     await press('Branches after move 1: 2 moves');
     await waitFor(() => expect(goal()).toContain('✓ charged 1 time'));
-    await press(/2 moves$/);
+    await press('More');
     await press('Start again');
     await screen.findByText('0 moves');
     await press(/^Customer pays 20/);
@@ -706,7 +706,7 @@ describe('a link to a position', () => {
     Object.defineProperty(navigator, 'clipboard', { configurable: true, value: { writeText: written } });
     await play();
     await press(/^Customer pays 20/);
-    await press(/1 move$/);
+    await press('More');
     await press('Copy a link to this position');
     const link = await screen.findByText(/\/puzzles\/silent-shop\/#silent-shop\.silence\.0\.[0-9a-f]{8}$/);
     expect(written).toHaveBeenCalledWith(link.textContent);

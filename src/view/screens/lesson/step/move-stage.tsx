@@ -11,6 +11,7 @@ import { whatToTap } from '#figures/timeline/offer.ts';
 import type { MovePath } from '#puzzles/play.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Deferred } from '#ui/layout/deferred.tsx';
+import { useIsSplit } from '#ui/layout/use-media.ts';
 import { loadSetUp, type MoveSetUp } from './move-set-up.ts';
 import { StepFrame, type StepFrameProps } from './step-frame.tsx';
 import css from './step.module.css';
@@ -54,6 +55,8 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
   );
   const loss = useMemo(() => (setUp && isLost ? whereItWentWrong(setUp, made) : undefined), [board, isLost]);
   const announceMove = useMoveAnnouncer();
+  const isSplit = useIsSplit();
+  const [tapWords, setTapWords] = useState<string>();
   const movesLeft = (count: number): string =>
     count === 0 ? `Up to ${counted(ask.moves, 'move')}.` : `${counted(ask.moves - count, 'move')} left.`;
   const hint = isMoving ? movesLeft(made.length) : undefined;
@@ -86,10 +89,15 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
       picture: (
         <Deferred
           load={loadStageBoard}
-          props={{ ...board, scenery, moves: isMoving ? board.moves : NO_MOVES, onMove: move }}
+          props={{
+            ...board,
+            scenery,
+            moves: isMoving ? board.moves : NO_MOVES,
+            onMove: move,
+            caption: made.length > 0 && told(made),
+          }}
         />
       ),
-      controls: made.length > 0 && <p class={css.narration}>{told(made)}</p>,
     };
   // Whoever listens has the list of moves, and is not told to tap.
   const caption = made.length > 0 ? told(made) : <span aria-hidden="true">{whatToTap(board)}</span>;
@@ -102,8 +110,10 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
         isOver={!isMoving}
         isWon={Boolean(answer)}
         onMove={move}
+        onWords={isSplit ? setTapWords : undefined}
       />
     ),
+    controls: isSplit && <p class={css.narration}>{tapWords ?? caption}</p>,
   };
 }
 
