@@ -37,8 +37,8 @@ function measuresOf({ setUp, span }: Comparison): readonly Measure[] {
   const { badTime } = topicOf(setUp);
   const time = (value: number): string => timeText(value, entry);
   const answers: Measure = {
-    name: 'Responses received',
-    subject: 'The number of responses received',
+    name: 'Requests answered',
+    subject: 'The number of answered requests',
     kind: 'felt',
     text: String,
     of: ({ requests }) => requests.filter(({ answeredAt }) => answeredAt !== null).length,

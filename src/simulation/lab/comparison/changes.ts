@@ -65,7 +65,7 @@ function keepsFaults(original: Original, kept: readonly string[]): boolean {
 
 const mending: Offer = {
   id: 'mend',
-  name: 'Restore the broken rule',
+  name: 'Fix the broken rule',
   group: 'switch',
   part: { broken: undefined },
 };

@@ -95,7 +95,7 @@ const guides: Readonly<Record<string, Guide>> = {
     effects: {
       r: 'R only decides how many responses a read waits for, which matters when replicas are silent or behind.',
       w: 'W only decides how many responses a write waits for, because the write is sent to every replica anyway.',
-      standIns: 'Spare nodes only accept a write when a replica doesn’t respond in time.',
+      standIns: 'Fallback nodes only accept a write when a replica doesn’t respond in time.',
       writesBack: 'Writing back only matters if a read finds a value that some replicas don’t have yet.',
       asksVersion: 'Asking for the version only matters if another client has written a newer one.',
       size: 'The number of replicas only matters if a fault leaves one cluster with enough responses and the other without.',
@@ -203,7 +203,8 @@ const guides: Readonly<Record<string, Guide>> = {
   },
   'kubernetes-lease': {
     picture: 'leases',
-    about: 'Instances of a controller compete for one Lease, and the winner is leader for as long as it renews it.',
+    about:
+      'Instances (copies) of a controller compete for one Lease, and the winner is leader for as long as it renews it.',
     kinds: {
       get: 'routine',
       lease: 'routine',
@@ -225,7 +226,7 @@ const guides: Readonly<Record<string, Guide>> = {
   },
   'version-vectors': {
     picture: 'replicas',
-    about: 'Users write one key on different replicas, which have to tell stale values from concurrent ones.',
+    about: 'Users write one key on different replicas, which have to tell overwritten values from concurrent ones.',
     columns: { detail: 'has seen' },
     kinds: { siblings: 'sync' },
   },

@@ -10,7 +10,7 @@ export const busyServerWords: ProtocolWords<BusyServer> = {
         : `${name} ignores ${mail}, because it arrived too late`;
     const { working } = was.volatile;
     return working
-      ? `${name} queues ${sender}’s try ${attempt}, because it’s still serving ${names[working.customer]}`
+      ? `${name} queues ${sender}’s try ${attempt}, because it’s still busy with ${names[working.customer]}`
       : `${name} starts on ${sender}’s try ${attempt} immediately, because it’s idle`;
   },
   timer: ({ name, names, was, is, response }, timer) => {

@@ -30,7 +30,7 @@ export const replicaSetWords: ProtocolWords<ReplicaSet> = {
       case 'listed':
       case 'event':
         if (sent[0]?.kind === 'list')
-          return `${name} asks for the full list, because a gap in the versions shows it missed an update`;
+          return `${name} asks for the full list, because a gap in the versions shows it missed an event`;
         if (cache === was.volatile.cache) return ignores(step, 'its copy is at least as new');
         if (message.kind === 'listed')
           return `${name} now has ${podsText(cache)}, because ${sender}’s list is newer than its copy`;

@@ -20,7 +20,7 @@ export const statefulSetWords: ProtocolWords<StatefulSet> = {
           : `${name} tells ${sender} to run db-0 #${db0.uid}, because the pod is assigned to that node`,
       );
     }
-    if (is.volatile === was.volatile) return ignores(step, 'that instruction is stale');
+    if (is.volatile === was.volatile) return ignores(step, 'that order is stale');
     const [ran, runs] = [was.volatile.runs, is.volatile.runs];
     if (runs === ran)
       return routine(

@@ -25,7 +25,7 @@ export const leaseLockWords: ProtocolWords<LeaseLock> = {
         if (is.volatile === was.volatile) return ignoresLateAnswer(step);
         return is.clock < is.volatile.ends
           ? `${name} believes it holds the lock until its clock shows ${is.volatile.ends}, because it got the lease with token ${message.token}`
-          : `${name} can’t use the lease with token ${message.token}, because by its own clock it has already expired`;
+          : `${name} can’t use the lease with token ${message.token}, because its own clock says the lease has expired`;
       default:
         if (response === undefined) return ignoresLateAnswer(step);
         return `${name} releases the lock, because ${sender} ${response === 'written' ? 'accepted' : 'rejected'} its write`;

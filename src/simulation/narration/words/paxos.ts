@@ -87,5 +87,5 @@ function asProposer(step: NodeMove<Paxos>, message: Extract<PaxosMessage, { kind
     return `${asks}, its own value, because no promise has reported another`;
   return request.value === was.durable.wants?.value && step.broken === 'proposersIgnorePromisedValues'
     ? `${asks}, whatever they accepted before`
-    : `${asks}, the newest value any of them had accepted`;
+    : `${asks}, the highest-ballot value they reported`;
 }

@@ -21,7 +21,7 @@ export const primaryBackupWords: ProtocolWords<PrimaryBackup> = {
           return routine(`${name} doesn’t store ${message.value} again, because it’s already in its log`);
         return isAcknowledged
           ? `${name} stores ${message.value} and acknowledges it, because it doesn’t wait for backups`
-          : `${name} stores ${message.value} but doesn’t acknowledge it, because no backup has it yet`;
+          : `${name} stores ${message.value} but doesn’t acknowledge it yet, because no backup has it`;
       case 'written':
         return step.response
           ? `${name} counts ${was.volatile.open?.value} as written, because ${sender} acknowledges it`

@@ -23,7 +23,7 @@ export const quorumRegisterWords: ProtocolWords<QuorumRegister> = {
       case 'handOff': {
         const value = message.held.value ?? 'nothing';
         if (message.kind === 'write' && message.home !== null)
-          return `${name} keeps ${value} as a hint and acknowledges it, because it’s ${names[message.home]}’s fallback node`;
+          return `${name} keeps ${value} as a hint and acknowledges the write, because it’s ${names[message.home]}’s fallback node`;
         if (!isNewer(message.held, was.durable.held))
           return routine(`${name} just acknowledges ${step.mail}, because its own value is at least as new`);
         return message.kind === 'write'

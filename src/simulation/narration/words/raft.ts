@@ -83,7 +83,7 @@ function answered(step: ServerStep, answer: MessageOfKind<'Vote' | 'PreVoteReply
     return routine(
       answer.voteGranted
         ? `${name} counts ${mail} and keeps waiting, because it needs more votes`
-        : `${name} is no closer to a majority, because ${sender} refused its vote`,
+        : `${name} is no closer to a majority, because ${sender} voted no`,
     );
   return routine(
     answer.success
@@ -199,7 +199,7 @@ function askedToAppend(step: ServerStep, { term, prevLogIndex, prevLogTerm }: Me
   }
   if ((is.log[prevLogIndex - 1]?.term ?? 0) !== prevLogTerm)
     return recurring(
-      `${name}’s log doesn’t match ${sender}’s at entry ${prevLogIndex}, so it rejects the append, and ${sender} will go back`,
+      `${name}’s log doesn’t match ${sender}’s at entry ${prevLogIndex}, so it rejects the append, and ${sender} will try an earlier entry`,
       `${name} doesn’t match`,
     );
   const added = is.log.slice(was.log.length);

@@ -34,7 +34,7 @@ export function assessQuorums({ size: n, options }: ChosenSetUp): Assessment<Quo
       ['reader', readsTheLast],
     ]);
   if (standIns > 0)
-    return unsafe('Stand-ins count towards W, but reads do not ask them, so a read can miss a finished write.', [
+    return unsafe('Fallback nodes count towards W, but reads do not ask them, so a read can miss a finished write.', [
       ['writer', writesTo((node) => node >= n), 'retries'],
       ['reader', readsTheFirst],
     ]);

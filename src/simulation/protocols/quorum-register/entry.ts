@@ -82,7 +82,7 @@ export const quorumRegisterEntry: CatalogEntry<QuorumRegister> = {
   brokenRules: {
     quorumsDoNotOverlap: 'R + W is not more than N: a read may ask none of the replicas that were written.',
     noWriteBack: 'A read does not store what it found before it answers.',
-    sloppyQuorum: 'Stand-ins count towards W: a quorum may hold none of the replicas that are read.',
+    sloppyQuorum: 'Fallback nodes count towards W: a quorum may hold none of the replicas that are read.',
     versionIsNotAsked: 'A writer among several counts its own versions, and does not ask for the largest.',
   },
   sizes: [USUAL_REPLICAS, 1, 2, 4, 5, 6, 7],
@@ -92,7 +92,7 @@ export const quorumRegisterEntry: CatalogEntry<QuorumRegister> = {
   optionFields: {
     r: { label: 'R: answers that a read needs' },
     w: { label: 'W: answers that a write needs' },
-    standIns: { label: 'Spare nodes that take writes for silent replicas', range: [0, 2] },
+    standIns: { label: 'Fallback nodes that take writes for silent replicas', range: [0, 2] },
     writesBack: { label: 'A read writes its value back before it returns' },
     asksVersion: { label: 'A write first asks R replicas for the latest version' },
   },

@@ -76,9 +76,7 @@ export function createHarmSearch(state: LabState) {
     isSearching.value = false;
     if (settings.peek() !== from) return;
     if (found) showHarm([], found, seed);
-    else
-      error.value =
-        'The lab tried other runs, but none of them broke it, because that takes an unlucky ordering of events.';
+    else error.value = 'The lab tried other runs, but none hit the ordering of events that breaks it.';
   };
 
   return { isSearching, shortestRunsAsked, showHarm, showUnsafeRun, findHarm };

@@ -100,7 +100,7 @@ test('six servers do not survive an even split, and five do if the new one joins
   const model = await withEvenSplit();
   const six = again(model, 'Servers: 6 instead of 4', 'A', 'C');
   expect(endsOf(six.changed)).toEqual(['the cluster can’t commit']);
-  expect(total(six, 'Responses received')).toEqual(['1', '1']);
+  expect(total(six, 'Requests answered')).toEqual(['1', '1']);
   expect(caveatsOf(six)).toEqual([
     'E is on the same side as the client, A and B.',
     'F is on the same side as C and D.',
