@@ -1,3 +1,5 @@
+import { useRef } from 'preact/hooks';
+import { useStageRoom } from '#figures/stage/use-stage-room.ts';
 import type { Moment } from '#lab/moment.ts';
 import type { LabModel } from '../lab-model.ts';
 import { Holdings } from './holdings.tsx';
@@ -7,9 +9,13 @@ import css from './pictures.module.css';
 
 /** What the nodes hold, in the form that explains their family of protocols. It scrolls if it lacks room. */
 export function FamilyPicture({ model, moment }: { readonly model: LabModel; readonly moment: Moment }) {
+  const slot = useRef<HTMLDivElement>(null);
+  const { height } = useStageRoom(slot);
   return (
-    <div class={css.card} role="group" aria-label="Node state" tabIndex={0} data-node-state>
-      {pictureOf(model, moment)}
+    <div class={css.slot} ref={slot} data-node-state>
+      <div class={css.card} style={{ height: `${height}px` }} role="group" aria-label="Node state" tabIndex={0}>
+        {pictureOf(model, moment)}
+      </div>
     </div>
   );
 }

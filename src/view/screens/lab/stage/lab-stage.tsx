@@ -27,7 +27,14 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
   const looks = looksAt(moment, room);
   const { time, move } = momentText(moment);
   return (
-    <div class={css.stage} ref={frame} role="group" aria-label="The cluster" data-nodes={looks.length}>
+    <div
+      class={css.stage}
+      style={{ '--height': `${room.height}px` }}
+      ref={frame}
+      role="group"
+      aria-label="The cluster"
+      data-nodes={looks.length}
+    >
       <Stage nodes={looks} {...wiresAt(moment)} ground={<Islands moment={moment} looks={looks} room={room} />}>
         {looks.map((look) => (
           <Caption key={look.node} {...look} />
