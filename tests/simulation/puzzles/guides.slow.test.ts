@@ -14,15 +14,14 @@ import { lastState } from '#simulator/replay.ts';
 import { sampleOrWhole, sampleUntilRelease } from '#tests/support/sweep.ts';
 import { gameOf, isSearchedQuickly, puzzles } from './written-truths.ts';
 
-const onTimeline = puzzles
-  .flatMap((puzzle) =>
-    puzzle.rounds.map((written) => {
-      const [round, game] = [withSharedGuide(written, puzzle) as ProvenRound, gameOf(written)];
-      return [`${puzzle.id} / ${round.id}`, { round, game, start: startOf(game, round) }] as const;
-    }),
-  )
-  .filter(([, { game }]) => game.picture.kind === 'worlds');
-const plays = onTimeline.filter(([, { round }]) => round.guide);
+const allPlays = puzzles.flatMap((puzzle) =>
+  puzzle.rounds.map((written) => {
+    const [round, game] = [withSharedGuide(written, puzzle) as ProvenRound, gameOf(written)];
+    return [`${puzzle.id} / ${round.id}`, { round, game, start: startOf(game, round) }] as const;
+  }),
+);
+const onTimeline = allPlays.filter(([, { game }]) => game.picture.kind === 'worlds');
+const plays = allPlays.filter(([, { round }]) => round.guide);
 
 test('every round on a timeline has a guide, except one that is too large to check', () => {
   expect(onTimeline.filter((each) => !plays.includes(each)).map(([id]) => id)).toEqual([

@@ -15,8 +15,7 @@ interface DistanceTableProps {
 export function DistanceTable({ distances: { title, unit, shortNames, rows, waits = [] }, nodes }: DistanceTableProps) {
   const longest = Math.max(1, ...waits.flatMap(({ times }) => times));
   return (
-    <table class={css.distances}>
-      <caption class="hidden-text">{title}</caption>
+    <table class={css.distances} aria-label={title}>
       <thead>
         <tr>
           <td>{unit}</td>
