@@ -11,9 +11,8 @@ import {
   layOut,
   NARROW_PX,
   type Table,
-  USUAL_PX,
 } from '#figures/pictures/lay-out.ts';
-import { LEAST_TARGET_PX } from '#figures/pictures/sketch.ts';
+import { LEAST_TARGET_PX, USUAL_PX } from '#figures/pictures/sketch.ts';
 import { layOutTable } from '#figures/pictures/table-layout.ts';
 import { quoted } from '../parse/schema-words.ts';
 

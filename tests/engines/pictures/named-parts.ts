@@ -2,8 +2,8 @@
 import { indexOfCell } from '#content/picture-changes.ts';
 import type { StepPicture } from '#content/picture.ts';
 import type { Target } from '#content/step.ts';
-import { type Drawable, isTable, layOut, partOf, type Table, USUAL_PX } from '#figures/pictures/lay-out.ts';
-import type { Area } from '#figures/pictures/sketch.ts';
+import { type Drawable, isTable, layOut, partOf, type Table } from '#figures/pictures/lay-out.ts';
+import { type Area, USUAL_PX } from '#figures/pictures/sketch.ts';
 
 /** Rows and columns are counted without their headings. An area is in the units of its canvas. */
 export type NamedPart = { readonly name: string } & (

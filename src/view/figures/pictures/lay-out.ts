@@ -9,11 +9,10 @@ import { layOutChart } from './chart.ts';
 import { type Collision, collisionsIn, overlapsAmong } from './collisions.ts';
 import { layOutNetwork } from './network.ts';
 import { layOutSequence } from './sequence.ts';
-import { type Area, type Drawn, LEAST_TARGET_PX, REACH, type Setting, UNIT_PX } from './sketch.ts';
+import { type Area, type Drawn, LEAST_TARGET_PX, REACH, type Setting, UNIT_PX, USUAL_PX } from './sketch.ts';
 import { layOutTimeline } from './timeline.ts';
 
-/** How wide a picture is on a phone of 360 px, and on one of 320 px. */
-export const USUAL_PX = 320;
+/** How wide a picture is on a phone of 320 px. */
 export const NARROW_PX = 280;
 /** The content check lets the card figures of earlier releases pass, which were made for this width. */
 const WIDEST_PX = 360;

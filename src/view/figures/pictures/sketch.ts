@@ -10,6 +10,8 @@ import { balanced, isWhole, textWidth } from './text-width.ts';
 
 /** How many pixels a unit has at the usual size of text, which makes the letters 13.2 px high. */
 export const UNIT_PX = 1.2;
+/** How wide a picture is on a phone of 360 px. */
+export const USUAL_PX = 320;
 /** What a finger needs, in pixels and in units. */
 export const LEAST_TARGET_PX = 44;
 export const REACH = Math.ceil(LEAST_TARGET_PX / UNIT_PX);

@@ -1,7 +1,7 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { observeSize } from '#ui/layout/observe-size.ts';
-import { USUAL_PX } from './lay-out.ts';
+import { USUAL_PX } from './sketch.ts';
 
 export interface Room {
   readonly widthPx: number;

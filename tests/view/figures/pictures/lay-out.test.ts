@@ -10,7 +10,8 @@ import type { Picture } from '#content/picture.ts';
 import { openingPicture, statesOfPicture } from '#content/step-pictures.ts';
 import { families } from '#drills/catalog.ts';
 import { collisionsIn } from '#figures/pictures/collisions.ts';
-import { type Drawable, fittingWidthPx, isTable, layOut, NARROW_PX, USUAL_PX } from '#figures/pictures/lay-out.ts';
+import { type Drawable, fittingWidthPx, isTable, layOut, NARROW_PX } from '#figures/pictures/lay-out.ts';
+import { USUAL_PX } from '#figures/pictures/sketch.ts';
 import { layOutTable } from '#figures/pictures/table-layout.ts';
 
 const parsed = parse(readContent('.'), runSimulation, families);
