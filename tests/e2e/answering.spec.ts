@@ -163,6 +163,21 @@ const controls: Record<string, Control> = {
     answered: (page) => expect(page.locator('[data-target]').nth(1)).toHaveAttribute('data-missed', 'true'),
     afterEnter: (page) => expectMoves(page, 0),
   },
+  'a question in the lab': {
+    open: async (page) => {
+      await page.emulateMedia({ reducedMotion: 'no-preference' });
+      await open(page, 'lab/');
+      await page.locator('section', { hasText: 'What if?' }).last().getByRole('button').first().click();
+      await row(page, 2).waitFor();
+      await page.keyboard.press('Space');
+      await expect(primary(page)).toHaveCount(0);
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+    },
+    keys: ['Enter', '2'],
+    clicks: (page) => [row(page, 2)],
+    answered: (page) => expect(page.locator('p[data-right]')).toBeFocused(),
+    afterEnter: (page) => expect(page.locator('p[data-right], [data-option]')).toHaveCount(0),
+  },
   'a two-button card': {
     open: async (page) => {
       await open(page, 'cards/cram/?module=5.1');

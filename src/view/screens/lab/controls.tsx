@@ -38,7 +38,7 @@ export function Controls(props: ControlsProps): VNode {
   const run = model.progress.value?.run;
   /** Whether nothing is left to happen, and nothing to be shown again either. */
   const isOver = run?.hasEnded() === true && model.cursor.value === run.kept().length - 1;
-  // The primary button would give away the answer.
+  // The primary button and Space would give away the answer.
   const isGuessing = model.asked.value?.guess === null && !isPlaying;
   const announced =
     (command: () => void, textOf = narrationOf) =>
@@ -51,7 +51,7 @@ export function Controls(props: ControlsProps): VNode {
   const start = announced(() => model.change(model.settings.peek()));
   const toggle = (): void => runOrPause(model);
   useShortcuts({
-    ...(hasMotion && { ' ': toggle }),
+    ...(hasMotion && !isGuessing && { ' ': toggle }),
     ArrowLeft: back,
     ArrowRight: next,
     s: announced(model.step, lastMoveOf),
