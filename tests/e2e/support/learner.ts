@@ -76,9 +76,8 @@ export async function playRuns(page: Page): Promise<void> {
  * the first move until a verdict comes. A step that asks nothing or is answered already is left as it is.
  */
 export async function answerAnyhow(page: Page): Promise<void> {
-  const options = page
-    .getByRole('group', { name: 'Your answer', exact: true })
-    .getByRole('button', { disabled: false });
+  const group = page.getByRole('group', { name: 'Your answer', exact: true });
+  const options = group.getByRole('button', { disabled: false }).or(group.getByRole('checkbox'));
   // The frame of a step is there at once and says what it asks, while its controls may come later.
   const [kind] = await page
     .locator('[data-step]:not([data-state])')

@@ -475,7 +475,7 @@ describe('whoever says that a round is impossible', () => {
   const [, twice, withKey] = fixturePuzzle.rounds;
   const textsOf = (round: ProvenRound | undefined) => round?.reasons?.map(({ text }) => text) ?? [];
   const refutation = async (verdict: string) => (await screen.findByText(verdict)).closest('p')?.textContent;
-  const offered = () => screen.getAllByRole('radio').map((radio) => radio.closest('label')?.textContent);
+  const offered = () => screen.getAllByRole('radio').map((radio) => radio.nextElementSibling?.textContent);
 
   test('chooses one of the reasons that belong to the round', async () => {
     await playRound(2);
