@@ -16,6 +16,7 @@ interface Part {
 }
 
 const CROWN = { halfWidth: 9, height: 14 };
+const LEAST_REACH = 80;
 const CELL = { height: 18, padding: 10, gap: 2 };
 
 /** Draws simultaneous facts side by side. One that doesn't fit beside its neighbour goes directly below. */
@@ -75,15 +76,19 @@ function partsOf(sheet: Sheet, row: readonly Fact[]): readonly Part[] {
   });
 }
 
-/** A fact gets half of the way to the others in its row. */
-function spanInRow(sheet: Sheet, { node }: Fact, row: readonly Fact[]): Span {
-  const { xOf } = sheet;
+/**
+ * A fact gets half of the way to the others in its row. In a run with times, it also stays clear of the next lanes, where
+ * it would look like a pill that they share.
+ */
+function spanInRow(sheet: Sheet, { node, at }: Fact, row: readonly Fact[]): Span {
+  const { xOf, pitch } = sheet;
   const x = xOf(node);
+  const reach = at === undefined ? Infinity : Math.max(LEAST_REACH, 0.8 * pitch);
   const borders = row.map((other) => (x + xOf(other.node)) / 2);
   const [left, right] = spanOf(sheet, node);
   return [
-    Math.max(left, ...borders.flatMap((border) => (border < x ? border + 1 : []))),
-    Math.min(right, ...borders.flatMap((border) => (border > x ? border - 1 : []))),
+    Math.max(left, x - reach, ...borders.flatMap((border) => (border < x ? border + 1 : []))),
+    Math.min(right, x + reach, ...borders.flatMap((border) => (border > x ? border - 1 : []))),
   ];
 }
 
