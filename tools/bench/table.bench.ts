@@ -1,6 +1,6 @@
 import { type Browser, chromium } from '@playwright/test';
 import { openApp } from '#tests/support/browser.ts';
-import { LAST_RELEASE, STEPS_RELEASE } from '#tests/support/other-commits.ts';
+import { LAST_RELEASE } from '#tests/support/other-commits.ts';
 import { type Bench, benchBrowser, hosted } from './bench-run.ts';
 import { type Measured, median } from './measure.ts';
 import { phoneWindow, slowDown } from './slow-down.ts';
@@ -20,13 +20,13 @@ interface TapTimes {
 
 /** How often each thing is tapped in one turn. */
 const TAPS = 3;
-/** The lab's goals are far from 1, so they need fewer turns than a start. */
+/** A turn in the lab takes much longer than a start. */
 const MOST_TURNS = 9;
 
 const rows = [
-  { tapped: 'server', what: 'a tap on a server in the lab', goals: { [STEPS_RELEASE]: 0.5 } },
-  { tapped: 'deliver', what: 'a delivery in the lab', goals: { [STEPS_RELEASE]: 0.6 } },
-  { tapped: 'event', what: 'the next step in the lab', goals: {} },
+  { tapped: 'server', what: 'a tap on a server in the lab' },
+  { tapped: 'deliver', what: 'a delivery in the lab' },
+  { tapped: 'event', what: 'the next step in the lab' },
 ] as const;
 
 /** Measures how long the paused lab and the timeline of a puzzle take to answer a tap, with a slowed-down processor. */
@@ -34,11 +34,11 @@ export async function benchBoard(bench: Bench): Promise<readonly Measured[]> {
   const browser = await chromium.launch(await benchBrowser());
   try {
     const turns = Math.min(bench.patience.loads, MOST_TURNS);
-    const series = await inTurns(sitesOf(bench, STEPS_RELEASE), turns, ({ root }) => timeTaps(browser, root));
+    const series = await inTurns(sitesOf(bench), turns, ({ root }) => timeTaps(browser, root));
     const moves = await inTurns(sitesOf(bench), bench.patience.loads, ({ root }) => timeMoves(browser, root));
-    const inLab = rows.flatMap(({ tapped, what, goals }) => [
+    const inLab = rows.flatMap(({ tapped, what }) => [
       tapRow(what, series[0]?.results.flatMap((times) => times[tapped]) ?? []),
-      ...comparedRows(what, series, (times) => median(times[tapped]), goals).slice(1),
+      ...comparedRows(what, series, (times) => median(times[tapped]), { [LAST_RELEASE]: 1 }).slice(1),
     ]);
     return [
       ...inLab,
