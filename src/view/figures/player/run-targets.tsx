@@ -18,9 +18,24 @@ export interface SpotChoice {
 export const areaOfEvent = ({ areas }: StoryLayout, index: number): Area | undefined =>
   [...areas].find(([{ move }]) => move === index + 1)?.[1];
 
-export function Highlight({ area: { left, right, y, up, down }, width }: { readonly area: Area; readonly width: number }): VNode {
+export function Highlight({
+  area: { left, right, y, up, down },
+  width,
+}: {
+  readonly area: Area;
+  readonly width: number;
+}): VNode {
   const x = Math.max(0, left - 4);
-  return <rect class={css.highlight} x={x} y={y - up - 2} width={Math.min(width, right + 4) - x} height={up + down + 4} rx={10} />;
+  return (
+    <rect
+      class={css.highlight}
+      x={x}
+      y={y - up - 2}
+      width={Math.min(width, right + 4) - x}
+      height={up + down + 4}
+      rx={10}
+    />
+  );
 }
 
 interface EventTargetsProps {
@@ -34,15 +49,30 @@ export function EventTargets({ layout, until, onSelect }: EventTargetsProps): VN
     <g class={css.targets}>
       {[...layout.areas].map(
         ([{ move, kind }, { left, right, y, up, down }], key) =>
-          move <= until && kind !== 'end' && (
-            <rect key={key} data-event={move - 1} x={left} y={y - up} width={right - left} height={up + down} onClick={() => onSelect(move - 1)} />
+          move <= until &&
+          kind !== 'end' && (
+            <rect
+              key={key}
+              data-event={move - 1}
+              x={left}
+              y={y - up}
+              width={right - left}
+              height={up + down}
+              onClick={() => onSelect(move - 1)}
+            />
           ),
       )}
     </g>
   );
 }
 
-export function Spots({ layout, spots, chosen, right, onChoose }: SpotChoice & { readonly layout: StoryLayout }): VNode {
+export function Spots({
+  layout,
+  spots,
+  chosen,
+  right,
+  onChoose,
+}: SpotChoice & { readonly layout: StoryLayout }): VNode {
   const lookOf = (id: string): string | undefined => {
     if (right?.includes(id)) return 'right';
     if (id !== chosen) return undefined;
@@ -53,7 +83,14 @@ export function Spots({ layout, spots, chosen, right, onChoose }: SpotChoice & {
       {spots.map(({ id }, index) => {
         const area = [...layout.areas].find(([{ kind, label }]) => kind === 'spot' && label === id)?.[1] as Area;
         return (
-          <g key={id} class={css.spot} data-spot={id} data-look={lookOf(id)} transform={`translate(${area.left + SPOT_RADIUS} ${area.y})`} onClick={() => !right && onChoose(id)}>
+          <g
+            key={id}
+            class={css.spot}
+            data-spot={id}
+            data-look={lookOf(id)}
+            transform={`translate(${area.left + SPOT_RADIUS} ${area.y})`}
+            onClick={() => !right && onChoose(id)}
+          >
             <rect x={-14} y={-20} width={60} height={40} />
             <circle r={SPOT_RADIUS} />
             <text>{index + 1}</text>

@@ -21,7 +21,11 @@ export const isSimultaneous = (one: StoryEvent, other: StoryEvent): boolean =>
 function sharesRow(one: StoryEvent, other: StoryEvent): boolean {
   if (one.kind === 'fact' && other.kind === 'fact') return one.node !== other.node && isSimultaneous(one, other);
   if ('sending' in one && 'sending' in other)
-    return one.sending === other.sending && one.route === other.route && (one.route === 'level' || (one.kind === 'flight' && other.kind === 'flight'));
+    return (
+      one.sending === other.sending &&
+      one.route === other.route &&
+      (one.route === 'level' || (one.kind === 'flight' && other.kind === 'flight'))
+    );
   // The simulator cuts one link at a time, so the cuts of a partition can be a moment apart.
   return 'other' in one && one.kind === other.kind && Math.abs((one.at ?? NaN) - (other.at ?? NaN)) <= 2;
 }
@@ -38,7 +42,10 @@ export function eventsUpTo({ events, moves }: Story, until: number): readonly St
   const last = rows.findLastIndex((row) => row.some((event) => event.move <= until && begins(event)));
   const next = rows.findIndex((row, index) => index > last && row.every(({ move }) => move > until));
   const shown = rows.slice(0, next < 0 ? undefined : next).flat();
-  const isSent = ({ sending }: Passage): boolean => shown.some((event) => event.kind === 'sending' && event.id === sending);
-  const inFlight = events.slice(shown.length).flatMap((event): StoryEvent[] => ('sending' in event && isSent(event) ? [{ ...event, kind: 'flight' }] : []));
+  const isSent = ({ sending }: Passage): boolean =>
+    shown.some((event) => event.kind === 'sending' && event.id === sending);
+  const inFlight = events
+    .slice(shown.length)
+    .flatMap((event): StoryEvent[] => ('sending' in event && isSent(event) ? [{ ...event, kind: 'flight' }] : []));
   return [...shown, ...inFlight];
 }

@@ -52,10 +52,15 @@ export function drawLinks(sheet: Sheet, links: Row<Link>, { names, lanes }: Stor
 function linkWords(links: Row<Link>, names: readonly string[]): string {
   const [first] = links;
   const named = (nodes: readonly number[]): string => listed(nodes.map((node) => names[node] ?? ''));
-  const facing = (end: number): readonly number[] => links.flatMap(({ node, other }) => [node, other].filter((each) => each !== end && (node === end || other === end)));
-  const [few = [], many = []] = [facing(first.other), facing(first.node)].toSorted((one, other) => one.length - other.length);
-  const isSplit = few.length * many.length === links.length && few.every((end) => many.every((far) => facing(end).includes(far)));
-  if (links.length === 1 || !isSplit) return `${first.label} between ${links.map(({ node, other }) => named([node, other])).join(', ')}`;
+  const facing = (end: number): readonly number[] =>
+    links.flatMap(({ node, other }) => [node, other].filter((each) => each !== end && (node === end || other === end)));
+  const [few = [], many = []] = [facing(first.other), facing(first.node)].toSorted(
+    (one, other) => one.length - other.length,
+  );
+  const isSplit =
+    few.length * many.length === links.length && few.every((end) => many.every((far) => facing(end).includes(far)));
+  if (links.length === 1 || !isSplit)
+    return `${first.label} between ${links.map(({ node, other }) => named([node, other])).join(', ')}`;
   const [state, preposition] = first.kind === 'cut' ? ['cut off', 'from'] : ['reconnected', 'to'];
   const rest = few.length === 1 && many.length === names.length - 1 ? '' : ` ${preposition} ${named(many)}`;
   return `${named(few)} ${few.length > 1 ? 'are' : 'is'} ${state}${rest}`;
@@ -63,7 +68,9 @@ function linkWords(links: Row<Link>, names: readonly string[]): string {
 
 /** A spot stands beside the fact that it points at, and otherwise on its lane. */
 export function drawSpot(sheet: Sheet, spot: EventOf<'spot'>): void {
-  const [, area] = [...sheet.areas].findLast(([event]) => event.kind === 'fact' && event.node === spot.node && event.at === spot.at) ?? [];
+  const [, area] =
+    [...sheet.areas].findLast(([event]) => event.kind === 'fact' && event.node === spot.node && event.at === spot.at) ??
+    [];
   const around = (x: number) => [boxBetween(x - SPOT_RADIUS, x + SPOT_RADIUS, SPOT_RADIUS + 2)];
   if (!area) return void placeEvent(sheet, spot, around(sheet.xOf(spot.node)));
   const hasRoom = area.left > sheet.gutter + 2 * SPOT_RADIUS;
