@@ -32,24 +32,39 @@ const NOTABLE = 0.1;
 export const differsNotably = ({ own, changed }: Amount): boolean =>
   Math.abs(own - changed) > NOTABLE * Math.max(own, changed);
 
-function measuresOf({ setUp, span }: Comparison): readonly Measure[] {
+/** Of the requests that succeeded. Giving up sooner isn't a faster response. */
+const responseTimesOf = ({ requests }: Timeline): readonly number[] =>
+  requests.flatMap(({ at, endedAt, hasFailed }) => (endedAt === null || hasFailed ? [] : endedAt - at));
+
+const OUTCOMES: readonly Measure[] = [
+  {
+    name: 'Successful requests',
+    subject: 'The number of successful requests',
+    kind: 'felt',
+    text: String,
+    of: (timeline) => responseTimesOf(timeline).length,
+  },
+  {
+    name: 'Rejected or timed out',
+    subject: 'The number of requests that are rejected or time out',
+    kind: 'felt',
+    text: String,
+    of: ({ requests }) => requests.filter(({ hasFailed }) => hasFailed).length,
+  },
+];
+
+function measuresOf({ setUp, span, own, changed }: Comparison): readonly Measure[] {
   const { guide, entry } = setUp;
   const { badTime } = topicOf(setUp);
   const time = (value: number): string => timeText(value, entry);
-  const answers: Measure = {
-    name: 'Requests answered',
-    subject: 'The number of answered requests',
-    kind: 'felt',
-    text: String,
-    of: ({ requests }) => requests.filter(({ answeredAt }) => answeredAt !== null).length,
-  };
   const wait: Measure = {
-    name: 'Slowest response',
+    name: 'Slowest success',
     subject: 'The longest response time',
     kind: 'felt',
     text: time,
-    of: ({ requests }) => Math.max(0, ...requests.map(({ at, answeredAt }) => (answeredAt ?? at) - at)),
+    of: (timeline) => Math.max(...responseTimesOf(timeline)),
   };
+  const hasWaits = [own, changed].every((timeline) => responseTimesOf(timeline).length > 0);
   const resignations: Measure = {
     name: 'Leaders that stepped down',
     subject: 'The number of leaders that step down',
@@ -61,15 +76,17 @@ function measuresOf({ setUp, span }: Comparison): readonly Measure[] {
     return { name, subject: `The ${name.toLowerCase()}`, kind: 'inside', text: String, of: ({ end }) => measure(end) };
   });
   const felt: readonly Measure[] = badTime
-    ? [{ ...badTime, kind: 'badTime', text: time, of: (timeline) => badTimeOf(timeline, span) }, answers]
-    : [answers, wait];
+    ? [{ ...badTime, kind: 'badTime', text: time, of: (timeline) => badTimeOf(timeline, span) }, ...OUTCOMES]
+    : [...OUTCOMES, ...(hasWaits ? [wait] : [])];
   return [...felt, ...(guide.picture === 'leases' ? [] : [resignations]), ...ofGuide];
 }
 
-function badTimeOf({ lanes }: Timeline, [from, until]: Span): number {
+/** In a run with faults, the time that the cluster spent starting up before them would hide their effect. */
+function badTimeOf({ lanes, faults }: Timeline, [from, until]: Span): number {
   const stretches = lanes[0]?.stretches ?? [];
   return stretches.reduce((sum, { at, tone }, index) => {
-    const length = Math.min(stretches[index + 1]?.at ?? until, until) - Math.max(at, from);
+    const start = index === 0 ? (faults[0]?.at ?? at) : at;
+    const length = Math.min(stretches[index + 1]?.at ?? until, until) - Math.max(start, from);
     return tone === 'bad' ? sum + Math.max(0, length) : sum;
   }, 0);
 }

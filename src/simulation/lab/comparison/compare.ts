@@ -87,7 +87,7 @@ function spanOf(until: number, timelines: readonly Timeline[], parting: Parting 
   const faults = timelines.flatMap((each) => [...each.faults, ...(each.violation ? [each.violation] : [])]);
   const times = timelines.flatMap(({ lanes, requests }) => [
     ...lanes.map(({ stretches }) => stretches.at(-1)?.at ?? 0),
-    ...requests.map(({ at, answeredAt }) => answeredAt ?? at),
+    ...requests.map(({ at, endedAt }) => endedAt ?? at),
   ]);
   const last = Math.max(0, ...times, ...faults.map(({ at }) => at));
   const isCounting = ({ lanes }: Timeline): boolean =>

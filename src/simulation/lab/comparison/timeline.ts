@@ -21,6 +21,15 @@ export interface Stretch extends Mark, LaneState {
   readonly cause: string | null;
 }
 
+export interface ClientRequest {
+  /** The name of the node that made it. */
+  readonly client: string;
+  readonly at: number;
+  /** `null` while the client is still waiting. */
+  readonly endedAt: number | null;
+  readonly hasFailed: boolean;
+}
+
 export interface Timeline {
   readonly lanes: readonly { readonly name: string; readonly stretches: readonly Stretch[] }[];
   /** When a node has taken charge. */
@@ -31,10 +40,19 @@ export interface Timeline {
   readonly resignations: number;
   /** How many messages were lost. */
   readonly losses: number;
-  /** When each request was made, and when it was answered. */
-  readonly requests: readonly { readonly at: number; readonly answeredAt: number | null }[];
+  readonly requests: readonly ClientRequest[];
   readonly end: World<AnyProtocol>;
 }
+
+/** The responses, or their kinds, that end a request without the result that its client wanted. */
+const FAILURES: ReadonlySet<unknown> = new Set([
+  'gave up',
+  'unknown',
+  'refused',
+  'abort',
+  'lost the lock',
+  'session expired',
+]);
 
 export function timelineOf(setUp: LabSetUp, past: Past, until: number): Timeline {
   const { names, start } = setUp;
@@ -44,7 +62,7 @@ export function timelineOf(setUp: LabSetUp, past: Past, until: number): Timeline
   }));
   const crowns: (Mark & { readonly name: string })[] = [];
   const faults: Mark[] = [];
-  const requests: { at: number; answeredAt: number | null }[] = [];
+  const requests: ClientRequest[] = [];
   const stepsByCount = [0];
   let before = start;
   let losses = 0;
@@ -57,8 +75,13 @@ export function timelineOf(setUp: LabSetUp, past: Past, until: number): Timeline
       if (!earlier.includes(node)) crowns.push({ at, steps, name: names[node] ?? '' });
     if (isFaultGoingOn) faults.pop();
     if (isFault(move)) faults.push({ at, steps });
-    for (const { kind, operation } of world.history.slice(before.history.length))
-      requests[operation] = { at: requests[operation]?.at ?? at, answeredAt: kind === 'returned' ? at : null };
+    for (const entry of world.history.slice(before.history.length))
+      requests[entry.operation] = {
+        client: names[entry.node] ?? '',
+        at: requests[entry.operation]?.at ?? at,
+        endedAt: entry.kind === 'returned' ? at : null,
+        hasFailed: entry.kind === 'returned' && FAILURES.has(entry.response?.kind ?? entry.response),
+      };
     if (move.kind !== 'tick') stepsByCount.push(steps);
     if (move.kind === 'drop') losses++;
     before = world;

@@ -10,7 +10,7 @@ import { healing } from '#lab/cut-links.ts';
 import { splitting } from '#lab/lab-moves.ts';
 import { KEPT } from '#lab/lab-run.ts';
 import { linkText } from '#lab/settings-text.ts';
-import { firstSettings, healthyNetwork } from '#lab/settings.ts';
+import { defaultSettings, firstSettings, healthyNetwork } from '#lab/settings.ts';
 import { takeTo } from '#lab/start-run.ts';
 import type { LabModel } from '#screens/lab/lab-model.ts';
 import { narrationOf } from '#screens/lab/narration.tsx';
@@ -72,6 +72,25 @@ test('with Pre-Vote, a follower that returns does not depose the leader', async 
   expect(caveatsOf(comparison)).toEqual([]);
 });
 
+test('the first election doesn’t count towards the outage that an early fault causes', async () => {
+  const model = await modelOf({ ...firstSettings, time: 250 });
+  split(model, 'D');
+  takeTo(progressOf(model).run, 2000);
+  model.act({ moves: healing(progressOf(model).run.world().cuts) });
+  const comparison = again(model, 'Turn on Pre-Vote');
+  expect(comparison.span[0]).toBe(0);
+  expect(total(comparison, UNABLE)).toEqual([SOME, '0 ms']);
+});
+
+test('customers who give up sooner don’t count as faster responses', async () => {
+  const model = await modelOf(defaultSettings('busy-server'));
+  model.nextEvent();
+  const comparison = again(model, 'Seconds that a customer waits: 4 instead of 7');
+  expect(findingOf(comparison).sentence).toMatch(/^The number of successful requests falls from 4 to 0\./);
+  expect(total(comparison, 'Rejected or timed out')).toEqual(['2', '6']);
+  expect(total(comparison, 'Slowest success')).toEqual([undefined, undefined]);
+});
+
 test('CheckQuorum does not keep a returning follower from deposing the leader, and the headline says why', async () => {
   expect(findingOf(again(await withReturningFollower(), 'Turn on CheckQuorum')).sentence).toMatch(
     /^The result is (about )?the same: the time spent unable to commit a write is .* You need Pre-Vote to stop/,
@@ -100,7 +119,7 @@ test('six servers do not survive an even split, and five do if the new one joins
   const model = await withEvenSplit();
   const six = again(model, 'Servers: 6 instead of 4', 'A', 'C');
   expect(endsOf(six.changed)).toEqual(['the cluster can’t commit']);
-  expect(total(six, 'Requests answered')).toEqual(['1', '1']);
+  expect(total(six, 'Successful requests')).toEqual(['1', '1']);
   expect(caveatsOf(six)).toEqual([
     'E is on the same side as the client, A and B.',
     'F is on the same side as C and D.',

@@ -1,4 +1,5 @@
 /** The two runs on one axis of time. The picture is for eyes and fingers, and the same entries are also listed as buttons. */
+import type { VNode } from 'preact';
 import type { Comparison } from '#lab/comparison/compare.ts';
 import { faultsText, runNames, type Entry } from '#lab/comparison/comparison-words.ts';
 import { topicOf } from '#lab/comparison/lanes.ts';
@@ -40,6 +41,9 @@ export function Timelines({ comparison, entries, found, onOpen }: TimelinesProps
     ),
   ];
   const faults = grouped(own.faults, scale);
+  const showsOutcomes = [...own.requests, ...changed.requests].some(
+    ({ hasFailed, client }) => hasFailed && lanes.some(({ name }) => name === client),
+  );
   const longestName = Math.max(...lanes.map(({ name }) => name.length));
   const openNearest = (side: Side, share: number): void => {
     const distance = ({ at }: Mark): number => Math.abs(scale(at) - share);
@@ -48,7 +52,11 @@ export function Timelines({ comparison, entries, found, onOpen }: TimelinesProps
   };
   return (
     <div class={css.timelines} style={{ '--names': longestName === 0 ? '0px' : `${Math.min(longestName, 9) + 1.5}ch` }}>
-      <p class={css.topic}>{topicOf(setUp).title}. Tap to watch.</p>
+      <p class={css.topic}>
+        {topicOf(setUp).title}
+        {held.length > 1 && ', where equal states share a colour'}.
+        {showsOutcomes && ' A request succeeds at ✓, and is rejected or times out at ✕.'} Tap to watch.
+      </p>
       {(['own', 'changed'] as const).map((side) => (
         <div key={side} class={css.run}>
           <button
@@ -65,7 +73,7 @@ export function Timelines({ comparison, entries, found, onOpen }: TimelinesProps
             timeline={comparison[side]}
             foundAt={found?.side === side ? found.at : null}
             onTap={(share) => openNearest(side, share)}
-            {...{ scale, held }}
+            {...{ scale, held, showsOutcomes }}
           />
         </div>
       ))}
@@ -99,11 +107,19 @@ interface LanesProps {
   readonly scale: Scale;
   /** All values of both runs, so that equal ones get the same colour. */
   readonly held: readonly string[];
+  readonly showsOutcomes: boolean;
   readonly foundAt: number | null;
   readonly onTap: (share: number) => void;
 }
 
-function Lanes({ timeline: { lanes, crowns, faults }, scale, held, foundAt, onTap }: LanesProps) {
+function Lanes({
+  timeline: { lanes, crowns, faults, requests },
+  scale,
+  held,
+  showsOutcomes,
+  foundAt,
+  onTap,
+}: LanesProps) {
   const at = (time: number) => ({ left: percent(scale(time)) });
   // Where a lane names who holds the lock, crowns would only repeat it.
   const elections = lanes.some(({ stretches }) => stretches.some(({ tone }) => tone === 'good')) ? crowns : [];
@@ -124,6 +140,7 @@ function Lanes({ timeline: { lanes, crowns, faults }, scale, held, foundAt, onTa
               until={scale(stretches[index + 1]?.at ?? Infinity)}
             />
           ))}
+          {showsOutcomes && <Outcomes requests={requests.filter(({ client }) => client === name)} scale={scale} />}
         </div>
       ))}
       {faults.map((fault) => (
@@ -140,6 +157,20 @@ function Lanes({ timeline: { lanes, crowns, faults }, scale, held, foundAt, onTa
     </div>
   );
 }
+
+const Outcomes = ({ requests, scale }: Pick<Timeline, 'requests'> & Pick<LanesProps, 'scale'>): VNode => (
+  <>
+    {requests.map(
+      ({ endedAt, hasFailed }, index) =>
+        endedAt !== null &&
+        scale(endedAt) > 0 && (
+          <span key={index} class={css.outcome} data-failed={hasFailed} style={{ left: percent(scale(endedAt)) }}>
+            <Icon name={hasFailed ? 'cross' : 'check'} />
+          </span>
+        ),
+    )}
+  </>
+);
 
 interface BarProps {
   readonly stretch: Stretch;
