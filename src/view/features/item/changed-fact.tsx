@@ -18,7 +18,7 @@ export function ChangedFact({ twin }: { readonly twin: Twin }): VNode {
     twin[side] === undefined ? difference?.[side] : <Prose text={withoutStop(twin[side])} />;
   return (
     <div class={styles.twin}>
-      <AnswerFold summary="With one fact changed" onToggle={setOpen}>
+      <AnswerFold summary="With one fact changed" isOpen={isOpen} onToggle={setOpen}>
         <dl>
           <dt class="quiet">Instead of</dt>
           <dd>{words('fact')}</dd>

@@ -146,7 +146,7 @@ const log: Picture = {
   rows: [{ id: 'b', label: 'B', cells: ['4', '7'] }],
 };
 
-test('what a twin changes in the picture is named, and only drawn once its fold opens', () => {
+test('what a twin changes in the picture is named, and only drawn once its fold opens', async () => {
   const difference = { parts: ['b.entry-2'], fact: 'B: 4, 5', instead: 'B: 4, 7' };
   missNumbered({ ...twinned, twin: { id: 'other', picture: log, difference, answer: 'A nearby copy' } });
   expect([...document.querySelectorAll('dd')].map((each) => each.textContent)).toEqual(['B: 4, 5', 'B: 4, 7']);
@@ -154,6 +154,7 @@ test('what a twin changes in the picture is named, and only drawn once its fold 
   expect(fold.querySelector('[data-scene]')).toBeNull();
   fold.open = true;
   fireEvent(fold, new Event('toggle'));
+  await screen.findByText('7');
   const rings = [...document.querySelectorAll('[data-look="changed"]')];
   expect(rings.map((ring) => ring.closest('td')?.textContent)).toEqual(['7']);
 });
