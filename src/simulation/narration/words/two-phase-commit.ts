@@ -13,7 +13,7 @@ export const twoPhaseCommitWords: ProtocolWords<TwoPhaseCommit> = {
       case 'Prepare':
         if (isPrepared) return ignores(step, 'it has already voted');
         return is.durable.isPrepared
-          ? `${name} votes yes, because it can commit, and now it has to wait for the outcome`
+          ? `${name} votes yes, because it can commit, and is now prepared`
           : `${name} votes no and aborts, because it can’t commit`;
       case 'Vote':
         if (!message.yes) return `${name} decides to abort, because ${sender} voted no`;

@@ -5,6 +5,7 @@ import { budgetIn, faultsOf } from '#figures/timeline/budgets.ts';
 import { FAULTS } from '#figures/timeline/faults.ts';
 import { Present } from '#figures/timeline/present.tsx';
 import { hasTimeline, lanesOf } from '#figures/timeline/story.ts';
+import { lossIn } from '#puzzles/attempt.ts';
 import type { BoardMove } from '#puzzles/board-moves.ts';
 import { lastState } from '#simulator/replay.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -29,6 +30,7 @@ export function MoreDialog({ allMoves, isOpen, onClose, ...stage }: MoreDialogPr
   return (
     <Dialog title="More" isOpen={isOpen} onClose={onClose}>
       <StartAgain {...stage} onClose={onClose} />
+      <UndoAfterMistake {...stage} onClose={onClose} />
       {hasTimeline(roundInPlay.game) && <SingleMoves {...stage} {...{ allMoves, onClose }} />}
       <OtherPaths
         play={attempt.play}
@@ -42,6 +44,17 @@ export function MoreDialog({ allMoves, isOpen, onClose, ...stage }: MoreDialogPr
       <RunSoFar {...stage} />
     </Dialog>
   );
+}
+
+/** After a mistake, the footer's button goes all the way back to it, which is too far for a player who has kept playing. */
+function UndoAfterMistake({ model, attempt, onClose }: StageProps & Pick<MoreDialogProps, 'onClose'>): VNode | null {
+  const [loss, last] = [lossIn(attempt), attempt.taps.at(-1)];
+  if (!loss || !last || last.from <= loss.from) return null;
+  const undo = (): void => {
+    model.apply({ kind: 'goBack', length: last.from });
+    onClose();
+  };
+  return <Button onClick={undo}>Undo the last move</Button>;
 }
 
 function SingleMoves({

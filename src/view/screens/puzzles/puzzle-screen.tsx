@@ -92,8 +92,8 @@ function useWayBack({ module, section }: ProvenPuzzle): { readonly path: string;
 
 const linkWords: Readonly<Record<LinkError, string>> = {
   stale:
-    'This puzzle has changed since the link was made, so its moves no longer lead where they did. You’ll start from the beginning.',
-  broken: 'This link is invalid or incomplete, so the puzzle starts from the beginning.',
+    'This puzzle has changed since the link was made, so its moves no longer lead where they did. They weren’t loaded.',
+  broken: 'This link is invalid or incomplete, so its moves weren’t loaded.',
 };
 
 interface StageProps {

@@ -41,7 +41,7 @@ test.each([
   ['a-write-too-late/no-token', /sends its write.*lease expires.*holds y.*write x holds x/],
   ['one-pod-twice/by-force', /link cut.*force-deletes db-0.*runs db-0 \(new\)/],
   ['two-values-chosen/promises-forgotten', /z chosen.*forgets “promised 3”.*x chosen/],
-  ['reading-the-past/one-of-three', /still in flight to B and C.*holds nothing has nothing read: nothing/],
+  ['reading-the-past/one-of-three', /still in flight to B and C.*holds nothing no value read: nothing/],
   ['charged-twice/with-a-key', /key k1 saved.*try 2, key k1 knows k1, no new charge$/],
 ])('the ending of %s draws its cause above its outcome', (id, words) => {
   expect(wordsFromTheTop(endingOf(id))).toMatch(words);

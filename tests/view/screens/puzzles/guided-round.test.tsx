@@ -92,6 +92,15 @@ test.each([
   expect(await screen.findByText(verdict)).toBeTruthy();
 });
 
+test('a player who keeps playing after a mistake can still undo one move', async () => {
+  await open(withKey);
+  for (const name of [/^Customer pays 20/, /^Customer’s request times out/, 'Keep playing']) await press(name);
+  fireEvent.click(await screen.findByText(/^pay 20, try 2/, { selector: 'button' }));
+  await screen.findByText('3 moves');
+  for (const name of ['More', 'Undo the last move']) await press(name);
+  expect(await screen.findByText('2 moves')).toBeTruthy();
+});
+
 test('More has the single moves, which make no bundle', async () => {
   await open(twice);
   await press(/^More/);
