@@ -4,8 +4,8 @@ import { fullSpan, labelOn, type Label } from './labels.ts';
 import { drawRow, finishedLayout, type StoryLayout } from './lay-out-story.ts';
 import { rowsOf, type Row } from './rows.ts';
 import { boxBetween, claim, emptySheet, type Area, type Box, type Sheet } from './sheet.ts';
-import { drawSlant, type Passage } from './story-messages.ts';
-import type { Story, StoryEvent } from './story.ts';
+import { drawSlant } from './story-messages.ts';
+import type { Passage, Story, StoryEvent } from './story.ts';
 
 /** The share of the width that the times take. The names above the lanes leave the same share free. */
 const GUTTER = 0.12;

@@ -2,9 +2,9 @@
  * Decides how each message of a run gets from its sender to its receiver. A level arrow is the easiest to read, and is
  * drawn where the message was sent, so it's only used if nothing that matters happens while the message is in flight.
  */
-import type { Passage } from './story-messages.ts';
-import type { TimedEvent } from './story-of-run.ts';
-import type { StoryEvent } from './story.ts';
+import type { Passage, StoryEvent } from './story.ts';
+
+export type TimedEvent = StoryEvent & { readonly at: number };
 
 type TimedPassage = Passage & TimedEvent;
 

@@ -1,6 +1,5 @@
 /** Groups the events of a story into rows, and says how far down playback has come. */
-import type { Passage } from './story-messages.ts';
-import type { Story, StoryEvent } from './story.ts';
+import type { Passage, Story, StoryEvent } from './story.ts';
 
 export type Row<Event = StoryEvent> = readonly [Event, ...Event[]];
 

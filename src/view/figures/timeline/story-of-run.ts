@@ -1,6 +1,6 @@
 /** Turns a run, whose events have times, into a story. The event at index `i` of the run becomes move `i + 1`. */
 import type { Run, RunEvent } from '#content/figure.ts';
-import { withRoutes } from './routes.ts';
+import { withRoutes, type TimedEvent } from './routes.ts';
 import type { Story, StoryEvent } from './story.ts';
 
 /** A point in the diagram that the learner can choose as the answer to a question. */
@@ -9,8 +9,6 @@ export interface Spot {
   readonly node: string;
   readonly at: number;
 }
-
-export type TimedEvent = StoryEvent & { readonly at: number };
 
 type Interval = Extract<RunEvent, { until: number }>;
 

@@ -131,5 +131,5 @@ test('a row that is called disk is not read out as being on disk as well', () =>
 
 test('a promise that has lost its button says so where it is drawn', () => {
   const play = playOf(boards.find(({ id }) => id === 'overtake-the-first-proposer')!.ask);
-  expect(allWordsOf(play)).toContain('promise 3, accepted db2 (no longer matters)');
+  expect(allWordsOf(play)).toContain('promise 3, accepted db2 to C (no longer matters)');
 });
