@@ -13,6 +13,8 @@ export async function playOutage(page: Page, look: (state: string) => Promise<vo
     const cardAnswer = await page.getByRole('button', { name: 'Show answer' }).all();
     for (const [index, button] of [...parts, ...all, ...cardAnswer].entries()) {
       if (await fold.isVisible()) await fold.click();
+      // Without a diagram, an answered question's options have nothing to show, so they aren't buttons.
+      if (all.indexOf(button) > 0 && (await options.count()) === 0) continue;
       await button.click();
       await look(`step ${step}, tap ${index + 1}`);
     }

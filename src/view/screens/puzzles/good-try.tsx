@@ -41,7 +41,7 @@ export function GoodTry({ model, roundInPlay: { game, round, start }, onWatched 
       </div>
       <BoardFoot>
         <Button onClick={onWatched}>Go to the question</Button>
-      </BoardFoot>{' '}
+      </BoardFoot>
     </>
   );
 }
