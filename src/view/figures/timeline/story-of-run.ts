@@ -1,7 +1,7 @@
 /** Turns a run, whose events have times, into a story. The event at index `i` of the run becomes move `i + 1`. */
 import type { Run, RunEvent } from '#content/figure.ts';
 import { withRoutes, type TimedEvent } from './routes.ts';
-import type { Story, StoryEvent } from './story.ts';
+import type { Story } from './story.ts';
 
 /** A point in the diagram that the learner can choose as the answer to a question. */
 export interface Spot {
