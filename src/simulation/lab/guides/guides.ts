@@ -203,8 +203,7 @@ const guides: Readonly<Record<string, Guide>> = {
   },
   'kubernetes-lease': {
     picture: 'leases',
-    about:
-      'Instances (copies) of a controller compete for one Lease, and the winner is leader for as long as it renews it.',
+    about: 'Copies of a controller compete for one Lease, and the winner is leader for as long as it renews it.',
     kinds: {
       get: 'routine',
       lease: 'routine',
