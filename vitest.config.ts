@@ -18,7 +18,7 @@ const pureSweeps = [
   'tests/study/drills/families/*.test.ts',
   'tests/simulation/{lab,protocols}/**/*.test.ts',
   'tests/authoring/queue/*.test.ts',
-  'tests/study/progress/writing-properties.test.ts',
+  'tests/study/progress/writing/writing-properties.test.ts',
   'tests/simulation/simulator/{laws,search}.test.ts',
 ];
 const sweeps = [

@@ -1,6 +1,6 @@
 /** What the build, the preview and the tests have to know about the action of a step. No page of the app loads this. */
 import type { Result } from '#base/result.ts';
-import type { Ask } from '#content/step.ts';
+import type { Ask } from '#content/lessons/step.ts';
 import type { ContentIssue, Located } from './issue.ts';
 import type { RunSimulation } from './parse/simulated-runs.ts';
 

@@ -4,7 +4,7 @@
  * course is ready to publish.
  */
 import { createHash } from 'node:crypto';
-import { blocksOf } from '#content/minutes.ts';
+import { blocksOf } from '#content/lessons/minutes.ts';
 import { actionOf } from './actions.ts';
 import { families } from '#drills/catalog.ts';
 import { contentPath } from '#services/content/fetched-content.ts';

@@ -1,5 +1,5 @@
-import { blocksOf } from '#content/minutes.ts';
-import type { Section } from '#content/section.ts';
+import { blocksOf } from '#content/lessons/minutes.ts';
+import type { Section } from '#content/lessons/section.ts';
 import type { Module } from '#content/track.ts';
 import { sectionsOf, type CourseModule } from './course.ts';
 import { keyCountsOf, keyCountWords } from './lint/key-counts.ts';

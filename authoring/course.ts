@@ -1,17 +1,17 @@
-import type { Card } from '#content/card.ts';
+import type { Card } from '#content/questions/card.ts';
 import type { FamilySummary } from '#content/compiled.ts';
-import type { DesignText } from '#content/design.ts';
-import type { Item } from '#content/item.ts';
+import type { DesignText } from '#content/simulations/design.ts';
+import type { Item } from '#content/questions/item.ts';
 import type { Ledger, Tombstone } from '#content/ledger.ts';
-import type { Puzzle } from '#content/puzzle.ts';
-import type { RecordedRun } from '#content/record.ts';
-import type { ReferencePage } from '#content/reference-page.ts';
-import type { Section } from '#content/section.ts';
-import type { Concept } from '#content/concept.ts';
-import type { Source } from '#content/source.ts';
+import type { Puzzle } from '#content/puzzles/puzzle.ts';
+import type { RecordedRun } from '#content/figures/record.ts';
+import type { ReferencePage } from '#content/reference/reference-page.ts';
+import type { Section } from '#content/lessons/section.ts';
+import type { Concept } from '#content/reference/concept.ts';
+import type { Source } from '#content/reference/source.ts';
 import type { Module, WrittenQuestion, Track } from '#content/track.ts';
-import type { WhatIf } from '#content/what-if.ts';
-import type { WorkedExample } from '#content/worked-example.ts';
+import type { WhatIf } from '#content/simulations/what-if.ts';
+import type { WorkedExample } from '#content/reference/worked-example.ts';
 import type { OutageFile } from './earlier-formats/outage-file.ts';
 import type { ContentIssue, Located } from './issue.ts';
 

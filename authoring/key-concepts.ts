@@ -1,4 +1,4 @@
-import type { Concept } from '#content/concept.ts';
+import type { Concept } from '#content/reference/concept.ts';
 import type { Course } from './course.ts';
 
 /** The key concepts module by module, and within a module as `conceptOrder` lists them, followed by any it leaves out. */

@@ -1,5 +1,5 @@
 import { failed } from '#base/result.ts';
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { games } from '#puzzles/games/games.ts';
 import { catalog } from '#protocols/catalog.ts';
 import type { GameResult } from '#puzzles/game.ts';

@@ -1,6 +1,6 @@
 /** A section's main steps finish it. Those from `extra.from` on are optional, together with their cards and questions. */
-import type { Section } from '#content/section.ts';
-import type { Step } from '#content/step.ts';
+import type { Section } from '#content/lessons/section.ts';
+import type { Step } from '#content/lessons/step.ts';
 
 export function mainStepsOf({ steps = [], extra }: Section): readonly Step[] {
   const first = steps.findIndex(({ id }) => id === extra?.from);

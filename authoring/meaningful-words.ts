@@ -1,5 +1,5 @@
-import { commonWords } from '#content/common-words.ts';
-import { plainText } from '#content/markup.ts';
+import { commonWords } from '#content/text/common-words.ts';
+import { plainText } from '#content/text/markup.ts';
 import { rememberedByText } from './remembered.ts';
 
 /**

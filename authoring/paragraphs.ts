@@ -3,12 +3,12 @@ import type { OutageFile } from './earlier-formats/outage-file.ts';
 import { partAt, type Located } from './issue.ts';
 import { isExtraIn } from './main-steps.ts';
 import { remembered } from './remembered.ts';
-import { runsOf } from '#content/figure.ts';
-import { citationsIn } from '#content/markup.ts';
-import { blockOfStep, blocksOf, proseOf } from '#content/minutes.ts';
-import type { Block, Section } from '#content/section.ts';
-import { storedName } from '#content/stored-name.ts';
-import type { Concept } from '#content/concept.ts';
+import { runsOf } from '#content/figures/figure.ts';
+import { citationsIn } from '#content/text/markup.ts';
+import { blockOfStep, blocksOf, proseOf } from '#content/lessons/minutes.ts';
+import type { Block, Section } from '#content/lessons/section.ts';
+import { storedName } from '#content/lessons/stored-name.ts';
+import type { Concept } from '#content/reference/concept.ts';
 
 /** Text that teaches something: a block of the reading, a paragraph on a concept's page, or the lesson of an outage. */
 export interface Paragraph {

@@ -2,12 +2,12 @@
  * Estimates how long the core of a module takes, from its words and its tasks. Nobody was timed. What is folded under
  * "At work" is optional, so it counts nowhere, and neither do extra steps or second tries.
  */
-import { countWords } from '#content/markup.ts';
-import { isExperiment, predictionOf, proseWords, type Experiment } from '#content/minutes.ts';
-import { blocksOfCase } from '#content/opening-case.ts';
-import { repeatedSteps } from '#content/second-run.ts';
-import type { Block, Guess, Section } from '#content/section.ts';
-import type { Step } from '#content/step.ts';
+import { countWords } from '#content/text/markup.ts';
+import { isExperiment, predictionOf, proseWords, type Experiment } from '#content/lessons/minutes.ts';
+import { blocksOfCase } from '#content/lessons/opening-case.ts';
+import { repeatedSteps } from '#content/figures/second-run.ts';
+import type { Block, Guess, Section } from '#content/lessons/section.ts';
+import type { Step } from '#content/lessons/step.ts';
 import type { Module } from '#content/track.ts';
 import { actionOf } from './actions.ts';
 import { mainStepsOf } from './main-steps.ts';

@@ -1,4 +1,4 @@
-import type { Puzzle, Round } from '#content/puzzle.ts';
+import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 
 /** The round with its puzzle's guide merged into its own, which is the only form that the app and the solver handle. */
 export function withSharedGuide(round: Round, { guide: shared }: Pick<Puzzle, 'guide'>): Round {

@@ -77,7 +77,7 @@ export const chunks: Readonly<Record<string, Chunk>> = {
   'feature-parts': { smallIn: ['src/view/features'] },
   notices: { smallIn: ['src/view/app'] },
   // What reads the text of a section needs the rules of all step actions, which are too much for a small module.
-  'section-text': { files: ['src/view/features/reading/load-paragraph.ts', 'src/content/step-pictures.ts'] },
+  'section-text': { files: ['src/view/features/reading/load-paragraph.ts', 'src/content/lessons/step-pictures.ts'] },
 };
 
 /**

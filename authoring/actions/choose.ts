@@ -1,6 +1,6 @@
 import { ok } from '#base/result.ts';
 import type { Picked } from '#content/actions/options.ts';
-import type { AskOf } from '#content/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import type { ActionForAuthors } from '../action-for-authors.ts';
 import { decidedOptions } from '../parse/decided-answers.ts';
 import { listOfOptions } from './options.ts';

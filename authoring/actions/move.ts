@@ -1,5 +1,5 @@
 import type { MadeMoves } from '#content/actions/move.ts';
-import type { AskOf } from '#content/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import type { ActionForAuthors } from '../action-for-authors.ts';
 import { presentMoveAsk } from '../former-wordings/games.ts';
 import { issueAt } from '../issue.ts';

@@ -1,7 +1,7 @@
 /** What the actions share whose answer is picked from options, targets or positions. */
-import type { StepOption } from '#content/action-rules.ts';
+import type { StepOption } from '#content/actions/action-rules.ts';
 import { blamedOption, type Picked } from '#content/actions/options.ts';
-import type { AskOf } from '#content/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import type { Reader } from '../action-for-authors.ts';
 import { withShuffledOptions } from '../compile/shuffled-options.ts';
 import { type ContentIssue, issueIf, type Located, partAt, asStyle } from '../issue.ts';

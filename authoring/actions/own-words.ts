@@ -1,4 +1,4 @@
-import type { AskOf } from '#content/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import type { ActionForAuthors } from '../action-for-authors.ts';
 
 export const ownWordsForAuthors: ActionForAuthors<AskOf<'own-words'>, never> = {

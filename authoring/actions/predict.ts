@@ -1,7 +1,7 @@
 import { sampleRun } from '#assessment/kinds/samples.ts';
 import { ok } from '#base/result.ts';
 import type { Picked } from '#content/actions/options.ts';
-import type { AskOf } from '#content/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import type { ActionForAuthors } from '../action-for-authors.ts';
 import { asFlaw, issueAt, issueIf, partAt } from '../issue.ts';
 import { runErrors } from '../lint/runs.ts';

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DesignText } from '#content/design.ts';
+import type { DesignText } from '#content/simulations/design.ts';
 import { installNewerServers } from '../field/newer-servers.ts';
 import { missingPackages } from '../field/systems.ts';
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Simulation } from '#content/simulation.ts';
+import type { Simulation } from '#content/simulations/simulation.ts';
 import { issueLine } from '../issue.ts';
 import { decodedFile } from '../parse/decoded-file.ts';
 import { parseJson } from '../parse/parse-json.ts';

@@ -1,5 +1,5 @@
 /** The figures of the cards go into a file of their own, so that the deck stays small. */
-import type { Card } from '#content/card.ts';
+import type { Card } from '#content/questions/card.ts';
 import type { CardFigures, CompiledCard } from '#content/compiled.ts';
 import { allCards, type Course } from '../course.ts';
 

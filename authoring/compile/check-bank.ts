@@ -1,8 +1,8 @@
 /** The file from which a check, or the end of a deeper section, draws its questions. */
 import type { CheckBank, FamilySummary } from '#content/compiled.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { majorOf } from '#content/revision.ts';
-import { laidOut } from '#content/question-layout.ts';
+import { laidOut } from '#content/questions/question-layout.ts';
 import { allCards, type Course, type CourseModule } from '../course.ts';
 import type { Located } from '../issue.ts';
 import { keyConceptOf, keyConceptsInOrder } from '../key-concepts.ts';

@@ -23,7 +23,7 @@ import { allCards, allItems, allSections, type Course, type CourseModule } from 
 import { designLinks, designPages } from './design-pages.ts';
 import { drawingsOf } from './drawings.ts';
 import type { Located } from '../issue.ts';
-import { blocksOf } from '#content/minutes.ts';
+import { blocksOf } from '#content/lessons/minutes.ts';
 import { extraStepsOf, isExtraIn } from '../main-steps.ts';
 import { timesOf } from '../reading-time.ts';
 import { remembered } from '../remembered.ts';
@@ -38,10 +38,10 @@ import { keyConceptOf, keyConceptsInOrder } from '../key-concepts.ts';
 import { referencePages } from './reference-pages.ts';
 import { removedRecords } from './removed-records.ts';
 import { searchFile } from './search-entries.ts';
-import { storedName } from '#content/stored-name.ts';
-import { canMakeRevisionSheet } from '#content/summary.ts';
+import { storedName } from '#content/lessons/stored-name.ts';
+import { canMakeRevisionSheet } from '#content/lessons/summary.ts';
 import { citedBy, meaningsIn, pick, written } from './taken-over.ts';
-import type { Block, Section } from '#content/section.ts';
+import type { Block, Section } from '#content/lessons/section.ts';
 
 /**
  * Maps the name of each file to its content. The names are `track`, `front`, `module-<id>`, `cards`, `check-<id>`,

@@ -1,9 +1,9 @@
 /** Turns both forms in which a section can be written into the one that the app knows. */
-import type { Lesson, LessonStep } from '#content/lesson.ts';
-import { blocksOfCase, CASE_ID } from '#content/opening-case.ts';
-import type { Guess, Section, SectionScreen } from '#content/section.ts';
-import { splitPrompt } from '#content/split-prompt.ts';
-import type { Step } from '#content/step.ts';
+import type { Lesson, LessonStep } from '#content/lessons/lesson.ts';
+import { blocksOfCase, CASE_ID } from '#content/lessons/opening-case.ts';
+import type { Guess, Section, SectionScreen } from '#content/lessons/section.ts';
+import { splitPrompt } from '#content/questions/split-prompt.ts';
+import type { Step } from '#content/lessons/step.ts';
 import type { Module } from '#content/track.ts';
 import { actionOf } from '../actions.ts';
 import { mainStepsOf } from '../main-steps.ts';

@@ -3,10 +3,10 @@ import { hashText, randomFrom, shuffled } from '#base/random.ts';
 import { actionOf } from '../actions.ts';
 import type { Course } from '../course.ts';
 import type { OutageFile } from '../earlier-formats/outage-file.ts';
-import type { Figure } from '#content/figure.ts';
-import type { Puzzle, Round } from '#content/puzzle.ts';
-import type { Section } from '#content/section.ts';
-import type { Step } from '#content/step.ts';
+import type { Figure } from '#content/figures/figure.ts';
+import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
+import type { Section } from '#content/lessons/section.ts';
+import type { Step } from '#content/lessons/step.ts';
 import { remembered } from '../remembered.ts';
 import { withShuffledOptions } from './shuffled-options.ts';
 

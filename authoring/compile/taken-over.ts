@@ -1,6 +1,6 @@
 /** What the files that screens load take over from the course: values, and whatever their texts refer to. */
-import { citationsIn } from '#content/markup.ts';
-import type { Source } from '#content/source.ts';
+import { citationsIn } from '#content/text/markup.ts';
+import type { Source } from '#content/reference/source.ts';
 import type { Course } from '../course.ts';
 import type { Located } from '../issue.ts';
 import { remembered } from '../remembered.ts';

@@ -1,6 +1,6 @@
 /** The outages of a course in one form, whichever form they were written in. */
 import type { OutagePage, PlayedMoment } from '#content/compiled.ts';
-import type { Outage, OutageMoment } from '#content/outage.ts';
+import type { Outage, OutageMoment } from '#content/outages/outage.ts';
 import { sectionsOf, type Course } from '../course.ts';
 import { momentsOfFrames, momentsOfIncident } from '../earlier-formats/converted-outages.ts';
 import type { OutageFile } from '../earlier-formats/outage-file.ts';

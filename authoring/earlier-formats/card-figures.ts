@@ -1,9 +1,9 @@
 /** Up to 1.1.0, the figure of a card was a `timeline` of steps or a `grid`. They become a sequence and logs. */
 import * as z from 'zod';
-import { card, cardFigure, cardsFile, type AnswerFigure, type Card } from '#content/card.ts';
-import { grid, type Grid } from '#content/item.ts';
-import type { PictureOf } from '#content/picture.ts';
-import { rowsOfGrid } from '#content/question-layout.ts';
+import { card, cardFigure, cardsFile, type AnswerFigure, type Card } from '#content/questions/card.ts';
+import { grid, type Grid } from '#content/questions/item.ts';
+import type { PictureOf } from '#content/figures/picture.ts';
+import { rowsOfGrid } from '#content/questions/question-layout.ts';
 
 const placed = { isBeside: z.literal(true).optional() };
 const onLane = { ...placed, lane: z.string() };

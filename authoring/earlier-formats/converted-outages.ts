@@ -1,7 +1,7 @@
 /** Earlier releases told an outage in frames, or as an incident of a design model. Both become a row of moments. */
 import type { PlayedMoment } from '#content/compiled.ts';
-import type { Incident } from '#content/design.ts';
-import type { FramedOutage } from '#content/framed-outage.ts';
+import type { Incident } from '#content/simulations/design.ts';
+import type { FramedOutage } from '#content/outages/framed-outage.ts';
 import { answersFor } from '#design/answers.ts';
 import type { DesignModel, SettingValues } from '#design/model.ts';
 import { incidentSetUp, withstands } from './incident-set-up.ts';

@@ -4,8 +4,8 @@
  */
 import * as z from 'zod';
 import { markup } from '#content/ids.ts';
-import { truth } from '#content/puzzle-truth.ts';
-import { puzzle, round, type Puzzle, type Round } from '#content/puzzle.ts';
+import { truth } from '#content/puzzles/puzzle-truth.ts';
+import { puzzle, round, type Puzzle, type Round } from '#content/puzzles/puzzle.ts';
 
 const [possible, impossible] = truth.options;
 const sources = z.string().min(1).optional().describe('The first release wrote this for a long proof. It is ignored.');

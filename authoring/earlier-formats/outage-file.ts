@@ -1,5 +1,5 @@
-import { framedOutage, type FramedOutage } from '#content/framed-outage.ts';
-import { outage, type Outage } from '#content/outage.ts';
+import { framedOutage, type FramedOutage } from '#content/outages/framed-outage.ts';
+import { outage, type Outage } from '#content/outages/outage.ts';
 
 /** What a file in `outages/` may hold. */
 export type OutageFile = Outage | FramedOutage;

@@ -1,5 +1,5 @@
 import { checksumOf } from '#base/checksum.ts';
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import type { Trap } from '#content/track.ts';
 
 /** Design reviews store the tick of a trap that has no id under the checksum of its text. */

@@ -1,5 +1,5 @@
 /** Every run that can be recorded. The order is that of the list which `npm run field` prints. */
-import type { RecordedRun } from '#content/record.ts';
+import type { RecordedRun } from '#content/figures/record.ts';
 import { redisDesigns } from './designs/redis-adapter.ts';
 import type { Play, Runs } from './recorder.ts';
 import { etcdDesigns } from './designs/etcd-adapter.ts';

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { RecordedMessage, RecordedRun } from '#content/record.ts';
+import type { RecordedMessage, RecordedRun } from '#content/figures/record.ts';
 import { PeerLinks, type Peer } from './peer-links.ts';
 import { notStarted, waitFor, type Recorder, type Server } from './recorder.ts';
 

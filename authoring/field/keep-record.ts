@@ -1,5 +1,5 @@
 /** Compares a new recording with the record that is kept, and keeps what people have written about it. */
-import type { RecordedRun, RecordedStep } from '#content/record.ts';
+import type { RecordedRun, RecordedStep } from '#content/figures/record.ts';
 import type { Recording } from './recorder.ts';
 
 export interface Recorded extends Recording {

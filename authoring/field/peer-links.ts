@@ -1,6 +1,6 @@
 /** The links between the members of an etcd cluster. They can be cut, and we can read the Raft messages on them. */
 import { connect, createServer, type Socket } from 'node:net';
-import type { RecordedMessage } from '#content/record.ts';
+import type { RecordedMessage } from '#content/figures/record.ts';
 import { readStream, toRaftMessage } from './raft-traffic.ts';
 import type { Recorder } from './recorder.ts';
 

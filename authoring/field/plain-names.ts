@@ -1,5 +1,5 @@
 /** Replaces what differs in every pass, such as identifiers and paths, by names that a reader can follow. */
-import type { RecordedStep } from '#content/record.ts';
+import type { RecordedStep } from '#content/figures/record.ts';
 
 /** Leases, sessions and members have long random numbers. Dates and ports are shorter. */
 const identifier = /\b(0x)?[0-9a-f]{14,16}\b|\b\d{17,20}\b/g;

@@ -2,7 +2,7 @@
  * Reads the Raft messages that etcd's members send to each other: `raftpb` messages in streams over HTTP
  * (server/etcdserver/api/rafthttp). etcd does not promise to keep this format.
  */
-import type { RecordedMessage } from '#content/record.ts';
+import type { RecordedMessage } from '#content/figures/record.ts';
 
 /** A message as etcd writes it, with the names of its protocol buffer. */
 interface EtcdMessage {

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { counted } from '#base/counted.ts';
-import type { RecordedRun } from '#content/record.ts';
+import type { RecordedRun } from '#content/figures/record.ts';
 import { allRuns } from './all-runs.ts';
 import { runBlocks } from './blocks/run-blocks.ts';
 import { writeContent } from '../write-content.ts';

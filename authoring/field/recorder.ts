@@ -7,7 +7,7 @@ import { mkdtempSync, openSync, chmodSync, readdirSync, rmSync, closeSync } from
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { RecordedMessage, RecordedRun, RecordedStep } from '#content/record.ts';
+import type { RecordedMessage, RecordedRun, RecordedStep } from '#content/figures/record.ts';
 
 export type Environment = Readonly<Record<string, string>>;
 

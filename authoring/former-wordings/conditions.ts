@@ -1,6 +1,6 @@
 /** Puts the names in conditions, and in the systems that hold them, into the present words. */
-import type { Condition, PuzzleSystem } from '#content/puzzle-system.ts';
-import type { WhatIf } from '#content/what-if.ts';
+import type { Condition, PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
+import type { WhatIf } from '#content/simulations/what-if.ts';
 import { presentName, type Quoted } from './quotes.ts';
 
 export function presentCondition(system: Quoted, condition: Condition): Condition {

@@ -1,8 +1,8 @@
 /** Puts what puzzles and steps quote from a game into the present words. A quote that means nothing stays for the check. */
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
-import type { Puzzle, Repair, RepairChoice, Round } from '#content/puzzle.ts';
-import { repairedSystem, repairsOf } from '#content/repair.ts';
-import type { AskOf } from '#content/step.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
+import type { Puzzle, Repair, RepairChoice, Round } from '#content/puzzles/puzzle.ts';
+import { repairedSystem, repairsOf } from '#content/puzzles/repair.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import { quotableEvidence } from '#figures/play/final-board.ts';
 import { phrasesOn } from '#figures/play/marks.ts';
 import type { Game } from '#puzzles/game.ts';

@@ -1,5 +1,5 @@
 /** Puts the quotes of a simulation into the present words. One that means nothing stays, and running it reports that. */
-import type { Simulation } from '#content/simulation.ts';
+import type { Simulation } from '#content/simulations/simulation.ts';
 import { simulate } from '#figures/runs/simulate.ts';
 import { exampleOf } from '#protocols/kit/variation.ts';
 import { apply, initialWorld } from '#simulator/apply.ts';

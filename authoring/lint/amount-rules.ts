@@ -1,9 +1,9 @@
 import { situationsOf } from '#assessment/twins.ts';
-import type { Figure } from '#content/figure.ts';
-import { countWords } from '#content/markup.ts';
-import { blocksOf, proseOf } from '#content/minutes.ts';
-import { blocksOfCase } from '#content/opening-case.ts';
-import type { Block } from '#content/section.ts';
+import type { Figure } from '#content/figures/figure.ts';
+import { countWords } from '#content/text/markup.ts';
+import { blocksOf, proseOf } from '#content/lessons/minutes.ts';
+import { blocksOfCase } from '#content/lessons/opening-case.ts';
+import type { Block } from '#content/lessons/section.ts';
 import { sectionsOf, type Course, type CourseModule } from '../course.ts';
 import { type ContentIssue, type Located, issueIf } from '../issue.ts';
 import { timesOf, workloadOf } from '../reading-time.ts';

@@ -3,9 +3,9 @@ import { situationsOf } from '#assessment/twins.ts';
 import { counted } from '#base/counted.ts';
 import { itemsOf, sectionsOf, type CourseModule } from '../course.ts';
 import { type ContentIssue, issueAt, issueIf } from '../issue.ts';
-import type { Item } from '#content/item.ts';
-import { blocksOf, predictionOf } from '#content/minutes.ts';
-import { wholeQuestion } from '#content/question-words.ts';
+import type { Item } from '#content/questions/item.ts';
+import { blocksOf, predictionOf } from '#content/lessons/minutes.ts';
+import { wholeQuestion } from '#content/questions/question-words.ts';
 import { meaningfulWords } from '../meaningful-words.ts';
 import {
   appliedShare,

@@ -1,9 +1,9 @@
-import type { AnswerFigure, Card } from '#content/card.ts';
+import type { AnswerFigure, Card } from '#content/questions/card.ts';
 import { allCards } from '../course.ts';
 import { hasEarlierFigure } from '../earlier-formats/card-figures.ts';
 import { asFlaw, asStyle, issueAt, issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { valueAt } from '../json-path.ts';
-import { countWords, markupNodes, plainText } from '#content/markup.ts';
+import { countWords, markupNodes, plainText } from '#content/text/markup.ts';
 import { meaningErrors } from '../pictures/meaning-errors.ts';
 import { pictureFaults, type PictureFaults } from '../pictures/picture-faults.ts';
 import type { Rule } from './known.ts';

@@ -1,6 +1,6 @@
 /** The rules for claims that need no simulator. `prove/claim-board-issues.ts` has those about their boards. */
-import { plainText } from '#content/markup.ts';
-import type { Claim, Round } from '#content/puzzle.ts';
+import { plainText } from '#content/text/markup.ts';
+import type { Claim, Round } from '#content/puzzles/puzzle.ts';
 import { asFlaw, type ContentIssue, type Located, issueIf } from '../issue.ts';
 import { lengthIssues } from './options.ts';
 

@@ -1,11 +1,11 @@
 import { allCards, type Course, type CourseModule } from '../course.ts';
 import { trapWithId } from '../earlier-formats/trap-with-id.ts';
 import { type ContentIssue, type Located, issueAt, issueIf, asStyle } from '../issue.ts';
-import { citationsIn } from '#content/markup.ts';
-import { proseOf } from '#content/minutes.ts';
-import { blocksOfCase } from '#content/opening-case.ts';
+import { citationsIn } from '#content/text/markup.ts';
+import { proseOf } from '#content/lessons/minutes.ts';
+import { blocksOfCase } from '#content/lessons/opening-case.ts';
 import { allBlocks, textsOfBlock } from '../paragraphs.ts';
-import type { Block } from '#content/section.ts';
+import type { Block } from '#content/lessons/section.ts';
 import type { Known, Rule } from './known.ts';
 import { measuredIn, unsourced } from './measured.ts';
 

@@ -1,4 +1,4 @@
-import { citationsIn } from '#content/markup.ts';
+import { citationsIn } from '#content/text/markup.ts';
 import { designModels } from '#design/catalog.ts';
 import type { SettingValues } from '#design/model.ts';
 import { incidentSetUp } from '../earlier-formats/incident-set-up.ts';

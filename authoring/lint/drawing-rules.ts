@@ -1,4 +1,4 @@
-import { drawing, type Drawing, type Point } from '#content/drawing.ts';
+import { drawing, type Drawing, type Point } from '#content/figures/drawing.ts';
 import { asFlaw, issueIf, type ContentIssue, type Located } from '../issue.ts';
 import type { Rule } from './known.ts';
 import { allParts } from './texts.ts';

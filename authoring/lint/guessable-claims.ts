@@ -1,6 +1,6 @@
 /** Checks that, over a whole course, a claim can't be answered without understanding its round. */
-import { plainText } from '#content/markup.ts';
-import type { Claim, Puzzle, Round } from '#content/puzzle.ts';
+import { plainText } from '#content/text/markup.ts';
+import type { Claim, Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import { asStyle, issueIf } from '../issue.ts';
 import { withSharedGuide } from '../shared-guide.ts';
 import type { Rule } from './known.ts';

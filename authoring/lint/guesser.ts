@@ -1,6 +1,6 @@
 import { rightIds } from '#assessment/kinds/options.ts';
-import type { Item, Option } from '#content/item.ts';
-import { plainText } from '#content/markup.ts';
+import type { Item, Option } from '#content/questions/item.ts';
+import { plainText } from '#content/text/markup.ts';
 import { meaningfulWords } from '../meaningful-words.ts';
 import { optionsOf } from './item-parts.ts';
 

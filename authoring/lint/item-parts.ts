@@ -1,6 +1,6 @@
 import * as z from 'zod';
-import type { Item, Option } from '#content/item.ts';
-import { item as itemSchema } from '#content/item.ts';
+import type { Item, Option } from '#content/questions/item.ts';
+import { item as itemSchema } from '#content/questions/item.ts';
 import { joinedPath } from '../json-path.ts';
 
 /** A list of options, steps, pairs or the like in an item. */

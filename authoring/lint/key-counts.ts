@@ -1,6 +1,6 @@
 /** If "Both" is hardly ever the key, or nearly always, learners can answer without reading the question. */
-import type { Item } from '#content/item.ts';
-import { plainText } from '#content/markup.ts';
+import type { Item } from '#content/questions/item.ts';
+import { plainText } from '#content/text/markup.ts';
 import { issueIf } from '../issue.ts';
 import { isWithin, rangeText, type Range } from './amounts.ts';
 import { optionsWithOneRight } from './guesser.ts';

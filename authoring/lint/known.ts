@@ -1,10 +1,10 @@
-import type { Card } from '#content/card.ts';
+import type { Card } from '#content/questions/card.ts';
 import { allCards, allSections, type Course } from '../course.ts';
 import type { ContentIssue, Located } from '../issue.ts';
 import { paragraphsOf, type Paragraph } from '../paragraphs.ts';
-import type { RecordedRun } from '#content/record.ts';
-import type { Section } from '#content/section.ts';
-import type { Concept } from '#content/concept.ts';
+import type { RecordedRun } from '#content/figures/record.ts';
+import type { Section } from '#content/lessons/section.ts';
+import type { Concept } from '#content/reference/concept.ts';
 
 /** Everything in a course by id. It is computed once and used by all rules. */
 export interface Known {

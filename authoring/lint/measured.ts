@@ -1,5 +1,5 @@
 /** Tells a number that somebody has measured or documented, which needs a source, from the number of an example. */
-import { markupNodes } from '#content/markup.ts';
+import { markupNodes } from '#content/text/markup.ts';
 
 const companies = '\\b(Amazon|AWS|Cloudflare|Figma|GitHub|Google|Jepsen|Meta|Microsoft|Netflix|Roblox|Stripe)\\b';
 

@@ -1,6 +1,6 @@
 import { asFlaw, type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
-import { allImplied, strongerThan } from '#content/model-order.ts';
-import type { Model } from '#content/models.ts';
+import { allImplied, strongerThan } from '#content/reference/model-order.ts';
+import type { Model } from '#content/reference/models.ts';
 import { allBlocks } from '../paragraphs.ts';
 import type { Known, Rule } from './known.ts';
 import { unresolvedIn } from './references.ts';

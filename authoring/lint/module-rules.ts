@@ -1,10 +1,10 @@
 import { situationsOf } from '#assessment/twins.ts';
 import { sectionsOf, type CourseModule } from '../course.ts';
 import { asFlaw, asStyle, type ContentIssue, type Located, issueAt, issueIf } from '../issue.ts';
-import { blocksOf, isExperiment, proseWords } from '#content/minutes.ts';
-import type { Item } from '#content/item.ts';
-import type { Section } from '#content/section.ts';
-import { canMakeRevisionSheet } from '#content/summary.ts';
+import { blocksOf, isExperiment, proseWords } from '#content/lessons/minutes.ts';
+import type { Item } from '#content/questions/item.ts';
+import type { Section } from '#content/lessons/section.ts';
+import { canMakeRevisionSheet } from '#content/lessons/summary.ts';
 import { isWithin, itemsPerDeeperSection, rangeText, wordsOfScreen } from './amounts.ts';
 import { completeModules, type Rule } from './known.ts';
 

@@ -1,6 +1,6 @@
 import { allCards, allItems, allSections, type Course } from '../course.ts';
 import { type ContentIssue, type Located, issueAt, partAt, asStyle } from '../issue.ts';
-import { blocksOf } from '#content/minutes.ts';
+import { blocksOf } from '#content/lessons/minutes.ts';
 import { allBlocks } from '../paragraphs.ts';
 import { partLists } from './item-parts.ts';
 import type { Rule } from './known.ts';

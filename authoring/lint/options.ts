@@ -4,9 +4,9 @@ import { refersToOthers } from '#assessment/last-options.ts';
 import type { AnswerForm } from '#assessment/response.ts';
 import { allItems, allSections, type Course } from '../course.ts';
 import { asFlaw, asStyle, type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
-import type { Item, Option } from '#content/item.ts';
-import { countWords, plainText } from '#content/markup.ts';
-import { blocksOf } from '#content/minutes.ts';
+import type { Item, Option } from '#content/questions/item.ts';
+import { countWords, plainText } from '#content/text/markup.ts';
+import { blocksOf } from '#content/lessons/minutes.ts';
 import { optionsOf, partLists, type PartList } from './item-parts.ts';
 import type { Rule } from './known.ts';
 

@@ -1,6 +1,6 @@
-import { citationsIn } from '#content/markup.ts';
-import { wireName } from '#content/outage-diagram.ts';
-import type { DiagramLook, Outage, OutageMoment } from '#content/outage.ts';
+import { citationsIn } from '#content/text/markup.ts';
+import { wireName } from '#content/outages/outage-diagram.ts';
+import type { DiagramLook, Outage, OutageMoment } from '#content/outages/outage.ts';
 import { checkedSettings } from '#design/settings.ts';
 import type { Course } from '../course.ts';
 import type { OutageFile } from '../earlier-formats/outage-file.ts';

@@ -1,6 +1,6 @@
-import type { Item } from '#content/item.ts';
-import type { Section } from '#content/section.ts';
-import type { Step } from '#content/step.ts';
+import type { Item } from '#content/questions/item.ts';
+import type { Section } from '#content/lessons/section.ts';
+import type { Step } from '#content/lessons/step.ts';
 import { allItems, allSections, type Course } from '../course.ts';
 import { breaksPicture, type FileGap } from '../gaps.ts';
 import { asFlaw, type ContentIssue, issueAt, type Located } from '../issue.ts';

@@ -1,6 +1,6 @@
 import { isConverted } from '../earlier-formats/first-puzzles.ts';
 import { asFlaw, asStyle, type ContentIssue, type Located, issueIf, partAt } from '../issue.ts';
-import type { Puzzle, Reason, Repair, RepairKit, Round } from '#content/puzzle.ts';
+import type { Puzzle, Reason, Repair, RepairKit, Round } from '#content/puzzles/puzzle.ts';
 import {
   builtRepair,
   combinationsOf,
@@ -8,8 +8,8 @@ import {
   REPAIR_ROUND,
   repairsOf,
   verdictOfRepair,
-} from '#content/repair.ts';
-import { plainText } from '#content/markup.ts';
+} from '#content/puzzles/repair.ts';
+import { plainText } from '#content/text/markup.ts';
 import { claimIssues } from './claim-rules.ts';
 import type { Known, Rule } from './known.ts';
 import { repeatedIds } from './names.ts';

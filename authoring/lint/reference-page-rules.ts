@@ -1,4 +1,4 @@
-import type { RuleHarm, ReferencePage } from '#content/reference-page.ts';
+import type { RuleHarm, ReferencePage } from '#content/reference/reference-page.ts';
 import { asFlaw, type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
 import { catalogEntries } from '../loaded-protocols.ts';
 import type { Known, Rule } from './known.ts';

@@ -1,9 +1,9 @@
 import { allCards, allItems, allSections, itemsOf, sectionsOf, type Course, type CourseModule } from '../course.ts';
 import { asFlaw, type ContentIssue, type Located, issueAt } from '../issue.ts';
-import { WHOLE_MODULE } from '#content/item.ts';
-import { blocksOf } from '#content/minutes.ts';
+import { WHOLE_MODULE } from '#content/questions/item.ts';
+import { blocksOf } from '#content/lessons/minutes.ts';
 import { allBlocks } from '../paragraphs.ts';
-import type { Section } from '#content/section.ts';
+import type { Section } from '#content/lessons/section.ts';
 import type { Known, Rule } from './known.ts';
 import { repeatedIds } from './names.ts';
 import { allTexts } from './texts.ts';

@@ -1,9 +1,9 @@
 import { allItems, type Course } from '../course.ts';
 import { type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
 import { joinedPath } from '../json-path.ts';
-import type { Run, RunEvent } from '#content/figure.ts';
+import type { Run, RunEvent } from '#content/figures/figure.ts';
 import { allBlocks } from '../paragraphs.ts';
-import type { Block } from '#content/section.ts';
+import type { Block } from '#content/lessons/section.ts';
 import type { Rule } from './known.ts';
 
 type LintError = readonly [path: string, reason: string];

@@ -1,8 +1,8 @@
-import { rulesOf } from '#content/actions.ts';
-import { countWords } from '#content/markup.ts';
-import type { Section } from '#content/section.ts';
-import { isJudged } from '#content/step-answers.ts';
-import type { Step } from '#content/step.ts';
+import { rulesOf } from '#content/actions/actions.ts';
+import { countWords } from '#content/text/markup.ts';
+import type { Section } from '#content/lessons/section.ts';
+import { isJudged } from '#content/lessons/step-answers.ts';
+import type { Step } from '#content/lessons/step.ts';
 import { actionOf } from '../actions.ts';
 import { allSections, type Course } from '../course.ts';
 import { asFlaw, asStyle, issueAt, issueIf, partAt, type ContentIssue, type Located } from '../issue.ts';

@@ -1,7 +1,7 @@
-import { blocksOf } from '#content/minutes.ts';
-import type { Section } from '#content/section.ts';
-import { stepNamed } from '#content/step-answers.ts';
-import { canMakeRevisionSheet, SUMMARY_ID } from '#content/summary.ts';
+import { blocksOf } from '#content/lessons/minutes.ts';
+import type { Section } from '#content/lessons/section.ts';
+import { stepNamed } from '#content/lessons/step-answers.ts';
+import { canMakeRevisionSheet, SUMMARY_ID } from '#content/lessons/summary.ts';
 import { allSections, type CourseModule } from '../course.ts';
 import { asStyle, issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { uncitedNumber } from './claims.ts';

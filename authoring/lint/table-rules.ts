@@ -1,6 +1,6 @@
 /** The tables of texts and questions. Those of steps and cards are checked as pictures. */
-import { grid, type Grid } from '#content/item.ts';
-import type { Block } from '#content/section.ts';
+import { grid, type Grid } from '#content/questions/item.ts';
+import type { Block } from '#content/lessons/section.ts';
 import type { Course } from '../course.ts';
 import { issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { allBlocks } from '../paragraphs.ts';

@@ -1,5 +1,5 @@
 /** Whatever a card or a question asks must be taught at a place that every reader passes. */
-import type { Section } from '#content/section.ts';
+import type { Section } from '#content/lessons/section.ts';
 import { allCards, allItems, allSections } from '../course.ts';
 import { asFlaw, issueAt, issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { extraStepsOf, mainStepsOf } from '../main-steps.ts';

@@ -1,22 +1,22 @@
 import * as z from 'zod';
-import { card } from '#content/card.ts';
+import { card } from '#content/questions/card.ts';
 import { allCards, allItems, allSections, type Course } from '../course.ts';
 import { schemaOfOutage } from '../earlier-formats/outage-file.ts';
 import type { Located } from '../issue.ts';
 import { joinedPath } from '../json-path.ts';
 import { remembered } from '../remembered.ts';
-import { designText } from '#content/design.ts';
+import { designText } from '#content/simulations/design.ts';
 import { markup } from '#content/ids.ts';
-import { markupNodes, type MarkupNode } from '#content/markup.ts';
-import { item } from '#content/item.ts';
-import { puzzle } from '#content/puzzle.ts';
-import { recordFile } from '#content/record.ts';
-import { referencePage } from '#content/reference-page.ts';
-import { section } from '#content/section.ts';
-import { concept } from '#content/concept.ts';
+import { markupNodes, type MarkupNode } from '#content/text/markup.ts';
+import { item } from '#content/questions/item.ts';
+import { puzzle } from '#content/puzzles/puzzle.ts';
+import { recordFile } from '#content/figures/record.ts';
+import { referencePage } from '#content/reference/reference-page.ts';
+import { section } from '#content/lessons/section.ts';
+import { concept } from '#content/reference/concept.ts';
 import { moduleFile, question, track, trap } from '#content/track.ts';
-import { whatIf } from '#content/what-if.ts';
-import { workedExample } from '#content/worked-example.ts';
+import { whatIf } from '#content/simulations/what-if.ts';
+import { workedExample } from '#content/reference/worked-example.ts';
 
 /** A text that somebody reads, and where it is written. */
 export interface LocatedText extends Located<string> {

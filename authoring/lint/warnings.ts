@@ -1,4 +1,4 @@
-import type { Source } from '#content/source.ts';
+import type { Source } from '#content/reference/source.ts';
 import { operatingSettingsIn } from '#design/changes.ts';
 import type { Course } from '../course.ts';
 import { issueAt, issueIf, type ContentIssue, asStyle } from '../issue.ts';

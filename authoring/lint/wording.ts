@@ -1,7 +1,7 @@
 import { allItems, type Course } from '../course.ts';
 import { issueAt, type ContentIssue } from '../issue.ts';
-import { markupNodes, type MarkupNode } from '#content/markup.ts';
-import { parseParagraphs } from '#content/paragraph-breaks.ts';
+import { markupNodes, type MarkupNode } from '#content/text/markup.ts';
+import { parseParagraphs } from '#content/text/paragraph-breaks.ts';
 import { optionsOf } from './item-parts.ts';
 import type { Rule } from './known.ts';
 import { doubleNegatives, everywhere, inOptions, negation, negativeStem, type Phrase } from './phrases.ts';

@@ -1,5 +1,5 @@
-import { countWords } from '#content/markup.ts';
-import type { WorkedExample } from '#content/worked-example.ts';
+import { countWords } from '#content/text/markup.ts';
+import type { WorkedExample } from '#content/reference/worked-example.ts';
 import { asFlaw, asStyle, issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { isWithin, rangeText, wordsOfAnswer } from './amounts.ts';
 import { uncitedNumber } from './claims.ts';

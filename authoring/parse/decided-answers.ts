@@ -1,6 +1,6 @@
 /** Where a protocol decides the answer of a step or a question, this runs it and marks the options that turn out to be right. */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { Simulation } from '#content/simulation.ts';
+import type { Simulation } from '#content/simulations/simulation.ts';
 import { presentPieces } from '../former-wordings/quotes.ts';
 import { presentSimulation } from '../former-wordings/simulations.ts';
 import type { RunSimulation } from './simulated-runs.ts';

@@ -1,6 +1,6 @@
 import { ok } from '#base/result.ts';
-import type { SimulationError } from '#content/simulation.ts';
-import type { Step } from '#content/step.ts';
+import type { SimulationError } from '#content/simulations/simulation.ts';
+import type { Step } from '#content/lessons/step.ts';
 import { actionOf } from '../actions.ts';
 import type { RunSimulation } from './simulated-runs.ts';
 

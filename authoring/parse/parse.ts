@@ -3,10 +3,10 @@
  * once.
  */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { Card } from '#content/card.ts';
+import type { Card } from '#content/questions/card.ts';
 import type { FamilySummary } from '#content/compiled.ts';
-import type { Item } from '#content/item.ts';
-import type { Section } from '#content/section.ts';
+import type { Item } from '#content/questions/item.ts';
+import type { Section } from '#content/lessons/section.ts';
 import type { Module, Track } from '#content/track.ts';
 import { itemsOf, sectionsOf, type Course, type CourseModule } from '../course.ts';
 import { certainIssues, type FileGap } from '../gaps.ts';

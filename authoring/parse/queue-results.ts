@@ -1,6 +1,6 @@
 /** The build computes nothing about queues. It takes what `npm run prove` has stored, and refuses it if it is stale. */
-import type { Section } from '#content/section.ts';
-import type { Step } from '#content/step.ts';
+import type { Section } from '#content/lessons/section.ts';
+import type { Step } from '#content/lessons/step.ts';
 import { issueAt, issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { decidedByQueues, listOfAnswers, type Claiming } from '../queue/claims.ts';
 import { parametersOf, type WrittenQueue } from '../queue/queues-file.ts';

@@ -1,4 +1,4 @@
-import type { RecordedRun } from '#content/record.ts';
+import type { RecordedRun } from '#content/figures/record.ts';
 
 /** How a text quotes a fact of a recorded run: `{record:<record>/<fact>}`. */
 const quotation = /\{record:([a-z0-9-]+)\/([a-z0-9-]+)\}/g;

@@ -1,6 +1,6 @@
 /** Reads one file of the course as far as it can be read. */
 import type * as z from 'zod';
-import type { RecordedRun } from '#content/record.ts';
+import type { RecordedRun } from '#content/figures/record.ts';
 import { certainIssues, despiteGaps, type FileGap } from '../gaps.ts';
 import type { ContentIssue, Located } from '../issue.ts';
 import { isWithin } from '../json-path.ts';

@@ -1,4 +1,4 @@
-import type { RecordedRun } from '#content/record.ts';
+import type { RecordedRun } from '#content/figures/record.ts';
 import type { FileGap } from '../gaps.ts';
 import type { ContentIssue, Located } from '../issue.ts';
 import { formats, type PlacedFormat } from './file-formats.ts';

@@ -1,6 +1,6 @@
 import { failed, ok, type Result } from '#base/result.ts';
-import type { Run } from '#content/figure.ts';
-import { simulation, type Simulation, type SimulationError } from '#content/simulation.ts';
+import type { Run } from '#content/figures/figure.ts';
+import { simulation, type Simulation, type SimulationError } from '#content/simulations/simulation.ts';
 import { presentSimulation } from '../former-wordings/simulations.ts';
 import { joinedPath, jsonPath } from '../json-path.ts';
 import { checkSchema } from './check-schema.ts';

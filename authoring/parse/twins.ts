@@ -1,11 +1,11 @@
 /** Turns a question as it is written into the items that learners are asked: itself, and its twin if it has one. */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { WrittenItem, WrittenNumeric, WrittenSingle } from '#content/check-file.ts';
-import type { Item, ItemOf, Twin } from '#content/item.ts';
-import { plainText } from '#content/markup.ts';
-import { changedPicture } from '#content/picture-changes.ts';
-import type { Picture, PictureChange } from '#content/picture.ts';
-import { withUnit } from '#content/with-unit.ts';
+import type { WrittenItem, WrittenNumeric, WrittenSingle } from '#content/questions/check-file.ts';
+import type { Item, ItemOf, Twin } from '#content/questions/item.ts';
+import { plainText } from '#content/text/markup.ts';
+import { changedPicture } from '#content/figures/picture-changes.ts';
+import type { Picture, PictureChange } from '#content/figures/picture.ts';
+import { withUnit } from '#content/questions/with-unit.ts';
 import { issueAt, partAt, type ContentIssue, type Located } from '../issue.ts';
 import { changeErrors } from '../pictures/change-errors.ts';
 import { comparedPicture } from '../pictures/difference.ts';

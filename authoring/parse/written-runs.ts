@@ -1,6 +1,6 @@
 /** A run as an author writes it: the lanes and events of a sequence, with a time and a sentence for each event. */
 import * as z from 'zod';
-import { run, runCells, runTime, type Run, type RunEvent } from '#content/figure.ts';
+import { run, runCells, runTime, type Run, type RunEvent } from '#content/figures/figure.ts';
 import { markup, slug } from '#content/ids.ts';
 
 const label = z.string().describe('A few words in the diagram.');

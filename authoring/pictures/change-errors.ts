@@ -1,7 +1,12 @@
 /** Finds the names in a change that the picture does not have, and the values that its kind does not allow. */
-import { changedPicture, hasKind, idOfPart, indexOfCell, listsOf } from '#content/picture-changes.ts';
-import { picture as pictureSchema, type Picture, type PictureChange, type StepPicture } from '#content/picture.ts';
-import type { Scene } from '#content/scene.ts';
+import { changedPicture, hasKind, idOfPart, indexOfCell, listsOf } from '#content/figures/picture-changes.ts';
+import {
+  picture as pictureSchema,
+  type Picture,
+  type PictureChange,
+  type StepPicture,
+} from '#content/figures/picture.ts';
+import type { Scene } from '#content/figures/scene.ts';
 import { checkSchema } from '../parse/check-schema.ts';
 import { nearestWord } from '../parse/nearest-word.ts';
 import { allOf, quoted } from '../parse/schema-words.ts';

@@ -1,9 +1,9 @@
 /** Finds what a twin changes in the picture of its question, so that the app can outline those parts and name them. */
 import { isDeepStrictEqual } from 'node:util';
 import { hashText } from '#base/random.ts';
-import type { PictureDifference } from '#content/item.ts';
-import { idOfPart, listsOf, type Part } from '#content/picture-changes.ts';
-import type { Picture } from '#content/picture.ts';
+import type { PictureDifference } from '#content/questions/item.ts';
+import { idOfPart, listsOf, type Part } from '#content/figures/picture-changes.ts';
+import type { Picture } from '#content/figures/picture.ts';
 import { isTable } from '#figures/pictures/lay-out.ts';
 import { canonicalJson } from '#simulator/digest.ts';
 import { cellInWords, partInWords } from './part-words.ts';

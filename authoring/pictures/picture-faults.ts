@@ -1,9 +1,9 @@
 /** All that is wrong with the picture of a step, in each of its states. The content check and the preview both ask here. */
-import { rulesOf } from '#content/actions.ts';
-import { changedPicture, hasKind } from '#content/picture-changes.ts';
-import type { PictureChange, StepPicture } from '#content/picture.ts';
-import { openingPicture, statesOfPicture } from '#content/step-pictures.ts';
-import type { Step, Target } from '#content/step.ts';
+import { rulesOf } from '#content/actions/actions.ts';
+import { changedPicture, hasKind } from '#content/figures/picture-changes.ts';
+import type { PictureChange, StepPicture } from '#content/figures/picture.ts';
+import { openingPicture, statesOfPicture } from '#content/lessons/step-pictures.ts';
+import type { Step, Target } from '#content/lessons/step.ts';
 import { isTable, layOut, partOf } from '#figures/pictures/lay-out.ts';
 import { USUAL_PX } from '#figures/pictures/sketch.ts';
 import { quoted } from '../parse/schema-words.ts';

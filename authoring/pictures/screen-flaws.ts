@@ -1,7 +1,7 @@
 /** Lays a picture out as a phone would, and says what the screen would show to be broken. */
-import type { Point } from '#content/drawing.ts';
-import type { StepPicture } from '#content/picture.ts';
-import type { Target } from '#content/step.ts';
+import type { Point } from '#content/figures/drawing.ts';
+import type { StepPicture } from '#content/figures/picture.ts';
+import type { Target } from '#content/lessons/step.ts';
 import { collisionsIn, overlap } from '#figures/pictures/collisions.ts';
 import {
   type Canvas,

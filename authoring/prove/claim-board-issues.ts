@@ -1,4 +1,4 @@
-import type { Claim, Round } from '#content/puzzle.ts';
+import type { Claim, Round } from '#content/puzzles/puzzle.ts';
 import { finalBoard, messagePhrase } from '#figures/play/final-board.ts';
 import { sceneryOf } from '#figures/stage/scenery.ts';
 import { targetsOn } from '#figures/stage/target-words.ts';

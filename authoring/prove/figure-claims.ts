@@ -1,7 +1,7 @@
 /** Turns the figures of the course into the cheapest questions that still answer what their panels ask. */
 import { assert } from '#base/assert.ts';
 import { randomFrom } from '#base/random.ts';
-import { simulation, type Simulation } from '#content/simulation.ts';
+import { simulation, type Simulation } from '#content/simulations/simulation.ts';
 import { questionKey, shownIn } from '#figures/proof/figure-question.ts';
 import { movesWithin } from '#lab/unlucky-run.ts';
 import { boundsOf } from '#protocols/kit/bounds.ts';

@@ -1,5 +1,5 @@
 /** The checks of a guide that need no search. */
-import type { Puzzle, Round } from '#content/puzzle.ts';
+import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import { isHighlighted } from '#figures/timeline/ending.ts';
 import { hasTimeline, storyOf } from '#figures/timeline/story.ts';
 import { conditionErrors, liveErrors } from '#puzzles/condition.ts';

@@ -1,5 +1,5 @@
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
-import type { Puzzle, Round } from '#content/puzzle.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
+import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import { MOST_STATES } from '#puzzles/prove.ts';
 import { search } from '#simulator/search.ts';
 import { type ContentIssue, issueAt, type Located } from '../issue.ts';

@@ -1,4 +1,4 @@
-import type { Round } from '#content/puzzle.ts';
+import type { Round } from '#content/puzzles/puzzle.ts';
 import { claimBoard } from '#figures/play/claim-board.ts';
 import { quotableEvidence } from '#figures/play/final-board.ts';
 import { lastMoveWords } from '#figures/play/last-move-words.ts';

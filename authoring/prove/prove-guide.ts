@@ -1,5 +1,5 @@
 /** Checks a round's guide against every position. It's slow, so its result is stored with the proof. */
-import type { GuideProof, Mistake } from '#content/puzzle-guide.ts';
+import type { GuideProof, Mistake } from '#content/puzzles/puzzle-guide.ts';
 import type { RoundInPlay } from '#puzzles/round-in-play.ts';
 import { exampleMistake, mistakeAfter } from '#puzzles/guide/mistakes.ts';
 import { runScript } from '#puzzles/guide/script.ts';

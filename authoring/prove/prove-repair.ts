@@ -1,7 +1,7 @@
 /** Attacks the repairs of a puzzle, and checks what was written about them. */
-import type { Condition } from '#content/puzzle-system.ts';
-import type { Repair, RepairChoice } from '#content/puzzle.ts';
-import { repairedSystem, repairsOf } from '#content/repair.ts';
+import type { Condition } from '#content/puzzles/puzzle-system.ts';
+import type { Repair, RepairChoice } from '#content/puzzles/puzzle.ts';
+import { repairedSystem, repairsOf } from '#content/puzzles/repair.ts';
 import type { Game } from '#puzzles/game.ts';
 import { conditionErrors } from '#puzzles/condition.ts';
 import { MOST_STATES, reaches } from '#puzzles/prove.ts';

@@ -2,7 +2,7 @@
  * Proves what a puzzle claims, with the same search that the app runs on the learner's device. Because a search is slow,
  * its result is stored in the puzzle's file, and the build only replays the stored solution.
  */
-import type { Round, Trap, Truth } from '#content/puzzle.ts';
+import type { Round, Trap, Truth } from '#content/puzzles/puzzle.ts';
 import type { SearchProgress } from '#simulator/search.ts';
 import type { Game } from '#puzzles/game.ts';
 import { proveInSlices, proveTrapInSlices, type ProofResult } from '#puzzles/prove.ts';

@@ -1,7 +1,7 @@
 import type { Course } from '../course.ts';
 import { isConverted } from '../earlier-formats/first-puzzles.ts';
 import { asFlaw, type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
-import type { Puzzle, Round } from '#content/puzzle.ts';
+import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import type { Game } from '#puzzles/game.ts';
 import { conditionErrors, liveErrors, testOf } from '#puzzles/condition.ts';
 import { MOST_STATES, moveSentences, reaches } from '#puzzles/prove.ts';

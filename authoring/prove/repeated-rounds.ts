@@ -1,4 +1,4 @@
-import type { Round } from '#content/puzzle.ts';
+import type { Round } from '#content/puzzles/puzzle.ts';
 import { moveSentences } from '#puzzles/prove.ts';
 import type { Course } from '../course.ts';
 import { type ContentIssue, issueIf } from '../issue.ts';

@@ -1,6 +1,6 @@
 /** Tries every way to spend the few moves of a step. */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { AskOf } from '#content/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import { arrivals } from '#figures/play/final-board.ts';
 import { boardMoves } from '#puzzles/board-moves.ts';
 import { replyTo, standingAfter, stepBoard, stepPlay } from '#figures/play/step-play.ts';

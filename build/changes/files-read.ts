@@ -30,7 +30,7 @@ const readers: readonly (readonly [module: string, reads: readonly string[]])[] 
   ['tests/build/serve.test.ts', NOTHING],
   ['tests/build/set-up.test.ts', ['build/commands/', 'README.md', 'CONTRIBUTING.md', 'docs/hosting.md']],
   ['tests/build/workflows.test.ts', ['.github/', '.ci/']],
-  ['tests/content/figure-eight.test.ts', COURSE],
+  ['tests/content/figures/figure-eight.test.ts', COURSE],
   ['tests/simulation/design/outage-set-ups.test.ts', COURSE],
   ['tests/simulation/design/revisions.test.ts', [...SAMPLES, 'tests/simulation/design/revisions/']],
   ['tests/simulation/design/set-ups.ts', COURSE],

@@ -21,7 +21,7 @@ const parts: readonly ReleasePart[] = [
   {
     name: 'whole walks',
     tests:
-      /^tests\/(e2e\/(steps|outages|design|main-button)|long\/(accessibility|experiments|moves-in-reach|narrow-screens|questions-fit))\./,
+      /^tests\/(e2e\/\w+\/(steps|outages|design|main-button)|long\/(accessibility|experiments|moves-in-reach|narrow-screens|questions-fit))\./,
     covers:
       /^src\/view\/.*\.(css|tsx)$|^(content|src\/view\/(figures|ui)|src\/simulation\/puzzles|tools\/screenshots)\//,
   },
@@ -32,7 +32,7 @@ const parts: readonly ReleasePart[] = [
   },
   {
     name: 'older releases',
-    tests: /^tests\/(e2e\/(import-\w+|update-stalls|design-review-released)|long\/[\w-]*release)\.spec\.ts$/,
+    tests: /^tests\/(e2e\/\w+\/(import-\w+|update-stalls|design-review-released)|long\/[\w-]*release)\.spec\.ts$/,
     covers: /^(src\/device\/|src\/study\/(progress|card-files)\/|public\/|build\/service-worker)/,
   },
   {

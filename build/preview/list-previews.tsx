@@ -1,7 +1,7 @@
 import type { ComponentChild } from 'preact';
 import type { CheckBank, ModuleContent } from '#content/compiled.ts';
-import { blocksOfLesson } from '#content/lesson.ts';
-import { isExperiment, type Experiment } from '#content/minutes.ts';
+import { blocksOfLesson } from '#content/lessons/lesson.ts';
+import { isExperiment, type Experiment } from '#content/lessons/minutes.ts';
 import { drillOf } from '#drills/drill-of.ts';
 import { drillHead, levels } from '#assessment/drill-head.ts';
 import { CardFace } from '#features/cards/card-face.tsx';

@@ -1,6 +1,6 @@
 import { useMemo } from 'preact/hooks';
 import type { CheckBank } from '#content/compiled.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { ItemView } from '#screens/check/item-view.tsx';
 import { createCheckModel } from '#screens/check/check-model.ts';
 import styles from '#screens/check/check-screen.module.css';

@@ -2,21 +2,21 @@
  * What the build ships: the content, checked and cut into the files that screens load. This file only has types, so
  * that screens know the shape of the content without loading zod.
  */
-import type { AnswerFigure, Card } from './card.ts';
-import type { DesignText } from './design.ts';
-import type { Drawing } from './drawing.ts';
-import type { Item } from './item.ts';
-import type { DiagramLook, Evidence, Outage, OutageMoment } from './outage.ts';
-import type { Puzzle, Round, Truth } from './puzzle.ts';
-import type { RecordedRun } from './record.ts';
-import type { ReferencePage } from './reference-page.ts';
-import type { WhatIf } from './what-if.ts';
-import type { Lesson } from './lesson.ts';
+import type { AnswerFigure, Card } from './questions/card.ts';
+import type { DesignText } from './simulations/design.ts';
+import type { Drawing } from './figures/drawing.ts';
+import type { Item } from './questions/item.ts';
+import type { DiagramLook, Evidence, Outage, OutageMoment } from './outages/outage.ts';
+import type { Puzzle, Round, Truth } from './puzzles/puzzle.ts';
+import type { RecordedRun } from './figures/record.ts';
+import type { ReferencePage } from './reference/reference-page.ts';
+import type { WhatIf } from './simulations/what-if.ts';
+import type { Lesson } from './lessons/lesson.ts';
 import type { Tombstone } from './ledger.ts';
-import type { Concept } from './concept.ts';
-import type { Source } from './source.ts';
+import type { Concept } from './reference/concept.ts';
+import type { Source } from './reference/source.ts';
 import type { Module, Question, Track } from './track.ts';
-import type { WorkedExample } from './worked-example.ts';
+import type { WorkedExample } from './reference/worked-example.ts';
 
 /** A file whose text can link to concepts and cite sources. */
 interface WithReferences {

@@ -1,8 +1,8 @@
 import * as z from 'zod';
-import { drawing } from './drawing.ts';
-import { run } from './figure.ts';
+import { drawing } from './figures/drawing.ts';
+import { run } from './figures/figure.ts';
 import { markup, moduleId, paragraphRef, revised, schemaKey, slug } from './ids.ts';
-import { frames } from './section.ts';
+import { frames } from './lessons/section.ts';
 import { shared } from './shared-keys.ts';
 
 const named = z.strictObject({ id: shared.id, name: shared.name, text: shared.text });

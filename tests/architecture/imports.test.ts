@@ -83,7 +83,7 @@ test.each([
   ['src/view/app/a.ts', 'tests/support/learner.ts'],
   ['src/view/screens/today/a.ts', 'src/view/screens/lesson/lesson-model.ts'],
   ['src/view/screens/today/a.ts', 'src/device/storage/database.ts'],
-  ['src/view/ui/a.ts', 'src/content/markup.ts'],
+  ['src/view/ui/a.ts', 'src/content/text/markup.ts'],
   ['src/view/screens/today/a.ts', 'idb'],
   ['src/device/services/a.ts', 'zod/mini'],
   ['src/study/progress/a.ts', '@preact/signals'],
@@ -111,7 +111,7 @@ test.each(Object.entries(optionalParts))('%s has its files, and the architecture
 });
 
 test('a widget may name a type of a pure folder, but not one of a service', () => {
-  expect(brokenRule({ from: 'src/view/ui/a.ts', to: 'src/content/markup.ts', isType: true })).toBeNull();
+  expect(brokenRule({ from: 'src/view/ui/a.ts', to: 'src/content/text/markup.ts', isType: true })).toBeNull();
   expect(brokenRule({ from: 'src/view/ui/a.ts', to: 'src/device/services/services.ts', isType: true })).not.toBeNull();
 });
 

@@ -15,7 +15,7 @@ function loadedWith(...entries: readonly string[]): readonly string[] {
 }
 
 test('the rules and the widgets of the actions load neither the simulator, nor the checks, nor the schemas', () => {
-  const loaded = loadedWith('src/content/actions.ts', 'src/view/screens/lesson/step/widgets.ts');
+  const loaded = loadedWith('src/content/actions/actions.ts', 'src/view/screens/lesson/step/widgets.ts');
   expect(loaded).toContain('src/content/actions/move.ts');
   const heavy = /^(zod|authoring\/|src\/(simulation|study\/assessment|view\/features\/item)\/)/;
   expect(

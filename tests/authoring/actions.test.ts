@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { actionOf } from '#authoring/actions.ts';
 import { workloadOf } from '#authoring/reading-time.ts';
-import { rulesOf } from '#content/actions.ts';
-import { rightAnswerOf, textsOfStep } from '#content/step-answers.ts';
-import { step as stepSchema } from '#content/step.ts';
-import { LONGEST_NAME_CHARACTERS } from '#progress/limits.ts';
+import { rulesOf } from '#content/actions/actions.ts';
+import { rightAnswerOf, textsOfStep } from '#content/lessons/step-answers.ts';
+import { step as stepSchema } from '#content/lessons/step.ts';
+import { LONGEST_NAME_CHARACTERS } from '#progress/log/limits.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { answerTo } from '#tests/support/step-answers.ts';
 import { issuesAfter, soundFixture } from './fixture.ts';

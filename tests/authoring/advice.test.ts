@@ -2,11 +2,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { removedRunNotices } from '#authoring/commands/field.ts';
-import type { Change, DesignText } from '#content/design.ts';
-import { plainText } from '#content/markup.ts';
-import type { Outage } from '#content/outage.ts';
-import type { RecordedRun } from '#content/record.ts';
-import type { Source } from '#content/source.ts';
+import type { Change, DesignText } from '#content/simulations/design.ts';
+import { plainText } from '#content/text/markup.ts';
+import type { Outage } from '#content/outages/outage.ts';
+import type { RecordedRun } from '#content/figures/record.ts';
+import type { Source } from '#content/reference/source.ts';
 
 function filesIn<Value>(name: string): readonly Value[] {
   const folder = `content/distributed-systems/${name}`;

@@ -5,9 +5,9 @@ import { allCards, allSections } from '#authoring/course.ts';
 import { trapWithId } from '#authoring/earlier-formats/trap-with-id.ts';
 import { mainStepsOf } from '#authoring/main-steps.ts';
 import { parsedCourse } from '#build/compiled-content.ts';
-import { plainText } from '#content/markup.ts';
-import { blocksOf, proseOf } from '#content/minutes.ts';
-import { stepNamed } from '#content/step-answers.ts';
+import { plainText } from '#content/text/markup.ts';
+import { blocksOf, proseOf } from '#content/lessons/minutes.ts';
+import { stepNamed } from '#content/lessons/step-answers.ts';
 import { expectCaveats } from './caveat-terms.ts';
 
 const course = parsedCourse(join(import.meta.dirname, '../..'));

@@ -11,9 +11,9 @@ import { issueLine } from '#authoring/issue.ts';
 import { warningsOf } from '#authoring/lint/warnings.ts';
 import { meaningfulWords } from '#authoring/meaningful-words.ts';
 import { isOldDigest } from '#authoring/release/digests.ts';
-import { plainText } from '#content/markup.ts';
-import { blocksOf, blocksOfScreen, proseOf } from '#content/minutes.ts';
-import { textsOfStep } from '#content/step-answers.ts';
+import { plainText } from '#content/text/markup.ts';
+import { blocksOf, blocksOfScreen, proseOf } from '#content/lessons/minutes.ts';
+import { textsOfStep } from '#content/lessons/step-answers.ts';
 import { optionsOfAsk } from '#tests/support/step-options.ts';
 import { brief } from './brief.ts';
 

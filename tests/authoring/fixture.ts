@@ -1,22 +1,22 @@
 import { failed } from '#base/result.ts';
 import { lintCourse } from '#authoring/lint/lint-course.ts';
-import type { Card } from '#content/card.ts';
+import type { Card } from '#content/questions/card.ts';
 import type { FamilySummary } from '#content/compiled.ts';
 import type { Course } from '#authoring/course.ts';
 import { issueLine } from '#authoring/issue.ts';
-import type { Item, ItemOf } from '#content/item.ts';
+import type { Item, ItemOf } from '#content/questions/item.ts';
 import type { Ledger, Tombstone } from '#content/ledger.ts';
 import { parse } from '#authoring/parse/parse.ts';
 import type { ContentFile } from '#authoring/parse/parse-json.ts';
 import type { OutageFile } from '#authoring/earlier-formats/outage-file.ts';
-import type { Puzzle } from '#content/puzzle.ts';
-import type { RecordedRun } from '#content/record.ts';
-import type { DesignText } from '#content/design.ts';
-import type { ReferencePage } from '#content/reference-page.ts';
+import type { Puzzle } from '#content/puzzles/puzzle.ts';
+import type { RecordedRun } from '#content/figures/record.ts';
+import type { DesignText } from '#content/simulations/design.ts';
+import type { ReferencePage } from '#content/reference/reference-page.ts';
 import type { RunSimulation } from '#authoring/parse/simulated-runs.ts';
-import type { Section } from '#content/section.ts';
-import type { Concept } from '#content/concept.ts';
-import type { Source } from '#content/source.ts';
+import type { Section } from '#content/lessons/section.ts';
+import type { Concept } from '#content/reference/concept.ts';
+import type { Source } from '#content/reference/source.ts';
 import type { Module, WrittenQuestion, Track } from '#content/track.ts';
 
 /**

@@ -10,9 +10,9 @@ import { withSimulatedRuns } from '#authoring/parse/simulated-runs.ts';
 import { puzzleIssues } from '#authoring/prove/puzzle-issues.ts';
 import { assert } from '#base/assert.ts';
 import { parsedCourse } from '#build/compiled-content.ts';
-import type { Run } from '#content/figure.ts';
-import type { Puzzle, Round } from '#content/puzzle.ts';
-import type { Simulation } from '#content/simulation.ts';
+import type { Run } from '#content/figures/figure.ts';
+import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
+import type { Simulation } from '#content/simulations/simulation.ts';
 import { root } from '#tests/support/built-site.ts';
 import { filesOf, soundFixture } from './fixture.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parsedCourse } from '#build/compiled-content.ts';
 import { allSections } from '#authoring/course.ts';
-import { blocksOf } from '#content/minutes.ts';
+import { blocksOf } from '#content/lessons/minutes.ts';
 import { causalViolation } from '#tests/support/causal.ts';
 import { checkedModels, forbids, partsOf } from './models-by-force.ts';
 

@@ -6,7 +6,7 @@
 import { linearizable } from '#simulator/checkers/linearizable.ts';
 import type { RecordedEvent } from '#simulator/checkers/history.ts';
 import type { SequentialSpec } from '#simulator/checkers/specs.ts';
-import type { HistoryOperation } from '#content/models.ts';
+import type { HistoryOperation } from '#content/reference/models.ts';
 
 /** One read or write of one register. An operation of a transaction may have several of them. */
 export interface Part {

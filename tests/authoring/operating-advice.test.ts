@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { allSections } from '#authoring/course.ts';
 import { parsedCourse } from '#build/compiled-content.ts';
-import { blocksOf, proseOf } from '#content/minutes.ts';
-import type { Section } from '#content/section.ts';
-import { stepNamed } from '#content/step-answers.ts';
+import { blocksOf, proseOf } from '#content/lessons/minutes.ts';
+import type { Section } from '#content/lessons/section.ts';
+import { stepNamed } from '#content/lessons/step-answers.ts';
 import { expectCaveats } from './caveat-terms.ts';
 
 const sections = allSections(parsedCourse(join(import.meta.dirname, '../..'))).map(({ value }) => value);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { minutesOfReading, minutesWithExercises, timesOf, workloadOf } from '#authoring/reading-time.ts';
-import { proseWords } from '#content/minutes.ts';
-import type { Ask } from '#content/step.ts';
+import { proseWords } from '#content/lessons/minutes.ts';
+import type { Ask } from '#content/lessons/step.ts';
 import { filler, soundFixture, type Fixture } from './fixture.ts';
 import { askIn, stepIn, stepsFixture } from './steps-fixture.ts';
 

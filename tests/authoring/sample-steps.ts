@@ -1,7 +1,7 @@
 /** Puts the sample of each action into the fixture, for the tests that every action has to pass. */
 import { actionOf, actionsForAuthors } from '#authoring/actions.ts';
-import { rulesOf } from '#content/actions.ts';
-import type { Ask, Step } from '#content/step.ts';
+import { rulesOf } from '#content/actions/actions.ts';
+import type { Ask, Step } from '#content/lessons/step.ts';
 import type { Fixture } from './fixture.ts';
 import { inSteps } from './steps-fixture.ts';
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { compile } from '#authoring/compile/compile.ts';
 import { parsedCourse } from '#build/compiled-content.ts';
 import type { CheckBank, Deck, ModuleContent } from '#content/compiled.ts';
-import { rightAnswerOf, stepNamed } from '#content/step-answers.ts';
+import { rightAnswerOf, stepNamed } from '#content/lessons/step-answers.ts';
 
 const files = compile(parsedCourse(join(import.meta.dirname, '../..')));
 const { items } = files.get('check-5.1') as CheckBank;

@@ -1,4 +1,4 @@
-import type { ReferencePage } from '#content/reference-page.ts';
+import type { ReferencePage } from '#content/reference/reference-page.ts';
 
 /** A page to look up two-phase commit, for the course of the fixture. */
 export const soundReferencePage = (): ReferencePage => ({

@@ -1,5 +1,5 @@
 /** Turns the section of the fixture into steps, with one of each kind. */
-import type { Ask, AskOf, Step } from '#content/step.ts';
+import type { Ask, AskOf, Step } from '#content/lessons/step.ts';
 import { issuesAfter, paths, soundFixture, type Fixture } from './fixture.ts';
 
 /** The text that the steps replace had four screens, of which the second and the fourth have moved elsewhere. */

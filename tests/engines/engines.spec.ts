@@ -1,7 +1,7 @@
 /** Checks the most important things in every browser engine: learning, starting offline, updating and backups. */
 import { writeFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
-import type { LogEvent } from '#progress/event.ts';
+import type { LogEvent } from '#progress/log/event.ts';
 import { shippedSchemas } from '#tests/device/storage/shipped-schemas.ts';
 import { halfReplaced, nextVersion, startScript, thisVersion } from '../e2e/support/builds.ts';
 import { studiedBackup } from '../e2e/support/studied-weeks.ts';

@@ -1,6 +1,6 @@
 /** A phone whose release still needs a right answer for each objective, and cannot leave an attempt, syncs with this version. */
 import type { Page } from '@playwright/test';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { EXTRA_STEPS_RELEASE } from '#tests/support/other-commits.ts';
 import { expect, open } from '../e2e/support/app-test.ts';
 import { answerItem, canBeMissed, itemsLeft } from '../e2e/support/check-taker.ts';

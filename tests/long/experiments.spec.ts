@@ -1,8 +1,8 @@
 /** Predicts every figure in the articles, by touch or with the keyboard, and compares its text version. */
 import type { Locator, Page } from '@playwright/test';
-import type { Figure } from '#content/figure.ts';
-import { runsOf } from '#content/figure.ts';
-import { plainText } from '#content/markup.ts';
+import type { Figure } from '#content/figures/figure.ts';
+import { runsOf } from '#content/figures/figure.ts';
+import { plainText } from '#content/text/markup.ts';
 import { expect, installed, open, test } from '../e2e/support/app-test.ts';
 import { openArticle, optionsIn } from '../e2e/support/article.ts';
 import { violationsOn } from '../e2e/support/axe.ts';

@@ -5,9 +5,9 @@
  */
 import type { Page } from '@playwright/test';
 import { randomFrom } from '#base/random.ts';
-import type { ProgressEvent } from '#progress/event.ts';
-import { replay } from '#progress/replay.ts';
-import { isKnown } from '#progress/subjects.ts';
+import type { ProgressEvent } from '#progress/log/event.ts';
+import { replay } from '#progress/projections/replay.ts';
+import { isKnown } from '#progress/projections/subjects.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { createProfileFolder, removeProfiles } from '#tests/support/browser-profile.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';

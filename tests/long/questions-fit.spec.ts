@@ -4,7 +4,7 @@
  */
 import type { Page } from '@playwright/test';
 import { refersToOthers } from '#assessment/last-options.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { families } from '#drills/catalog.ts';
 import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
 import { type Level, levels } from '#assessment/drill-head.ts';

@@ -2,7 +2,7 @@
 import { startRound } from '../e2e/support/puzzle-player.ts';
 import { writeFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import { expect, open, test } from '../e2e/support/app-test.ts';
 import { openItem, putTogether } from '../e2e/support/check-taker.ts';
 import { checkBank, moduleContent, puzzlesOf, trackFront } from '../e2e/support/course.ts';

@@ -1,6 +1,6 @@
 /** Answers questions with real touches, which the browser may also take for scrolling. */
 import type { Locator, Page } from '@playwright/test';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { expect, test } from '../e2e/support/app-test.ts';
 import { violationsOn } from '../e2e/support/axe.ts';
 import { checkBank, deeperBank } from '../e2e/support/course.ts';

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { openDB } from 'idb';
 import { describe, expect, test } from 'vitest';
-import type { LogEvent } from '#progress/event.ts';
-import { inOrder } from '#progress/order.ts';
-import type { CardRow } from '#progress/rows.ts';
-import { isPresent, needsChoice, textOf, textsOf } from '#progress/writing.ts';
+import type { LogEvent } from '#progress/log/event.ts';
+import { inOrder } from '#progress/log/order.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
+import { isPresent, needsChoice, textOf, textsOf } from '#progress/writing/writing.ts';
 import { createBackupService } from '#services/backup/log-backup.ts';
 import { moveOldTextsToLog } from '#services/study/old-texts.ts';
 import { freshBrowser, openStore, valueOf } from '#tests/support/stores.ts';

@@ -2,7 +2,7 @@
 /** No verdict is more comforting than the released one. The sample identifies caveats by position, so they can be reworded. */
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import { answersFor, type DesignAnswer } from '#design/answers.ts';
 import type { DesignModel, SetUp } from '#design/model.ts';
 import { setUpOfFragment } from '#design/set-up-link.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { puzzle } from '#content/puzzle.ts';
+import { puzzle } from '#content/puzzles/puzzle.ts';
 import { startLabRun } from '#lab/start-run.ts';
 import { catalog } from '#protocols/catalog.ts';
 import { loadGame } from '#puzzles/load-game.ts';

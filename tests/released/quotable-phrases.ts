@@ -1,6 +1,6 @@
 /** Lists what a course can quote in a position. */
 import type { PhraseKind } from '#authoring/former-wordings/rewordings.ts';
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { messagePhrase, refusalPhrase } from '#figures/play/final-board.ts';
 import { phrasesOn } from '#figures/play/marks.ts';
 import { runOfTrace } from '#figures/runs/run-of-trace.ts';

@@ -1,11 +1,11 @@
 /** Runs the storage code of the release 4fa14d85 beside today's. */
 import { expect, test } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
-import { LARGEST_BACKUP_BYTES } from '#progress/limits.ts';
-import { newEvents } from '#progress/log-end.ts';
-import { defaultSettings, type SettingName } from '#progress/settings.ts';
-import { editOf, textsWritten } from '#progress/writing-edits.ts';
-import { writingKinds } from '#progress/writing.ts';
+import type { EventBody } from '#progress/log/event.ts';
+import { LARGEST_BACKUP_BYTES } from '#progress/log/limits.ts';
+import { newEvents } from '#progress/log/log-end.ts';
+import { defaultSettings, type SettingName } from '#progress/log/settings.ts';
+import { editOf, textsWritten } from '#progress/writing/writing-edits.ts';
+import { writingKinds } from '#progress/writing/writing.ts';
 import { createBackupService } from '#services/backup/log-backup.ts';
 import { writeBackup } from '#storage/backup-text.ts';
 import { createIndexedDbStore } from '#storage/indexeddb-store.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { checksumOf } from '#base/checksum.ts';
-import type { LogEvent } from '#progress/event.ts';
-import { projectionVersion } from '#progress/projection-version.ts';
-import { replay } from '#progress/replay.ts';
+import type { LogEvent } from '#progress/log/event.ts';
+import { projectionVersion } from '#progress/projections/projection-version.ts';
+import { replay } from '#progress/projections/replay.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { linesOf, releases, sample } from './samples.ts';
 
@@ -21,6 +21,6 @@ test('the released logs give the same rows for as long as the version of the red
   });
   expect(
     { projectionVersion, rows: checksumOf(JSON.stringify(rows, rounded)) },
-    'If you meant to change the rows, raise src/study/progress/projection-version.ts, and write both new values here.',
+    'If you meant to change the rows, raise src/study/progress/projections/projection-version.ts, and write both new values here.',
   ).toEqual({ projectionVersion: 17, rows: '0iuoe0v1gdn' });
 });

@@ -2,9 +2,9 @@
 import { startAttempt, headOf } from '#assessment/check-attempt.ts';
 import { PASS_RIGHT } from '#assessment/check-result.ts';
 import { majorOf } from '#content/revision.ts';
-import type { OpenTask } from '#progress/day-plan.ts';
-import type { CourseStep } from '#progress/next-step.ts';
-import type { CardRow } from '#progress/rows.ts';
+import type { OpenTask } from '#progress/planning/day-plan.ts';
+import type { CourseStep } from '#progress/planning/next-step.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { SECONDS_PER_CARD } from '#scheduling/review-time.ts';
 import { currentCard, gradeCurrent, startSession } from '#scheduling/session.ts';

@@ -1,7 +1,7 @@
 import type { ProvenPuzzle, ProvenRound, PuzzlePages } from '#content/compiled.ts';
-import type { Guide } from '#content/puzzle-guide.ts';
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
-import type { Claim } from '#content/puzzle.ts';
+import type { Guide } from '#content/puzzles/puzzle-guide.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
+import type { Claim } from '#content/puzzles/puzzle.ts';
 import type { ContentService } from '#services/content/content-service.ts';
 import { fixtureContent } from './fixture-content.ts';
 

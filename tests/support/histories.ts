@@ -3,12 +3,12 @@
  * settings. Clocks can be wrong, devices can move to another time zone, and now and then two devices merge their logs.
  */
 import * as fc from 'fast-check';
-import type { EventBody, LogEvent, ProgressEvent } from '#progress/event.ts';
-import { clockCorrections, endAfterMerge, isAheadOfClock, newEvents } from '#progress/log-end.ts';
-import { correctionsIn, inOrder } from '#progress/order.ts';
-import { replaySubject } from '#progress/replay.ts';
-import type { CardRow } from '#progress/rows.ts';
-import { subjectsOf } from '#progress/subjects.ts';
+import type { EventBody, LogEvent, ProgressEvent } from '#progress/log/event.ts';
+import { clockCorrections, endAfterMerge, isAheadOfClock, newEvents } from '#progress/log/log-end.ts';
+import { correctionsIn, inOrder } from '#progress/log/order.ts';
+import { replaySubject } from '#progress/projections/replay.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
+import { subjectsOf } from '#progress/projections/subjects.ts';
 import { type CardMemory, dueDay, memoryDigest } from '#scheduling/card-schedule.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { type Grade, grades } from '#scheduling/memory.ts';

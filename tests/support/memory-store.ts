@@ -3,16 +3,16 @@
  * touches.
  */
 import { failed, ok } from '#base/result.ts';
-import type { LogEvent, ProgressEvent } from '#progress/event.ts';
-import { unfitReason } from '#progress/limits.ts';
-import { clockCorrections, endAfterMerge, isAheadOfClock, type LogEnd, newEvents } from '#progress/log-end.ts';
-import { mergeLogs } from '#progress/merge.ts';
-import { correctionsIn, inOrder, tickAfter } from '#progress/order.ts';
-import { replayHistory } from '#progress/replay-history.ts';
-import { replaySubject } from '#progress/replay.ts';
-import type { Rows, Subject, SubjectKind } from '#progress/rows.ts';
-import { isKnown, partsOf, subjectsOf } from '#progress/subjects.ts';
-import { needsChoice, writingKinds } from '#progress/writing.ts';
+import type { LogEvent, ProgressEvent } from '#progress/log/event.ts';
+import { unfitReason } from '#progress/log/limits.ts';
+import { clockCorrections, endAfterMerge, isAheadOfClock, type LogEnd, newEvents } from '#progress/log/log-end.ts';
+import { mergeLogs } from '#progress/log/merge.ts';
+import { correctionsIn, inOrder, tickAfter } from '#progress/log/order.ts';
+import { replayHistory } from '#progress/memory/replay-history.ts';
+import { replaySubject } from '#progress/projections/replay.ts';
+import type { Rows, Subject, SubjectKind } from '#progress/projections/rows.ts';
+import { isKnown, partsOf, subjectsOf } from '#progress/projections/subjects.ts';
+import { needsChoice, writingKinds } from '#progress/writing/writing.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { createChangeNotifier } from '#storage/changes.ts';

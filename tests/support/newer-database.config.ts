@@ -9,7 +9,7 @@ const newerProjection: Plugin = {
   name: 'newer-projection',
   enforce: 'pre',
   transform(code, id) {
-    if (!id.endsWith('/src/study/progress/projection-version.ts')) return undefined;
+    if (!id.endsWith('/src/study/progress/projections/projection-version.ts')) return undefined;
     const raised = code.replace(
       /projectionVersion = (\d+)/,
       (_found, version) => `projectionVersion = ${Number(version) + 1}`,

@@ -1,6 +1,6 @@
 /** Lets a simulated learner study for 90 days, with the queue, the session, the due days and the log of the app. */
-import type { EventBody } from '#progress/event.ts';
-import type { SettingName, Settings } from '#progress/settings.ts';
+import type { EventBody } from '#progress/log/event.ts';
+import type { SettingName, Settings } from '#progress/log/settings.ts';
 import { currentCard, gradeCurrent, startSession } from '#scheduling/session.ts';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';

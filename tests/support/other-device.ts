@@ -1,4 +1,4 @@
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import type { Clock } from '#services/device/clock.ts';
 import { createBackupService } from '#services/backup/log-backup.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';

@@ -1,9 +1,9 @@
 import { assert } from '#base/assert.ts';
 import type { IncomingCard } from '#card-files/file-card.ts';
-import { type CardText, emptyCardText } from '#content/own-card.ts';
-import type { WritingEdit } from '#progress/event.ts';
-import { deletionOf, editOf, textsWritten } from '#progress/writing-edits.ts';
-import { isPresent, textOf, type Texts, textsOf, type WritingRow } from '#progress/writing.ts';
+import { type CardText, emptyCardText } from '#content/own-cards/own-card.ts';
+import type { WritingEdit } from '#progress/log/event.ts';
+import { deletionOf, editOf, textsWritten } from '#progress/writing/writing-edits.ts';
+import { isPresent, textOf, type Texts, textsOf, type WritingRow } from '#progress/writing/writing.ts';
 import { applyImport } from '#services/cards/card-import.ts';
 import { countCards, withChoices } from '#services/cards/import-plan.ts';
 import type { Services } from '#services/services.ts';

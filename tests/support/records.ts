@@ -1,5 +1,5 @@
 import { readContent } from '#authoring/parse/read-content.ts';
-import { recordFile, type RecordedRun } from '#content/record.ts';
+import { recordFile, type RecordedRun } from '#content/figures/record.ts';
 
 /** The runs that were recorded on real servers, as they are kept in the content. */
 export const records: readonly RecordedRun[] = readContent(process.cwd())

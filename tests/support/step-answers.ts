@@ -1,6 +1,6 @@
 import { actionOf } from '#authoring/actions.ts';
-import { rulesOf } from '#content/actions.ts';
-import type { Ask } from '#content/step.ts';
+import { rulesOf } from '#content/actions/actions.ts';
+import type { Ask } from '#content/lessons/step.ts';
 
 /** A right or a wrong answer, or nothing if the action is not marked. */
 export const answerTo = (ask: Ask, isRight: boolean): unknown =>

@@ -1,5 +1,5 @@
 /** Writes to the log what a learner has done, without a screen. */
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import type { FakeServices } from './fake-services.tsx';

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import type { EventBody, LogEvent, WritingEdit } from '#progress/event.ts';
-import { replay } from '#progress/replay.ts';
-import { textsWritten } from '#progress/writing-edits.ts';
-import type { WritingKind, WritingRow } from '#progress/writing.ts';
+import type { EventBody, LogEvent, WritingEdit } from '#progress/log/event.ts';
+import { replay } from '#progress/projections/replay.ts';
+import { textsWritten } from '#progress/writing/writing-edits.ts';
+import type { WritingKind, WritingRow } from '#progress/writing/writing.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { eventsAfter } from './histories.ts';
 

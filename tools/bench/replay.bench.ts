@@ -1,7 +1,7 @@
-import type { LogEvent } from '#progress/event.ts';
-import { advance } from '#progress/projections.ts';
-import { replay } from '#progress/replay.ts';
-import type { CardRow } from '#progress/rows.ts';
+import type { LogEvent } from '#progress/log/event.ts';
+import { advance } from '#progress/projections/projections.ts';
+import { replay } from '#progress/projections/replay.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
 import { hashText, randomFrom } from '#base/random.ts';
 import { dueDay, memoryDigest } from '#scheduling/card-schedule.ts';
 import { fsrs } from '#scheduling/fsrs.ts';

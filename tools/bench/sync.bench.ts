@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { assert } from '#base/assert.ts';
-import type { EventBody, LogEvent } from '#progress/event.ts';
+import type { EventBody, LogEvent } from '#progress/log/event.ts';
 import { newToken } from '#storage/new-token.ts';
 import { fileName } from '#sync/file-names.ts';
 import { OPEN_FILE_CHARACTERS } from '#sync/limits.ts';

@@ -2,11 +2,11 @@
 import { randomFrom } from '#base/random.ts';
 import { contentFromDisk } from '#build/content-from-disk.ts';
 import type { DeckCard } from '#content/compiled.ts';
-import { ownCardId } from '#content/own-card-id.ts';
+import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { majorOf } from '#content/revision.ts';
-import type { EventBody, LogEvent } from '#progress/event.ts';
-import { newEvents } from '#progress/log-end.ts';
-import { textsWritten } from '#progress/writing-edits.ts';
+import type { EventBody, LogEvent } from '#progress/log/event.ts';
+import { newEvents } from '#progress/log/log-end.ts';
+import { textsWritten } from '#progress/writing/writing-edits.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { DAY_MS } from '#scheduling/study-day.ts';
 import { writeBackup } from '#storage/backup-text.ts';

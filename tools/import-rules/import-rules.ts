@@ -14,7 +14,7 @@ interface Folder {
 
 /**
  * The six layers of `src`, each with its folders. A layer imports only from itself and from the layers before it.
- * `base` and `content` are small enough to be a single folder each.
+ * `base` and `content` count as a single folder each.
  */
 export const layers = {
   base: ['base'],

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { editOf, textsWritten } from '#progress/writing-edits.ts';
+import { editOf, textsWritten } from '#progress/writing/writing-edits.ts';
 import { writeBackup } from '#storage/backup-text.ts';
 import type { Learner } from '#tests/support/learner.ts';
 import { appStarted, logCopied } from '#tests/support/browser.ts';

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { drawCheck } from '#assessment/check-draw.ts';
 import type { CheckBank } from '#content/compiled.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { majorOf } from '#content/revision.ts';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { kinds } from '#tests/study/assessment/sample-items.ts';

@@ -1,7 +1,7 @@
 import { situationsOf } from '#assessment/twins.ts';
 import type { Page } from '@playwright/test';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
-import type { Ask } from '#content/step.ts';
+import type { Ask } from '#content/lessons/step.ts';
 import { sectionIsOpen } from '#tests/e2e/support/learner.ts';
 import { firstAnswer } from '#tests/e2e/support/first-question.ts';
 import { coreSection, goToStep } from '#tests/e2e/support/open-step.ts';

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { RecordedMessage } from '#content/record.ts';
+import type { RecordedMessage } from '#content/figures/record.ts';
 import { startEtcd } from '../etcd.ts';
 import { waitFor, type Runs } from '../recorder.ts';
 

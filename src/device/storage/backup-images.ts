@@ -1,6 +1,6 @@
-import { imagesNamedBy } from '#progress/images-in-use.ts';
-import { replay } from '#progress/replay.ts';
-import { isPresent, type WritingRow } from '#progress/writing.ts';
+import { imagesNamedBy } from '#progress/decks/images-in-use.ts';
+import { replay } from '#progress/projections/replay.ts';
+import { isPresent, type WritingRow } from '#progress/writing/writing.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { readBackup } from './backup-text.ts';
 import { validateEvent } from './event-schema.ts';

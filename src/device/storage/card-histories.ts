@@ -1,4 +1,4 @@
-import { replayHistory } from '#progress/replay-history.ts';
+import { replayHistory } from '#progress/memory/replay-history.ts';
 import type { CardHistory } from '#scheduling/card-history.ts';
 import { loadMemoryModel } from './memory-model.ts';
 import { clockCorrectionsOf, eventsAbout } from './packing.ts';

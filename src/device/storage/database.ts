@@ -4,7 +4,7 @@
  */
 import { openDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
-import { projectionVersion } from '#progress/projection-version.ts';
+import { projectionVersion } from '#progress/projections/projection-version.ts';
 import { storageErrorOf } from './errors.ts';
 import type { StorageError } from './progress-store.ts';
 import type { Connection, LogHead, ProgressSchema, Upgrade } from './schema.ts';

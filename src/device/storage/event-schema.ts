@@ -6,17 +6,17 @@ import * as z from 'zod/mini';
 import type { Response } from '#assessment/kinds.ts';
 import type { AnswerForms } from '#assessment/response.ts';
 import { failed, ok, type Result } from '#base/result.ts';
-import type { EventKind, EventOf, LogEvent } from '#progress/event.ts';
+import type { EventKind, EventOf, LogEvent } from '#progress/log/event.ts';
 import {
   FURTHEST_OFFSET_MINUTES,
   LARGEST_SEQ,
   LONGEST_EVENT_CHARACTERS,
   LONGEST_NAME_CHARACTERS,
-} from '#progress/limits.ts';
-import { latestTick, parseEventId } from '#progress/order.ts';
-import { isKnown } from '#progress/subjects.ts';
-import { MOST_EDITS } from '#progress/writing-edits.ts';
-import { writingKinds } from '#progress/writing.ts';
+} from '#progress/log/limits.ts';
+import { latestTick, parseEventId } from '#progress/log/order.ts';
+import { isKnown } from '#progress/projections/subjects.ts';
+import { MOST_EDITS } from '#progress/writing/writing-edits.ts';
+import { writingKinds } from '#progress/writing/writing.ts';
 import { LONGEST_INTERVAL_DAYS } from '#scheduling/fuzz.ts';
 import { DAY_MS } from '#scheduling/study-day.ts';
 import { damageWords, NO_PROGRESS, wordsOfIssues } from './damage-words.ts';

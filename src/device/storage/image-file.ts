@@ -1,7 +1,7 @@
 /** Recognises an image by its first bytes, whatever its file is called, and gives it its id. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { failed, ok, type Result } from '#base/result.ts';
-import { LARGEST_IMAGE_BYTES } from '#content/card-images.ts';
+import { LARGEST_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
 
 export interface CardImage {
   /** The first half of the SHA-256 of the bytes, in hexadecimal. */

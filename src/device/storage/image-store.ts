@@ -4,7 +4,7 @@
  */
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
-import { MOST_IMAGE_BYTES, MOST_IMAGES } from '#content/card-images.ts';
+import { MOST_IMAGE_BYTES, MOST_IMAGES } from '#content/own-cards/card-images.ts';
 import { storageErrorOf } from './errors.ts';
 import { withoutFrozenLocks } from './frozen-page.ts';
 import type { CardImage } from './image-file.ts';

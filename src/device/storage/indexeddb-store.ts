@@ -4,8 +4,8 @@
  */
 import { assert } from '#base/assert.ts';
 import { ok } from '#base/result.ts';
-import { projectionVersion } from '#progress/projection-version.ts';
-import type { Rows, SubjectKind } from '#progress/rows.ts';
+import { projectionVersion } from '#progress/projections/projection-version.ts';
+import type { Rows, SubjectKind } from '#progress/projections/rows.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { createChangeNotifier, type ChangeChannel } from './changes.ts';
 import { shareConnection } from './connection.ts';
@@ -105,7 +105,7 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
     },
     events: () =>
       readLog(async (connection) => {
-        const [{ inOrder }, batches] = await Promise.all([import('#progress/order.ts'), connection.getAll('log')]);
+        const [{ inOrder }, batches] = await Promise.all([import('#progress/log/order.ts'), connection.getAll('log')]);
         return inOrder(eventsIn(batches));
       }),
     summary: () =>

@@ -5,13 +5,13 @@
  */
 import { assert } from '#base/assert.ts';
 import { ok, type Result } from '#base/result.ts';
-import type { LogEvent } from '#progress/event.ts';
-import { endAfterMerge } from '#progress/log-end.ts';
-import { mergeLogs } from '#progress/merge.ts';
-import { correctionsIn } from '#progress/order.ts';
-import { replaySubject } from '#progress/replay.ts';
-import type { Subject } from '#progress/rows.ts';
-import { partsOf, subjectsOf } from '#progress/subjects.ts';
+import type { LogEvent } from '#progress/log/event.ts';
+import { endAfterMerge } from '#progress/log/log-end.ts';
+import { mergeLogs } from '#progress/log/merge.ts';
+import { correctionsIn } from '#progress/log/order.ts';
+import { replaySubject } from '#progress/projections/replay.ts';
+import type { Subject } from '#progress/projections/rows.ts';
+import { partsOf, subjectsOf } from '#progress/projections/subjects.ts';
 import type { Memory } from '#scheduling/memory.ts';
 import { eventsIn, type LogBatch } from './log-batches.ts';
 import { loadMemoryModel } from './memory-model.ts';

@@ -3,13 +3,13 @@
  * cost depends on these events and on what this device did in the same time, and not on the size of the log.
  */
 import { assert } from '#base/assert.ts';
-import type { LogEvent } from '#progress/event.ts';
-import { MOST_EVENTS } from '#progress/limits.ts';
-import { endAfterMerge } from '#progress/log-end.ts';
-import { type Correction, correctionsIn } from '#progress/order.ts';
-import { replaySubject } from '#progress/replay.ts';
-import type { Subject, SubjectKind } from '#progress/rows.ts';
-import { isKnown, partsOf, subjectsOf } from '#progress/subjects.ts';
+import type { LogEvent } from '#progress/log/event.ts';
+import { MOST_EVENTS } from '#progress/log/limits.ts';
+import { endAfterMerge } from '#progress/log/log-end.ts';
+import { type Correction, correctionsIn } from '#progress/log/order.ts';
+import { replaySubject } from '#progress/projections/replay.ts';
+import type { Subject, SubjectKind } from '#progress/projections/rows.ts';
+import { isKnown, partsOf, subjectsOf } from '#progress/projections/subjects.ts';
 import type { Memory } from '#scheduling/memory.ts';
 import { eventsIn, type LogBatch } from './log-batches.ts';
 import { areAllNew, mergesAfter } from './merge-marks.ts';

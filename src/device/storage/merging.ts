@@ -5,14 +5,14 @@
  */
 import { assert } from '#base/assert.ts';
 import { failed, ok, type Result } from '#base/result.ts';
-import type { LogEvent } from '#progress/event.ts';
-import { MOST_CORRECTIONS, MOST_EVENTS } from '#progress/limits.ts';
-import { endAfterMerge } from '#progress/log-end.ts';
-import { isSameData, mergeLogs, type LogConflict } from '#progress/merge.ts';
-import { correctionsIn } from '#progress/order.ts';
-import { replay, type Replayed } from '#progress/replay.ts';
-import type { Subject, SubjectKind } from '#progress/rows.ts';
-import { isKnown, subjectsOf } from '#progress/subjects.ts';
+import type { LogEvent } from '#progress/log/event.ts';
+import { MOST_CORRECTIONS, MOST_EVENTS } from '#progress/log/limits.ts';
+import { endAfterMerge } from '#progress/log/log-end.ts';
+import { isSameData, mergeLogs, type LogConflict } from '#progress/log/merge.ts';
+import { correctionsIn } from '#progress/log/order.ts';
+import { replay, type Replayed } from '#progress/projections/replay.ts';
+import type { Subject, SubjectKind } from '#progress/projections/rows.ts';
+import { isKnown, subjectsOf } from '#progress/projections/subjects.ts';
 import type { Memory } from '#scheduling/memory.ts';
 import { eventsIn } from './log-batches.ts';
 import { logInSlices } from './log-slices.ts';

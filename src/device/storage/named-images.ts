@@ -1,5 +1,5 @@
 /** Finds the pictures that the cards of an import name, among the files that came with them. It keeps none in memory. */
-import { LARGEST_IMAGE_BYTES } from '#content/card-images.ts';
+import { LARGEST_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
 import { type CardImage, imageOf } from './image-file.ts';
 
 /** Resolves with `undefined` if there is no such file, and with `null` if it has more than `mostBytes`. */

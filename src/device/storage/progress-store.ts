@@ -3,9 +3,9 @@
  * `tests/device/storage/progress-store.test.ts` makes sure that both behave alike.
  */
 import type { Result } from '#base/result.ts';
-import type { EventBody, LogEvent, ProgressEvent } from '#progress/event.ts';
-import type { LogConflict } from '#progress/merge.ts';
-import type { Rows, SubjectKind } from '#progress/rows.ts';
+import type { EventBody, LogEvent, ProgressEvent } from '#progress/log/event.ts';
+import type { LogConflict } from '#progress/log/merge.ts';
+import type { Rows, SubjectKind } from '#progress/projections/rows.ts';
 import type { CardHistory } from '#scheduling/card-history.ts';
 import type { Instant, StudyDay } from '#scheduling/study-day.ts';
 

@@ -1,11 +1,11 @@
 /** Updates the rows in the same transaction that changes the log. */
 import { assert } from '#base/assert.ts';
-import type { LogEvent, ProgressEvent } from '#progress/event.ts';
-import { advance } from '#progress/projections.ts';
-import { replay, replaySubject } from '#progress/replay.ts';
-import type { CardRow, Rows, Subject, SubjectKind } from '#progress/rows.ts';
-import { isKnown, partsOf, subjectsOf } from '#progress/subjects.ts';
-import { needsChoice, writingKinds, type WritingRow } from '#progress/writing.ts';
+import type { LogEvent, ProgressEvent } from '#progress/log/event.ts';
+import { advance } from '#progress/projections/projections.ts';
+import { replay, replaySubject } from '#progress/projections/replay.ts';
+import type { CardRow, Rows, Subject, SubjectKind } from '#progress/projections/rows.ts';
+import { isKnown, partsOf, subjectsOf } from '#progress/projections/subjects.ts';
+import { needsChoice, writingKinds, type WritingRow } from '#progress/writing/writing.ts';
 import type { Memory } from '#scheduling/memory.ts';
 import type { StoredRow } from './schema.ts';
 import { clockCorrectionsOf, eventsAbout } from './packing.ts';

@@ -3,11 +3,11 @@
  * possible, replayed off the main thread. Then one transaction writes the rows that have changed, which are usually few.
  */
 import { assert } from '#base/assert.ts';
-import type { LogEvent } from '#progress/event.ts';
-import { correctionsIn, tickAfter } from '#progress/order.ts';
-import { projectionVersion } from '#progress/projection-version.ts';
-import { type Replayed, replayInSlices } from '#progress/replay.ts';
-import type { Subject } from '#progress/rows.ts';
+import type { LogEvent } from '#progress/log/event.ts';
+import { correctionsIn, tickAfter } from '#progress/log/order.ts';
+import { projectionVersion } from '#progress/projections/projection-version.ts';
+import { type Replayed, replayInSlices } from '#progress/projections/replay.ts';
+import type { Subject } from '#progress/projections/rows.ts';
 import { loadMemoryModel } from './memory-model.ts';
 import type { DatabaseDependencies } from './database.ts';
 import type { Connection, StoredRow } from './schema.ts';

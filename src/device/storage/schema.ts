@@ -1,7 +1,7 @@
 /** What the stores of the database hold. */
 import type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames } from 'idb';
-import type { LogEnd } from '#progress/log-end.ts';
-import type { Rows, Subject, SubjectKind } from '#progress/rows.ts';
+import type { LogEnd } from '#progress/log/log-end.ts';
+import type { Rows, Subject, SubjectKind } from '#progress/projections/rows.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import type { LogBatch } from './log-batches.ts';
 

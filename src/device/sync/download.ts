@@ -1,6 +1,6 @@
 /** Reads the files that are new or have changed, and merges their events into the log. */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { LogEvent } from '#progress/event.ts';
+import type { LogEvent } from '#progress/log/event.ts';
 import { validateEvent } from '#storage/event-schema.ts';
 import { parseFileName } from './file-names.ts';
 import { CHARACTERS_PER_MERGE, LARGEST_DOWNLOAD_BYTES, OPEN_FILE_CHARACTERS } from './limits.ts';

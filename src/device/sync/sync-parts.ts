@@ -1,7 +1,7 @@
 /** What one sync works with, and what comes of it. */
 import type { Result } from '#base/result.ts';
-import type { LogEvent } from '#progress/event.ts';
-import type { LogConflict } from '#progress/merge.ts';
+import type { LogEvent } from '#progress/log/event.ts';
+import type { LogConflict } from '#progress/log/merge.ts';
 import type { ImageStore } from '#storage/image-store.ts';
 import type { ProgressStore, StorageError } from '#storage/progress-store.ts';
 import type { SyncNetwork } from './http.ts';

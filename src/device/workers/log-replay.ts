@@ -2,8 +2,8 @@
  * Replays a log off the main thread. The page sends the events in slices, and gets back reports of the progress and
  * then the rows. This code does not open the database.
  */
-import type { LogEvent } from '#progress/event.ts';
-import { type Replayed, replayInSlices } from '#progress/replay.ts';
+import type { LogEvent } from '#progress/log/event.ts';
+import { type Replayed, replayInSlices } from '#progress/projections/replay.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 
 export type RebuildRequest =

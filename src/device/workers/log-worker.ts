@@ -3,7 +3,7 @@
  * the whole log would block the page. It tells the tabs about changes through the channel that they use among themselves.
  */
 import type { Result } from '#base/result.ts';
-import type { EventBody, EventHead } from '#progress/event.ts';
+import type { EventBody, EventHead } from '#progress/log/event.ts';
 import type { Instant } from '#scheduling/study-day.ts';
 import { browserDependencies } from '#storage/browser-dependencies.ts';
 import { createIndexedDbStore } from '#storage/indexeddb-store.ts';

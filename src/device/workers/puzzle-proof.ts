@@ -2,7 +2,7 @@
  * Finds out whether the goal of a puzzle's round can be reached, and says so in words. It works in slices, and knows
  * nothing about threads or clocks.
  */
-import type { Condition, PuzzleSystem } from '#content/puzzle-system.ts';
+import type { Condition, PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { loadGame } from '#puzzles/load-game.ts';
 import { moveSentences, proveInSlices } from '#puzzles/prove.ts';
 import { pathToGoalInSlices, type PathToGoal } from '#puzzles/path-to-goal.ts';

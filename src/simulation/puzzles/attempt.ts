@@ -3,8 +3,8 @@
  * the log.
  */
 import type { ProvenRound } from '#content/compiled.ts';
-import type { Mistake } from '#content/puzzle-guide.ts';
-import type { Reason } from '#content/puzzle.ts';
+import type { Mistake } from '#content/puzzles/puzzle-guide.ts';
+import type { Reason } from '#content/puzzles/puzzle.ts';
 import { beginPlay, follow, goBack, makeMove, type Play, type MovePath } from './play.ts';
 import { exampleMistake } from './guide/mistakes.ts';
 import { tapOf, tapsIn, type Choice, type Tap } from './guide/taps.ts';

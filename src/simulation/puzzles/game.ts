@@ -3,7 +3,7 @@
  * system. Code that uses a game cannot tell which of the two it is, and its states and steps mean nothing outside it.
  */
 import type { Result } from '#base/result.ts';
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { DrawnEvent, GameTelling } from './games/game-entry.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';
 import type { System } from '#simulator/system.ts';

@@ -3,7 +3,7 @@
  * was proven beforehand, so nothing here searches.
  */
 import type { ProvenRound } from '#content/compiled.ts';
-import type { Claim, Reason, Round } from '#content/puzzle.ts';
+import type { Claim, Reason, Round } from '#content/puzzles/puzzle.ts';
 import { lastState, type Replay } from '#simulator/replay.ts';
 import type { Game } from './game.ts';
 import { liveText, testOf } from './condition.ts';

@@ -1,5 +1,5 @@
 import { failed, ok } from '#base/result.ts';
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { variationError, variationErrorPath, variationErrorText } from '#protocols/kit/variation.ts';
 import type { GameEntry } from './games/game-entry.ts';
 import { games } from './games/games.ts';

@@ -2,7 +2,7 @@
  * Answers a player who asks whether the goal can still be reached: with a shortest path, or with the last
  * position from which there was one.
  */
-import type { Condition } from '#content/puzzle-system.ts';
+import type { Condition } from '#content/puzzles/puzzle-system.ts';
 import { lastState, replayAll } from '#simulator/replay.ts';
 import type { SearchProgress } from '#simulator/search.ts';
 import type { Game } from './game.ts';

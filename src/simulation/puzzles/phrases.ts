@@ -2,7 +2,7 @@
  * Matches the phrases with which a course names moves, facts and labels. A name in braces, as in "term {n}", stands for
  * any text. Capitalised names, as in "{X}: voted for {Y}", stand for different texts.
  */
-import type { RunTimeline } from '#content/run-timeline.ts';
+import type { RunTimeline } from '#content/simulations/run-timeline.ts';
 
 export type Values = Readonly<Record<string, string>>;
 

@@ -3,8 +3,8 @@
  * It also proves that each trap, which is a strategy that looks promising, fails.
  */
 import { assert } from '#base/assert.ts';
-import type { Condition } from '#content/puzzle-system.ts';
-import type { Trap } from '#content/puzzle.ts';
+import type { Condition } from '#content/puzzles/puzzle-system.ts';
+import type { Trap } from '#content/puzzles/puzzle.ts';
 import { indexesOf, replayAll, lastState } from '#simulator/replay.ts';
 import { searchInSlices, type Impossible, type SearchProgress, type Unknown } from '#simulator/search.ts';
 import type { Game } from './game.ts';

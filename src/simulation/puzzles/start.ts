@@ -1,4 +1,4 @@
-import type { Round } from '#content/puzzle.ts';
+import type { Round } from '#content/puzzles/puzzle.ts';
 import type { Game } from './game.ts';
 
 /** The moves that are already made when a round opens, as indexes. */

@@ -1,6 +1,6 @@
 /** Turns the cluster of a protocol into a game. */
 import { failed, ok } from '#base/result.ts';
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { boundsOf } from '#protocols/kit/bounds.ts';
 import type { CatalogEntry, Example, Observations } from '#protocols/kit/catalog-entry.ts';
 import { exampleOf, variationErrorPath, variationErrorText } from '#protocols/kit/variation.ts';

@@ -1,5 +1,5 @@
 import { hashText, randomFrom } from '#base/random.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import type { ShownPart, ShownParts } from './item-rules.ts';
 import { rulesOf } from './kinds.ts';
 import { shownPart } from './kinds/options.ts';

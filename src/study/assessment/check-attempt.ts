@@ -10,8 +10,8 @@ import type { Confidence } from './response.ts';
 import { oneOfEachTwin, withoutTwinsOf, withTwinIds } from './twins.ts';
 import { hashText, randomFrom, shuffled } from '#base/random.ts';
 import type { CheckBank } from '#content/compiled.ts';
-import type { Item, ItemHead } from '#content/item.ts';
-import { wholeQuestion } from '#content/question-words.ts';
+import type { Item, ItemHead } from '#content/questions/item.ts';
+import { wholeQuestion } from '#content/questions/question-words.ts';
 import type { Response } from './kinds.ts';
 import { drillAfterMiss, drillHead, parseDrillId, type DrillOf } from './drill-head.ts';
 

@@ -4,7 +4,7 @@
  */
 import { randomFrom, shuffled, type Random } from '#base/random.ts';
 import type { CheckBank } from '#content/compiled.ts';
-import type { Item, ItemHead } from '#content/item.ts';
+import type { Item, ItemHead } from '#content/questions/item.ts';
 import { CHECK_ITEMS, PER_OBJECTIVE } from './check-size.ts';
 import { itemsOnMainSteps } from './main-items.ts';
 import { sectionOfItem } from './mixed-draw.ts';

@@ -1,6 +1,6 @@
 /** Names and chooses drills without the code of the families, which screens load late because it is large. */
 import type { FamilySummary } from '#content/compiled.ts';
-import type { Item, ItemHead } from '#content/item.ts';
+import type { Item, ItemHead } from '#content/questions/item.ts';
 
 /** The first level applies a rule once, and the last one has the case that experienced engineers get wrong. */
 export const levels = [1, 2, 3] as const;

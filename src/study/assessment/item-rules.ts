@@ -1,5 +1,5 @@
 import type { Random } from '#base/random.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import type { AnswerForm } from './response.ts';
 
 export type ItemKind = Item['kind'];

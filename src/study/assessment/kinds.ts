@@ -1,5 +1,5 @@
 /** The kinds of item that a check can ask. docs/how-to/add-a-kind-of-question.md says how to add one. */
-import type { Item, ItemOf } from '#content/item.ts';
+import type { Item, ItemOf } from '#content/questions/item.ts';
 import type { ForAuthors, ItemKind, ItemRules } from './item-rules.ts';
 import { clozeForAuthors, clozeRules } from './kinds/cloze.ts';
 import { hotSpotForAuthors, hotSpotRules } from './kinds/hot-spot.ts';

@@ -1,5 +1,5 @@
 import type { CheckBank } from '#content/compiled.ts';
-import type { ItemHead } from '#content/item.ts';
+import type { ItemHead } from '#content/questions/item.ts';
 
 interface Bank<Asked> {
   readonly items: readonly Asked[];

@@ -1,5 +1,5 @@
 import { assert } from '#base/assert.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { type Response, rulesOf } from './kinds.ts';
 import type { Marked } from './response.ts';
 

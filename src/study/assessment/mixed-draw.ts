@@ -1,6 +1,6 @@
 /** Chooses the questions of *Mixed five*, which practises what the learner has read in different sections. */
 import { randomFrom, shuffled } from '#base/random.ts';
-import type { ItemHead } from '#content/item.ts';
+import type { ItemHead } from '#content/questions/item.ts';
 import { openingOf } from './openings.ts';
 import { oneOfEachTwin, withTwinIds } from './twins.ts';
 

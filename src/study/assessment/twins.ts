@@ -1,6 +1,6 @@
 /** Twins are two items with the same options, one changed fact and different answers. Together they are one situation. */
 import type { Random } from '#base/random.ts';
-import type { ItemHead } from '#content/item.ts';
+import type { ItemHead } from '#content/questions/item.ts';
 
 /** One item of each situation. Of two twins, it prefers the one that is not in `seenItemIds`, and otherwise draws lots. */
 export function oneOfEachTwin<Asked extends ItemHead>(

@@ -1,7 +1,7 @@
 /** Makes cards from the rows of a table, and a remark for everything that it leaves out. */
-import { markdownOfPlain } from '#content/markdown-escapes.ts';
-import { guidPrefix } from '#content/own-card-id.ts';
-import { type CardText, emptyCardText, partsOfPrompt, partsOfText } from '#content/own-card.ts';
+import { markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
+import { guidPrefix } from '#content/own-cards/own-card-id.ts';
+import { type CardText, emptyCardText, partsOfPrompt, partsOfText } from '#content/own-cards/own-card.ts';
 import { tagOfDeck } from './anki/collection.ts';
 import { roleOf } from './column-names.ts';
 import { ALL_OTHERS, type Columns, fieldsOf, guidColumnOf, noteTypeOf } from './columns.ts';

@@ -1,5 +1,5 @@
 /** Names the colours of CSS by their hue, so that two shades of red count as one colour. */
-import { looksLikeCode } from '#content/looks-like-code.ts';
+import { looksLikeCode } from '#content/own-cards/looks-like-code.ts';
 
 const hues = [
   [15, 'red'],

@@ -2,7 +2,7 @@
  * Anki looks for gaps in the HTML of a field, so a comment, a tag or an entity between two colons or braces makes them
  * ordinary text. Our cards look for gaps in plain text, where those signs would meet again.
  */
-import { type ClozeNode, parseClozes } from '#content/clozes.ts';
+import { type ClozeNode, parseClozes } from '#content/own-cards/clozes.ts';
 
 /** Marks where the HTML kept two signs apart. No field contains it, because the reader removes it from every file. */
 const SEAM = '\0';

@@ -1,5 +1,5 @@
-import type { CardPart } from '#content/own-card-id.ts';
-import type { CardText } from '#content/own-card.ts';
+import type { CardPart } from '#content/own-cards/own-card-id.ts';
+import type { CardText } from '#content/own-cards/own-card.ts';
 import type { ImportedMemory } from '#scheduling/imported-memory.ts';
 import type { Remark } from './remark.ts';
 import type { Row } from './rows.ts';

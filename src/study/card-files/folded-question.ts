@@ -1,5 +1,5 @@
 /** Our cards have no folds, so what a question keeps in a closed fold goes below the answer instead. */
-import type { CardText } from '#content/own-card.ts';
+import type { CardText } from '#content/own-cards/own-card.ts';
 import { splitAtFolds } from './folds.ts';
 import type { Remark } from './remark.ts';
 import { filledCells, type Row } from './rows.ts';

@@ -1,6 +1,6 @@
 /** Lays the nodes of a field out as a browser would: as lines of words, between blocks such as lists and tables. */
-import { imageMarkdown } from '#content/card-images.ts';
-import { escapeMarkdown } from '#content/markdown-escapes.ts';
+import { imageMarkdown } from '#content/own-cards/card-images.ts';
+import { escapeMarkdown } from '#content/own-cards/markdown-escapes.ts';
 import { type Look, lookOf } from './html-style.ts';
 import { gapOfExport } from './html-text.ts';
 import { type HtmlElement, type HtmlNode, isBlock, isHidden } from './html-tree.ts';

@@ -1,5 +1,5 @@
 /** Turns the HTML of one of Anki's fields into the Markdown of a card. Nothing of it ever reaches the page as HTML. */
-import { escapeMarkdown } from '#content/markdown-escapes.ts';
+import { escapeMarkdown } from '#content/own-cards/markdown-escapes.ts';
 import {
   type BlockLine,
   type Field,

@@ -2,7 +2,7 @@
  * Checks the law that every word of a file is on its card. It knows none of the readers and finds the words of a source
  * in a way of its own, so that it also notices what they did not foresee.
  */
-import { LONGEST_CARD_CHARACTERS } from '#content/card-limit.ts';
+import { LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { withoutOverlines } from './html-drawn.ts';
 
 const WORD = /[\p{L}\p{N}]+/gu;

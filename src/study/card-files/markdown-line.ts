@@ -1,5 +1,5 @@
 /** Writes one line of formatted words as the Markdown of a card. */
-import { escapeMarkdown } from '#content/markdown-escapes.ts';
+import { escapeMarkdown } from '#content/own-cards/markdown-escapes.ts';
 import { seamBetween } from './escaped-gaps.ts';
 
 /** From the outermost to the innermost. */

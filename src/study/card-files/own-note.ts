@@ -1,7 +1,7 @@
 /** Writes an own text as a note, from which an import reads exactly the same text again. */
-import { guidPrefix } from '#content/own-card-id.ts';
-import { hasFormatting } from '#content/markdown-escapes.ts';
-import { type CardText, partsOfPrompt } from '#content/own-card.ts';
+import { guidPrefix } from '#content/own-cards/own-card-id.ts';
+import { hasFormatting } from '#content/own-cards/markdown-escapes.ts';
+import { type CardText, partsOfPrompt } from '#content/own-cards/own-card.ts';
 import { withMarkdown } from './exact-markdown.ts';
 import { readField, VERBATIM } from './html-text.ts';
 import { BASIC, CONCEPT_TAG, entityOf, harmless, type AnkiNote } from './shared-file.ts';

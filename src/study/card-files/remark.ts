@@ -1,5 +1,5 @@
 import { groupedBy } from '#base/grouped-by.ts';
-import type { CardText } from '#content/own-card.ts';
+import type { CardText } from '#content/own-cards/own-card.ts';
 import type { Row } from './rows.ts';
 
 /** Why a whole row gives no card. */

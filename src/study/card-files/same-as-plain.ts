@@ -1,5 +1,5 @@
 /** Tells whether the plain text of a side already shows everything that its Markdown would. */
-import { escapeMarkdown, markdownOfPlain } from '#content/markdown-escapes.ts';
+import { escapeMarkdown, markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
 
 /** The two forms spell an indent differently. It may stand in a gap that begins the line. */
 const INDENT = /^((?:\{\{c[\d,]+::)*)((?:&nbsp;|&#\d+;|[^\S\n])*)/gm;

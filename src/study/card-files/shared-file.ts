@@ -1,6 +1,6 @@
 /** Writes cards as a text file of Anki, which Quorum can import too and in which a spreadsheet finds no formula. */
-import { guidPrefix } from '#content/own-card-id.ts';
-import type { CardText } from '#content/own-card.ts';
+import { guidPrefix } from '#content/own-cards/own-card-id.ts';
+import type { CardText } from '#content/own-cards/own-card.ts';
 
 /** One row of the file. Its sides are HTML. */
 export interface AnkiNote {

@@ -1,6 +1,6 @@
 /** Writes a side of an own card as HTML for Anki. */
-import { type CardElement, type CardNode, markdownNodes } from '#content/markdown-nodes.ts';
-import type { WordRun, Stretch } from '#content/own-card-sides.ts';
+import { type CardElement, type CardNode, markdownNodes } from '#content/own-cards/markdown-nodes.ts';
+import type { WordRun, Stretch } from '#content/own-cards/own-card-sides.ts';
 
 /** The name of the file that holds an image, by the image's id. */
 export type ImageFileNames = ReadonlyMap<string, string>;

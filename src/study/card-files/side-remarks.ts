@@ -1,5 +1,5 @@
 /** Names whatever the sides of a file had and their card does not show. */
-import type { CardText } from '#content/own-card.ts';
+import type { CardText } from '#content/own-cards/own-card.ts';
 import { lostWords } from './lost-words.ts';
 import { mediaRemark, type Remark, undrawnRemarks } from './remark.ts';
 import type { Row } from './rows.ts';

@@ -2,10 +2,10 @@
  * Reads the sides of a card from their cells or fields. A card becomes Markdown only if it has formatting, so a card
  * without any stays exactly what an earlier release has imported, and looks right on a device that still runs one.
  */
-import { imageIdsIn } from '#content/card-images.ts';
-import { filledIn, parseClozes } from '#content/clozes.ts';
-import { markdownOfPlain } from '#content/markdown-escapes.ts';
-import type { CardText } from '#content/own-card.ts';
+import { imageIdsIn } from '#content/own-cards/card-images.ts';
+import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
+import { markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
+import type { CardText } from '#content/own-cards/own-card.ts';
 import { isSyntaxColouring } from './colours.ts';
 import { noStyling, type Styling } from './css-rules.ts';
 import { withEscapes, withoutSeams } from './escaped-gaps.ts';

@@ -2,7 +2,7 @@
  * In Anki, a formula can define macros for the rest of its card, and one that only defines them shows nothing. We set each
  * formula by itself, so the macros are written out when a card is imported.
  */
-import { LONGEST_FORMULA_CHARACTERS } from '#content/card-limit.ts';
+import { LONGEST_FORMULA_CHARACTERS } from '#content/own-cards/card-limit.ts';
 
 interface Macro {
   readonly parameters: number;

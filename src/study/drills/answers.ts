@@ -1,6 +1,6 @@
 /** For families that compute an answer for each misconception, and offer only two of these beside the right one. */
 import type { Random } from '#base/random.ts';
-import type { Option } from '#content/item.ts';
+import type { Option } from '#content/questions/item.ts';
 import { between, drawUntil } from './chance.ts';
 
 type Answer = readonly [id: string, value: string | number, why: string];

@@ -1,6 +1,6 @@
 /** Decides for which card of a review a drill is asked, so that knowing its wording by heart is not enough. */
 import type { FamilySummary } from '#content/compiled.ts';
-import type { ItemHead } from '#content/item.ts';
+import type { ItemHead } from '#content/questions/item.ts';
 import { drillHead, levels } from '#assessment/drill-head.ts';
 
 interface DueCard {

@@ -1,11 +1,11 @@
 import { assert } from '#base/assert.ts';
 import { hashText, randomFrom } from '#base/random.ts';
-import type { Item, ItemHead } from '#content/item.ts';
+import type { Item, ItemHead } from '#content/questions/item.ts';
 import { families } from './catalog.ts';
 import { drawUntil } from './chance.ts';
 import { drillId, parseDrillId, type DrillOptions, type Level } from '#assessment/drill-head.ts';
-import { laidOut } from '#content/question-layout.ts';
-import { BEFORE_ANY_SENTENCE } from '#content/question-words.ts';
+import { laidOut } from '#content/questions/question-layout.ts';
+import { BEFORE_ANY_SENTENCE } from '#content/questions/question-words.ts';
 import type { Family } from './family.ts';
 
 /** Makes the drill that was chosen by its head. This needs all families, so screens get it through `loadDrills`. */

@@ -5,7 +5,7 @@
 import type { Level } from '#assessment/drill-head.ts';
 import type { Random } from '#base/random.ts';
 import type { FamilySummary } from '#content/compiled.ts';
-import type { Item, ItemOf } from '#content/item.ts';
+import type { Item, ItemOf } from '#content/questions/item.ts';
 
 /** The situation is plain data, so that a test can work out the answer from it in another way. */
 export interface Family<Situation = unknown> extends Pick<FamilySummary, 'id' | 'title'> {

@@ -1,5 +1,5 @@
 /** Raft's logs as the drills show them. */
-import type { Grid } from '#content/item.ts';
+import type { Grid } from '#content/questions/item.ts';
 import { serverName } from './server-name.ts';
 
 /** The term of each entry. */

@@ -1,10 +1,10 @@
 /** What the search looks through. The texts of sections and concepts come from the files of their pages, to save bytes. */
 import type { DeckCard, SearchEntry } from '#content/compiled.ts';
-import { blocksOfLesson, type Lesson } from '#content/lesson.ts';
-import { plainText } from '#content/markup.ts';
-import { proseOf } from '#content/minutes.ts';
-import { SUMMARY_ID, textsOfSummary } from '#content/summary.ts';
-import type { Concept } from '#content/concept.ts';
+import { blocksOfLesson, type Lesson } from '#content/lessons/lesson.ts';
+import { plainText } from '#content/text/markup.ts';
+import { proseOf } from '#content/lessons/minutes.ts';
+import { SUMMARY_ID, textsOfSummary } from '#content/lessons/summary.ts';
+import type { Concept } from '#content/reference/concept.ts';
 
 export interface Findable extends Omit<SearchEntry, 'kind' | 'texts'> {
   readonly kind: SearchEntry['kind'] | 'card' | 'ownCard' | 'note';

@@ -1,6 +1,6 @@
 /** Splits a text into words, and decides which of them count as the same although their endings differ. */
 import { stemmer } from 'stemmer';
-import { commonWords } from '#content/common-words.ts';
+import { commonWords } from '#content/text/common-words.ts';
 import { normalized } from './find-words.ts';
 
 /**

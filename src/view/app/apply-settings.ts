@@ -1,4 +1,4 @@
-import { defaultSettings } from '#progress/settings.ts';
+import { defaultSettings } from '#progress/log/settings.ts';
 import { readFirstPaint } from '#services/device/first-paint.ts';
 import type { Services } from '#services/services.ts';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';

@@ -2,7 +2,7 @@
 import { documentTitle } from '#features/page/screen.ts';
 import './styles.ts';
 import { renderToStringAsync } from 'preact-render-to-string';
-import { outagePath } from '#progress/outages.ts';
+import { outagePath } from '#progress/course/outages.ts';
 import type { ContentService } from '#services/content/content-service.ts';
 import type { Screen } from '#features/page/screen.ts';
 import { App } from './app.tsx';

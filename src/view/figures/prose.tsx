@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { parseMarkup } from '#content/markup.ts';
+import { parseMarkup } from '#content/text/markup.ts';
 import { Markup } from '#ui/text/markup.tsx';
 
 interface ProseProps {

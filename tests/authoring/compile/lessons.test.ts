@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { lessonOf } from '#authoring/compile/lessons.ts';
-import { stepWithBlock, type Lesson } from '#content/lesson.ts';
+import { stepWithBlock, type Lesson } from '#content/lessons/lesson.ts';
 import { soundFixture, type Fixture } from '../fixture.ts';
 import { stepsFixture } from '../steps-fixture.ts';
 

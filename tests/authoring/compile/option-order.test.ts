@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parsedCourse } from '#build/compiled-content.ts';
 import { compile } from '#authoring/compile/compile.ts';
 import type { DeeperContent, ModuleContent, PuzzlePages, TrackFront, TrackIndex } from '#content/compiled.ts';
-import type { Figure } from '#content/figure.ts';
+import type { Figure } from '#content/figures/figure.ts';
 import { courseOf, soundFixture } from '../fixture.ts';
 import { askIn, stepsFixture } from '../steps-fixture.ts';
 

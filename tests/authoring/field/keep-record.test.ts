@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { differencesInFacts, renewRecord, type Recorded } from '#authoring/field/keep-record.ts';
-import type { RecordedRun } from '#content/record.ts';
+import type { RecordedRun } from '#content/figures/record.ts';
 
 const recorded: Recorded = {
   id: 'pause',

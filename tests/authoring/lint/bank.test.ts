@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { guesserScore, likesFamiliarWords, likesLongOptions, longestIsRightShare } from '#authoring/lint/guesser.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { issuesAfter, item, paths, soundFixture, type Fixture } from '../fixture.ts';
 
 /** Changes every single-choice item. Its first option is the right one. */

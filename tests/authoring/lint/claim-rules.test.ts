@@ -6,7 +6,7 @@ import type { Known } from '#authoring/lint/known.ts';
 import { roundIssues } from '#authoring/prove/puzzle-issues.ts';
 import { repeatWarnings } from '#authoring/prove/repeated-rounds.ts';
 import type { Course } from '#authoring/course.ts';
-import type { Claim, Round } from '#content/puzzle.ts';
+import type { Claim, Round } from '#content/puzzles/puzzle.ts';
 import { puzzleWithClaims } from '#tests/support/fixture-puzzle.ts';
 import { courseOf, issuesAfter, soundFixture, soundPuzzle } from '../fixture.ts';
 

@@ -3,7 +3,7 @@ import { compile } from '#authoring/compile/compile.ts';
 import { issueLine } from '#authoring/issue.ts';
 import { warningsOf } from '#authoring/lint/warnings.ts';
 import type { DesignPages, OutagePages } from '#content/compiled.ts';
-import type { DesignText, Incident } from '#content/design.ts';
+import type { DesignText, Incident } from '#content/simulations/design.ts';
 import { courseOf, designPath, issuesAfter, soundFixture } from '../fixture.ts';
 
 const file = designPath('retry');

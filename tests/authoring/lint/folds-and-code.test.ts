@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { digestOfLines } from '#authoring/lint/code-rules.ts';
-import type { Code } from '#content/section.ts';
+import type { Code } from '#content/lessons/section.ts';
 import { filler, issuesAfter, paths } from '../fixture.ts';
 
 const issuesWithCode = (checked: Code['checked'], lines = ['tide --now']) =>

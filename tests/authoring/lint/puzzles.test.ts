@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Puzzle, Round } from '#content/puzzle.ts';
+import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import { issuesAfter, puzzlePath, soundPuzzle } from '../fixture.ts';
 
 const file = puzzlePath('both-ways-at-once');

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { issueLine } from '#authoring/issue.ts';
 import { lintCourse } from '#authoring/lint/lint-course.ts';
 import { parse } from '#authoring/parse/parse.ts';
-import type { Section } from '#content/section.ts';
+import type { Section } from '#content/lessons/section.ts';
 import {
   courseOf,
   filesOf,

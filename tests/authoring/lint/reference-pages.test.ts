@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { compile } from '#authoring/compile/compile.ts';
 import type { ReferencePages, SearchFile } from '#content/compiled.ts';
-import { referencePage, type ReferencePage } from '#content/reference-page.ts';
+import { referencePage, type ReferencePage } from '#content/reference/reference-page.ts';
 import { courseOf, issuesAfter, referencePath, soundFixture } from '../fixture.ts';
 import { soundReferencePage } from '../sound-reference-page.ts';
 

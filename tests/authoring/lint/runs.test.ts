@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { runErrors } from '#authoring/lint/runs.ts';
-import type { Run, RunEvent } from '#content/figure.ts';
+import type { Run, RunEvent } from '#content/figures/figure.ts';
 import { issuesAfter, item, paths, type Fixture } from '../fixture.ts';
 
 const message = (at: number, arrives: number, from: string, to: string, isLost = false): RunEvent => ({

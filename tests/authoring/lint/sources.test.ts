@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { issueLine } from '#authoring/issue.ts';
 import { warningsOf } from '#authoring/lint/warnings.ts';
-import type { Source } from '#content/source.ts';
+import type { Source } from '#content/reference/source.ts';
 import { courseOf, issuesAfter, paths, soundFixture, type Fixture } from '../fixture.ts';
 
 const pilot: Source = {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { stepWarnings } from '#authoring/lint/step-rules.ts';
-import type { Step } from '#content/step.ts';
+import type { Step } from '#content/lessons/step.ts';
 import { courseOf, filler, soundFixture, type Fixture } from '../fixture.ts';
 import { askIn, stepIn, stepIssuesAfter, stepsFixture } from '../steps-fixture.ts';
 

@@ -6,7 +6,7 @@ import { compile } from '#authoring/compile/compile.ts';
 import type { QuestionPages } from '#content/compiled.ts';
 import { issueLine } from '#authoring/issue.ts';
 import { parse } from '#authoring/parse/parse.ts';
-import type { WorkedExample } from '#content/worked-example.ts';
+import type { WorkedExample } from '#content/reference/worked-example.ts';
 import { filesOf, filler, folder, noSimulator, soundFixture } from '../fixture.ts';
 
 const file = `${folder}worked-examples.json`;

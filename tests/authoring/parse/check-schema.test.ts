@@ -8,8 +8,8 @@ import { readContent } from '#authoring/parse/read-content.ts';
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
 import { memberOf, type Keys } from '#authoring/parse/schema-parts.ts';
 import { ledger } from '#content/ledger.ts';
-import { condition } from '#content/puzzle-system.ts';
-import { section } from '#content/section.ts';
+import { condition } from '#content/puzzles/puzzle-system.ts';
+import { section } from '#content/lessons/section.ts';
 import { root } from '#tests/support/built-site.ts';
 import { stepsFixture } from '../steps-fixture.ts';
 

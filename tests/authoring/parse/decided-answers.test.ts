@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { withDecidedAnswers } from '#authoring/parse/decided-steps.ts';
 import { parse } from '#authoring/parse/parse.ts';
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
-import type { Ask, AskOf } from '#content/step.ts';
+import type { Ask, AskOf } from '#content/lessons/step.ts';
 import { optionsOfAsk } from '#tests/support/step-options.ts';
 import { filesOf, paths } from '../fixture.ts';
 import { askIn, stepIn, stepsFixture } from '../steps-fixture.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { failed, ok } from '#base/result.ts';
-import type { Run } from '#content/figure.ts';
+import type { Run } from '#content/figures/figure.ts';
 import { withSimulatedRuns, type RunSimulation } from '#authoring/parse/simulated-runs.ts';
 
 const run: Run = {

@@ -6,7 +6,7 @@ import { parse } from '#authoring/parse/parse.ts';
 import { itemsFrom } from '#authoring/parse/twins.ts';
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
 import { withRaisedRevision } from '#authoring/release/raise-revision.ts';
-import type { WrittenItem } from '#content/check-file.ts';
+import type { WrittenItem } from '#content/questions/check-file.ts';
 import { samples } from '#tests/study/assessment/sample-items.ts';
 import { addTwin, courseOf, filesOf, issuesAfter, paths, soundFixture } from '../fixture.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { comparedPicture } from '#authoring/pictures/difference.ts';
-import { changedPicture } from '#content/picture-changes.ts';
-import type { Picture, PictureOf } from '#content/picture.ts';
+import { changedPicture } from '#content/figures/picture-changes.ts';
+import type { Picture, PictureOf } from '#content/figures/picture.ts';
 
 const meaning = 'Before.';
 const servers = ['A', 'B'].map((label) => ({ id: label.toLowerCase(), label }));

@@ -6,7 +6,7 @@ import { proveGuide } from '#authoring/prove/prove-guide.ts';
 import { issuesOfPuzzle } from '#authoring/prove/puzzle-issues.ts';
 import { withSharedGuide } from '#authoring/shared-guide.ts';
 import type { ProvenRound } from '#content/compiled.ts';
-import type { Guide } from '#content/puzzle-guide.ts';
+import type { Guide } from '#content/puzzles/puzzle-guide.ts';
 import { guidedPuzzle, guides } from '#tests/support/fixture-puzzle.ts';
 
 const [possible, impossible] = guidedPuzzle.rounds as [ProvenRound, ProvenRound];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { solutionOf } from '#authoring/prove/step-moves.ts';
-import type { AskOf } from '#content/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { askIn, inSteps, stepsFixture } from '../steps-fixture.ts';
 

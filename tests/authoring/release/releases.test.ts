@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { issueLine } from '#authoring/issue.ts';
 import { digestOf } from '#authoring/release/digests.ts';
 import { nextLedger, releaseIssues, removalIssues } from '#authoring/release/releases.ts';
-import type { Round } from '#content/puzzle.ts';
+import type { Round } from '#content/puzzles/puzzle.ts';
 import { compareRevisions } from '#content/revision.ts';
 import { courseOf, paths, puzzlePath, soundFixture, soundPuzzle, type Fixture } from '../fixture.ts';
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { createBackupService } from '#services/backup/log-backup.ts';
 import { writeBackup } from '#storage/backup-text.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';

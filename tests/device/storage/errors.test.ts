@@ -1,6 +1,6 @@
 import { forceCloseDatabase, type IDBFactory, IDBObjectStore } from 'fake-indexeddb';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { databaseVersion } from '#storage/database.ts';
 import type { StoreSummary } from '#storage/progress-store.ts';
 import { errorOf, freshBrowser, openStore, testDependencies, valueOf } from '#tests/support/stores.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { samples } from '#tests/study/assessment/sample-items.ts';
-import { isKnown } from '#progress/subjects.ts';
+import { isKnown } from '#progress/projections/subjects.ts';
 import { validateEvent } from '#storage/event-schema.ts';
 import { histories } from '#tests/support/histories.ts';
 import { responseTo } from '#tests/support/responses.ts';

@@ -2,7 +2,7 @@ import 'fake-indexeddb/auto';
 import { createHash } from 'node:crypto';
 import { afterEach, expect, test, vi } from 'vitest';
 import { failed, ok } from '#base/result.ts';
-import { LARGEST_IMAGE_BYTES, MOST_IMAGE_BYTES, MOST_IMAGES } from '#content/card-images.ts';
+import { LARGEST_IMAGE_BYTES, MOST_IMAGE_BYTES, MOST_IMAGES } from '#content/own-cards/card-images.ts';
 import { imageOf } from '#storage/image-file.ts';
 import { openImageStore } from '#storage/image-store.ts';
 import { pngOf, testImage } from '#tests/support/images.ts';

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
-import type { LogEvent } from '#progress/event.ts';
-import { inOrder } from '#progress/order.ts';
-import { replay } from '#progress/replay.ts';
+import type { LogEvent } from '#progress/log/event.ts';
+import { inOrder } from '#progress/log/order.ts';
+import { replay } from '#progress/projections/replay.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { shareConnection } from '#storage/connection.ts';
 import { mergeInSteps } from '#storage/merging-in-steps.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { IDBObjectStore } from 'fake-indexeddb';
 import { expect, test, vi } from 'vitest';
-import { replay } from '#progress/replay.ts';
+import { replay } from '#progress/projections/replay.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { eventsAtAnyVersion, readAnyVersion } from '#storage/any-version.ts';
 import { databaseVersion, type DatabaseDependencies } from '#storage/database.ts';
@@ -11,7 +11,7 @@ import { packBatches } from '#storage/packing.ts';
 import { allSubjectKinds } from '#storage/subject-kinds.ts';
 import { eventAfter, gradeOf, histories } from '#tests/support/histories.ts';
 import { errorOf, freshBrowser, openStore, testDependencies, valueOf } from '#tests/support/stores.ts';
-import { inOrder } from '#progress/order.ts';
+import { inOrder } from '#progress/log/order.ts';
 import { createShipped, shippedSchemas } from './shipped-schemas.ts';
 
 test.each(shippedSchemas)(

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { EventBody, LogEvent } from '#progress/event.ts';
-import { LARGEST_SEQ } from '#progress/limits.ts';
-import { inOrder } from '#progress/order.ts';
-import { replay } from '#progress/replay.ts';
-import type { Rows, SubjectKind } from '#progress/rows.ts';
-import { writingKinds } from '#progress/writing.ts';
+import type { EventBody, LogEvent } from '#progress/log/event.ts';
+import { LARGEST_SEQ } from '#progress/log/limits.ts';
+import { inOrder } from '#progress/log/order.ts';
+import { replay } from '#progress/projections/replay.ts';
+import type { Rows, SubjectKind } from '#progress/projections/rows.ts';
+import { writingKinds } from '#progress/writing/writing.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import { validateEvent } from '#storage/event-schema.ts';

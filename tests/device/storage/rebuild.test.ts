@@ -1,8 +1,8 @@
 import { openDB } from 'idb';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { EventBody, LogEvent } from '#progress/event.ts';
-import { replay } from '#progress/replay.ts';
-import type { Rows, Subject } from '#progress/rows.ts';
+import type { EventBody, LogEvent } from '#progress/log/event.ts';
+import { replay } from '#progress/projections/replay.ts';
+import type { Rows, Subject } from '#progress/projections/rows.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { storedRow } from '#storage/projecting.ts';
 import { eventAfter, gradeOf } from '#tests/support/histories.ts';

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
-import { replay } from '#progress/replay.ts';
+import { replay } from '#progress/projections/replay.ts';
 import { allSubjectKinds } from '#storage/subject-kinds.ts';
 import { gradeOf } from '#tests/support/histories.ts';
 import { freshBrowser, openStore, tabChannels, valueOf } from '#tests/support/stores.ts';

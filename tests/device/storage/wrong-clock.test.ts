@@ -4,8 +4,8 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
-import type { Rows, SubjectKind } from '#progress/rows.ts';
+import type { EventBody } from '#progress/log/event.ts';
+import type { Rows, SubjectKind } from '#progress/projections/rows.ts';
 import { askedOn } from '#scheduling/next-day.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';

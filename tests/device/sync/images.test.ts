@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { failed, ok } from '#base/result.ts';
-import { textsWritten } from '#progress/writing-edits.ts';
+import { textsWritten } from '#progress/writing/writing-edits.ts';
 import { DAY_MS } from '#scheduling/study-day.ts';
 import { LARGEST_DOWNLOAD_BYTES } from '#sync/limits.ts';
 import type { RemoteError } from '#sync/remote.ts';

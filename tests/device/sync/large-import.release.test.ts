@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { editOf, textsWritten } from '#progress/writing-edits.ts';
-import { textOf } from '#progress/writing.ts';
+import { editOf, textsWritten } from '#progress/writing/writing-edits.ts';
+import { textOf } from '#progress/writing/writing.ts';
 import { LARGEST_DOWNLOAD_BYTES } from '#sync/limits.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { memoryRemote } from '#tests/support/sync/memory-remote.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { failed } from '#base/result.ts';
-import type { LogEvent } from '#progress/event.ts';
+import type { LogEvent } from '#progress/log/event.ts';
 import { fileName } from '#sync/file-names.ts';
 import { LARGEST_DOWNLOAD_BYTES, LARGEST_TEXT_BYTES } from '#sync/limits.ts';
 import { importKey, seal } from '#sync/sealing.ts';

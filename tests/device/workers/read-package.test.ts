@@ -3,7 +3,7 @@ import { unzipSync, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { cardsOfNote } from '#card-files/anki/note-cards.ts';
 import { memoryOf } from '#card-files/anki/schedule.ts';
-import { partsOfText } from '#content/own-card.ts';
+import { partsOfText } from '#content/own-cards/own-card.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import {
   ankiDatabase,

@@ -1,8 +1,8 @@
 /** Runs in the browser, where it shows notes as Anki would and cards as Quorum does, each in a shadow root of its own. */
 import { h, render } from 'preact';
-import { ownCardId } from '#content/own-card-id.ts';
-import { sidesOf } from '#content/own-card-sides.ts';
-import type { CardText } from '#content/own-card.ts';
+import { ownCardId } from '#content/own-cards/own-card-id.ts';
+import { sidesOf } from '#content/own-cards/own-card-sides.ts';
+import type { CardText } from '#content/own-cards/own-card.ts';
 import { loadFormatting, OwnText } from '#features/cards/own-text.tsx';
 import '#ui/styles/base.css';
 

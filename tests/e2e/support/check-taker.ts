@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { mark } from '#assessment/mark.ts';
 import type { AnswerForms } from '#assessment/response.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { drillHead, parseDrillId } from '#assessment/drill-head.ts';
 import { drillOf } from '#drills/drill-of.ts';
 import { responseTo } from '#tests/support/responses.ts';

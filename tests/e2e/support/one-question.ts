@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import type { CheckBank } from '#content/compiled.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { open } from './app-test.ts';
 
 /** Starts a check that asks only this item. The test must not let a service worker start, which would serve the real bank. */

@@ -1,7 +1,7 @@
 /** Finds steps by what they are, because their order and their words change with the course. */
 import type { Page } from '@playwright/test';
-import type { Lesson } from '#content/lesson.ts';
-import type { Ask, Step } from '#content/step.ts';
+import type { Lesson } from '#content/lessons/lesson.ts';
+import type { Ask, Step } from '#content/lessons/step.ts';
 import { optionsOfAsk } from '#tests/support/step-options.ts';
 import { open } from './app-test.ts';
 import { deeperSections, moduleContent } from './course.ts';

@@ -4,7 +4,7 @@ import type { ProvenRound } from '#content/compiled.ts';
 import { reasonFor } from '#puzzles/judge.ts';
 import { openApp } from '#tests/support/browser.ts';
 import { press } from './keyboard.ts';
-import type { Claim } from '#content/puzzle.ts';
+import type { Claim } from '#content/puzzles/puzzle.ts';
 import type { Game } from '#puzzles/game.ts';
 import { sharedText, shareRun } from '#puzzles/share-link.ts';
 import { replayAll } from '#simulator/replay.ts';

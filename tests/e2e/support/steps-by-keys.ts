@@ -2,8 +2,8 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Reader } from '#authoring/action-for-authors.ts';
 import { actionOf } from '#authoring/actions.ts';
-import { rulesOf } from '#content/actions.ts';
-import type { Step } from '#content/step.ts';
+import { rulesOf } from '#content/actions/actions.ts';
+import type { Step } from '#content/lessons/step.ts';
 import { answerTo } from '#tests/support/step-answers.ts';
 
 /** The keyboard alone and a screen reader have different ways to a control. */

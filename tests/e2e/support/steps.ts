@@ -2,9 +2,9 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Reader } from '#authoring/action-for-authors.ts';
 import { actionOf } from '#authoring/actions.ts';
-import { rulesOf } from '#content/actions.ts';
-import { isJudged } from '#content/step-answers.ts';
-import type { Ask, Step } from '#content/step.ts';
+import { rulesOf } from '#content/actions/actions.ts';
+import { isJudged } from '#content/lessons/step-answers.ts';
+import type { Ask, Step } from '#content/lessons/step.ts';
 import { answerTo } from '#tests/support/step-answers.ts';
 
 export const verdictOf = (page: Page) => page.locator('[data-verdict]');

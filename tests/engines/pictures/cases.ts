@@ -1,9 +1,9 @@
 /** The steps and the claims of the course that is built, each with the kinds of thing that its picture has. */
-import { rulesOf } from '#content/actions.ts';
-import type { LessonStep } from '#content/lesson.ts';
-import type { StepPicture } from '#content/picture.ts';
-import { openingPicture, statesOfPicture } from '#content/step-pictures.ts';
-import type { Step, Target } from '#content/step.ts';
+import { rulesOf } from '#content/actions/actions.ts';
+import type { LessonStep } from '#content/lessons/lesson.ts';
+import type { StepPicture } from '#content/figures/picture.ts';
+import { openingPicture, statesOfPicture } from '#content/lessons/step-pictures.ts';
+import type { Step, Target } from '#content/lessons/step.ts';
 import { claimBoard } from '#figures/play/claim-board.ts';
 import { loadGame } from '#puzzles/load-game.ts';
 import { mainRounds, standInOf } from '#screens/puzzles/round-to-open.ts';

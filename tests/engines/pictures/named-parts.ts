@@ -1,7 +1,7 @@
 /** Works out from the content alone where the part stands that a target names. */
-import { indexOfCell } from '#content/picture-changes.ts';
-import type { StepPicture } from '#content/picture.ts';
-import type { Target } from '#content/step.ts';
+import { indexOfCell } from '#content/figures/picture-changes.ts';
+import type { StepPicture } from '#content/figures/picture.ts';
+import type { Target } from '#content/lessons/step.ts';
 import { type Drawable, isTable, layOut, partOf, type Table } from '#figures/pictures/lay-out.ts';
 import { type Area, USUAL_PX } from '#figures/pictures/sketch.ts';
 

@@ -4,7 +4,7 @@
  */
 import { writeFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
-import { isJudged } from '#content/step-answers.ts';
+import { isJudged } from '#content/lessons/step-answers.ts';
 import { flawsOfOpenStep } from '../../e2e/support/steps.ts';
 import { oneOfEachKind } from '../../e2e/support/walk.ts';
 import type { Device } from '../device.ts';

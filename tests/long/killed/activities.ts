@@ -1,9 +1,9 @@
 /** What a learner may be doing when the browser is killed, and how to check afterwards that nothing saved was lost. */
 import type { Page } from '@playwright/test';
-import type { Lesson } from '#content/lesson.ts';
-import type { LogEvent, ProgressEvent } from '#progress/event.ts';
-import { eventId } from '#progress/order.ts';
-import { isKnown } from '#progress/subjects.ts';
+import type { Lesson } from '#content/lessons/lesson.ts';
+import type { LogEvent, ProgressEvent } from '#progress/log/event.ts';
+import { eventId } from '#progress/log/order.ts';
+import { isKnown } from '#progress/projections/subjects.ts';
 import { writeBackup } from '#storage/backup-text.ts';
 import { expect, installed, started } from '../../e2e/support/app-test.ts';
 import { startScript, type Build } from '../../e2e/support/builds.ts';

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { outage } from '#content/outage.ts';
+import { outage } from '#content/outages/outage.ts';
 import { answersFor } from '#design/answers.ts';
 import { designModels } from '#design/catalog.ts';
 import { completeSettings } from '#design/settings.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import { settingsAfter } from '#design/changes.ts';
 import { holds } from '#design/condition.ts';
 import type { SettingValues } from '#design/model.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { randomFrom, shuffled } from '#base/random.ts';
-import { designText, type DesignText } from '#content/design.ts';
+import { designText, type DesignText } from '#content/simulations/design.ts';
 import { designModels } from '#design/catalog.ts';
 import type { DesignModel, SettingValues } from '#design/model.ts';
 

@@ -1,7 +1,7 @@
 /** The lab says what mattered and why, for every protocol, and draws what the nodes really hold. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { whatIfsFile } from '#content/what-if.ts';
+import { whatIfsFile } from '#content/simulations/what-if.ts';
 import { kindOf, summaryOf } from '#lab/guides/guide.ts';
 import { createLabRun } from '#lab/lab-run.ts';
 import { countdownAt, flightsAt, momentOf } from '#lab/moment.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RecordedMessage, RecordedRun } from '#content/record.ts';
+import type { RecordedMessage, RecordedRun } from '#content/figures/record.ts';
 import type { LogEntry, Raft, RaftMessage } from '#protocols/raft/messages.ts';
 import { raft } from '#protocols/raft/protocol.ts';
 import { records } from '../../support/records.ts';

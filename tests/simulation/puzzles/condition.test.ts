@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Condition } from '#content/puzzle-system.ts';
+import type { Condition } from '#content/puzzles/puzzle-system.ts';
 import { conditionErrors, liveErrors, liveText, testOf, type ConditionScope } from '#puzzles/condition.ts';
 
 interface Tide {

@@ -1,4 +1,4 @@
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { requestResponseEntry } from '#protocols/request-response/entry.ts';
 import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
 import type { Game } from '#puzzles/game.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { gameFor, catalogEntries } from '#authoring/loaded-protocols.ts';
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { games } from '#puzzles/games/games.ts';
 import { loadGame } from '#puzzles/load-game.ts';
 import { canonicalJson } from '#simulator/digest.ts';

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { catalogEntries } from '#authoring/loaded-protocols.ts';
-import type { Condition, PuzzleSystem } from '#content/puzzle-system.ts';
+import type { Condition, PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
 import type { Game } from '#puzzles/game.ts';
 import { testOf } from '#puzzles/condition.ts';

@@ -1,8 +1,8 @@
 /** A round whose goal no single node shows has its evidence in the notes of the board. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { puzzle, type Round } from '#content/puzzle.ts';
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
+import { puzzle, type Round } from '#content/puzzles/puzzle.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { loadGame } from '#puzzles/load-game.ts';
 import { nearMissOf } from '#puzzles/start.ts';
 import type { BoardState } from '#simulator/board.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { boardMoves } from '#puzzles/board-moves.ts';
 import { distinctLabel } from '#figures/board/chips.ts';
 import { tagsOf } from '#figures/board/tags.ts';
-import type { Round } from '#content/puzzle.ts';
+import type { Round } from '#content/puzzles/puzzle.ts';
 import { liveText, testOf } from '#puzzles/condition.ts';
 import type { Game } from '#puzzles/game.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';

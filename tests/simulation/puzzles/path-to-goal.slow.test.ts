@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Condition } from '#content/puzzle-system.ts';
+import type { Condition } from '#content/puzzles/puzzle-system.ts';
 import type { Game } from '#puzzles/game.ts';
 import { testOf } from '#puzzles/condition.ts';
 import { MOST_STATES } from '#puzzles/prove.ts';

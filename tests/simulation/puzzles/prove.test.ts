@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { proveRound } from '#authoring/prove/prove-round.ts';
 import { roundIssues } from '#authoring/prove/puzzle-issues.ts';
 import { gameFor } from '#authoring/loaded-protocols.ts';
-import type { Condition, PuzzleSystem } from '#content/puzzle-system.ts';
-import type { Round, Trap } from '#content/puzzle.ts';
+import type { Condition, PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
+import type { Round, Trap } from '#content/puzzles/puzzle.ts';
 import { MOST_STATES, moveSentences, reaches } from '#puzzles/prove.ts';
 import { gameOfShop, shop } from './game-of-shop.ts';
 

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { positionGraph } from '#authoring/prove/position-graph.ts';
 import type { ProvenRound } from '#content/compiled.ts';
-import type { Condition } from '#content/puzzle-system.ts';
-import type { Round } from '#content/puzzle.ts';
+import type { Condition } from '#content/puzzles/puzzle-system.ts';
+import type { Round } from '#content/puzzles/puzzle.ts';
 import { boardMoves } from '#puzzles/board-moves.ts';
 import type { Game } from '#puzzles/game.ts';
 import { testOf } from '#puzzles/condition.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { proveChoice } from '#authoring/prove/prove-repair.ts';
 import { proveRound } from '#authoring/prove/prove-round.ts';
-import { repairedSystem, repairsOf } from '#content/repair.ts';
+import { repairedSystem, repairsOf } from '#content/puzzles/repair.ts';
 import { MOST_STATES, reaches } from '#puzzles/prove.ts';
 import { pathToGoalInSlices } from '#puzzles/path-to-goal.ts';
 import { startOf } from '#puzzles/start.ts';

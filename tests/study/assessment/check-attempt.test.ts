@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { CheckBank } from '#content/compiled.ts';
 import { nextItem, openAttempt, startAttempt, type CheckAnswer } from '#assessment/check-attempt.ts';
-import type { CheckRow } from '#progress/rows.ts';
+import type { CheckRow } from '#progress/projections/rows.ts';
 import { readingListAfter } from '#assessment/reading-list.ts';
 import { itemOf } from './sample-items.ts';
 

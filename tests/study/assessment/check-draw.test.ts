@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { asksTheSame, drawCheck, variantOf } from '#assessment/check-draw.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { itemOf } from './sample-items.ts';
 
 const OBJECTIVES = ['explain', 'predict', 'choose', 'reason', 'name'].map((id) => ({ id }));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { mark } from '#assessment/mark.ts';
-import { item as itemSchema } from '#content/item.ts';
+import { item as itemSchema } from '#content/questions/item.ts';
 import { responseTo } from '#tests/support/responses.ts';
 import { samples } from './sample-items.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { drawMixed, sectionOfItem } from '#assessment/mixed-draw.ts';
-import type { Item, ItemHead } from '#content/item.ts';
+import type { Item, ItemHead } from '#content/questions/item.ts';
 import { itemOf } from './sample-items.ts';
 
 const question = (id: string, section: string, concept: string): Item => ({

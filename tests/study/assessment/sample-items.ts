@@ -1,6 +1,6 @@
 import type { ItemKind } from '#assessment/item-rules.ts';
 import { forAuthors } from '#assessment/kinds.ts';
-import type { Item, ItemOf } from '#content/item.ts';
+import type { Item, ItemOf } from '#content/questions/item.ts';
 
 const base = {
   objective: 'reason',

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ownCardId } from '#content/own-card-id.ts';
-import { sidesOf } from '#content/own-card-sides.ts';
-import { partsOfText } from '#content/own-card.ts';
+import { ownCardId } from '#content/own-cards/own-card-id.ts';
+import { sidesOf } from '#content/own-cards/own-card-sides.ts';
+import { partsOfText } from '#content/own-cards/own-card.ts';
 import { cardsIn } from '#tests/support/card-files.ts';
 
 /** The question of each card with its gaps in brackets, first hidden and then shown. */

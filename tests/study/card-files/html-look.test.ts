@@ -3,10 +3,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { escapedHtml } from '#card-files/side-html.ts';
 import { htmlSide, inOneMarkup } from '#card-files/sides.ts';
-import { type CardNode, markdownNodes } from '#content/markdown-nodes.ts';
-import { ownCardId } from '#content/own-card-id.ts';
-import { sidesOf } from '#content/own-card-sides.ts';
-import { emptyCardText } from '#content/own-card.ts';
+import { type CardNode, markdownNodes } from '#content/own-cards/markdown-nodes.ts';
+import { ownCardId } from '#content/own-cards/own-card-id.ts';
+import { sidesOf } from '#content/own-cards/own-card-sides.ts';
+import { emptyCardText } from '#content/own-cards/own-card.ts';
 
 interface Sample {
   readonly html: string;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withFormulaTags } from '#card-files/formula-tags.ts';
 import { htmlSide } from '#card-files/sides.ts';
-import { clozeNumbers } from '#content/clozes.ts';
+import { clozeNumbers } from '#content/own-cards/clozes.ts';
 
 const ID = 'a'.repeat(32);
 const read = (html: string) => htmlSide(html, async (name) => (name === 'here.png' ? ID : undefined));

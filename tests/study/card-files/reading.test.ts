@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readTable } from '#card-files/table.ts';
-import { partsOfText } from '#content/own-card.ts';
+import { partsOfText } from '#content/own-cards/own-card.ts';
 import { cardsIn } from '#tests/support/card-files.ts';
 
 const sides = async (text: string) => (await cardsIn(text)).cards.map(({ text }) => `${text.prompt} → ${text.answer}`);

@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { FileCards } from '#card-files/file-card.ts';
 import { escapedHtml, sideHtml } from '#card-files/side-html.ts';
-import { ownCardId } from '#content/own-card-id.ts';
-import { sidesOf } from '#content/own-card-sides.ts';
+import { ownCardId } from '#content/own-cards/own-card-id.ts';
+import { sidesOf } from '#content/own-cards/own-card-sides.ts';
 import { cardsIn, markdownIn } from '#tests/support/card-files.ts';
 
 /** The HTML of each card's answer, without the paragraph around it. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { withoutMacros } from '#card-files/tex-macros.ts';
-import { filledIn, parseClozes } from '#content/clozes.ts';
+import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
 import { ankiPackage } from '#tests/support/anki-packages.ts';
 import { readBytes } from '#tests/support/read-package.ts';
 import { valueOf } from '#tests/support/stores.ts';

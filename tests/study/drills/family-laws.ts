@@ -1,13 +1,13 @@
 /** What must hold for every family of drills. `guessing.slow.test.ts` adds the law that needs many more seeds. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { arrangeParts } from '#assessment/arrange-parts.ts';
-import { item as itemSchema, type Item } from '#content/item.ts';
+import { item as itemSchema, type Item } from '#content/questions/item.ts';
 import { situationOf } from '#drills/drill-of.ts';
 import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
 import { levels } from '#assessment/drill-head.ts';
 import type { Family } from '#drills/family.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
-import { wholeQuestion } from '#content/question-words.ts';
+import { wholeQuestion } from '#content/questions/question-words.ts';
 import { comparable, rightTexts } from './guessers.ts';
 
 const SEEDS = Number(process.env['DRILL_SEEDS'] ?? sampleOrWhole(200, 10_000));

@@ -1,6 +1,6 @@
 /** Ways to answer a drill without reading its question. */
 import { arrangeParts } from '#assessment/arrange-parts.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 
 /** A guesser gives each option a rank, and picks those with the highest. */
 type Guesser = (text: string, index: number, all: readonly string[]) => number;

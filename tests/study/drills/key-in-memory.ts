@@ -1,4 +1,4 @@
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { rightTexts } from './guessers.ts';
 
 /** Judges by what the learner reads: the key is in memory, and the right answer neither moves it nor names a harm. */

@@ -1,4 +1,4 @@
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import type { Level } from '#assessment/drill-head.ts';
 import { makeDrill } from '#drills/drill-of.ts';
 import type { Family } from '#drills/family.ts';

@@ -5,10 +5,10 @@
 import { expect } from 'vitest';
 import { type Random, randomFrom } from '#base/random.ts';
 import { failed } from '#base/result.ts';
-import type { EventBody } from '#progress/event.ts';
-import { replay } from '#progress/replay.ts';
-import { editOf, textsWritten } from '#progress/writing-edits.ts';
-import { textOf } from '#progress/writing.ts';
+import type { EventBody } from '#progress/log/event.ts';
+import { replay } from '#progress/projections/replay.ts';
+import { editOf, textsWritten } from '#progress/writing/writing-edits.ts';
+import { textOf } from '#progress/writing/writing.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { allSubjectKinds } from '#storage/subject-kinds.ts';
 import type { RemoteError } from '#sync/remote.ts';

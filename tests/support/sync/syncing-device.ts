@@ -1,7 +1,7 @@
 /** A device with the real log, the real cache of known files and the real sync, in Node. */
-import type { LogEvent } from '#progress/event.ts';
-import { imageMarkdown } from '#content/card-images.ts';
-import { textsWritten } from '#progress/writing-edits.ts';
+import type { LogEvent } from '#progress/log/event.ts';
+import { imageMarkdown } from '#content/own-cards/card-images.ts';
+import { textsWritten } from '#progress/writing/writing-edits.ts';
 import type { CardImage } from '#storage/image-file.ts';
 import type { ProgressStore } from '#storage/progress-store.ts';
 import { toBase64 } from '#sync/base64.ts';

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { applySettings } from '#app/apply-settings.ts';
 import { ok } from '#base/result.ts';
-import { defaultSettings, type Settings } from '#progress/settings.ts';
+import { defaultSettings, type Settings } from '#progress/log/settings.ts';
 import type { ProgressStore } from '#services/study/progress-service.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';

@@ -1,4 +1,4 @@
-import type { Figure } from '#content/figure.ts';
+import type { Figure } from '#content/figures/figure.ts';
 
 /** A payment is charged, but the answer is lost, so the client sends the charge again. */
 export const sampleFigure: Figure = {

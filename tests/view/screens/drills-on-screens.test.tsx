@@ -19,7 +19,7 @@ import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fa
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append, grade } from '#tests/support/studying.ts';
-import { wholeQuestion } from '#content/question-words.ts';
+import { wholeQuestion } from '#content/questions/question-words.ts';
 
 const SEED = 4;
 const family = {

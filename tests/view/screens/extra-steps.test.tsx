@@ -2,7 +2,7 @@
 /** What extra steps bring, and where they are offered, outside their lesson. */
 import { act, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { createConceptModel } from '#screens/concepts/concept-model.ts';
 import { learnScreen } from '#screens/learn/learn-screen.tsx';
 import { moduleScreen } from '#screens/module/module-screen.tsx';

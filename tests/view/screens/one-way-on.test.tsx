@@ -7,7 +7,7 @@ import { majorOf } from '#content/revision.ts';
 import { readToday, type Day } from '#services/study/read-day.ts';
 import { taskWords } from '#features/day/step-words.ts';
 import type { Params, Screen } from '#features/page/screen.ts';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { checkScreen } from '#screens/check/check-screen.tsx';
 import { learnScreen } from '#screens/learn/learn-screen.tsx';
 import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
@@ -24,7 +24,7 @@ import { append } from '#tests/support/studying.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
 import { readCourse } from '#tools/screenshots/studied-weeks.ts';
 import buttonStyles from '#ui/controls/button.module.css';
-import { pathOfStep } from '#progress/next-step.ts';
+import { pathOfStep } from '#progress/planning/next-step.ts';
 import { todayScreen } from '#screens/today/today-screen.tsx';
 import { createLessonModel } from '#screens/lesson/lesson-model.ts';
 

@@ -5,7 +5,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { headOf, startAttempt, variantAfter } from '#assessment/check-attempt.ts';
 import { drillHead, type Level } from '#assessment/drill-head.ts';
 import type { CheckBank } from '#content/compiled.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { drillOf } from '#drills/drill-of.ts';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { draftOf } from '#features/item/draft.ts';

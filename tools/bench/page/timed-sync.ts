@@ -1,6 +1,6 @@
 /** Runs the app's own worker for sync on databases of the bench, and grades cards meanwhile. */
 import { assert } from '#base/assert.ts';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { browserDependencies } from '#storage/browser-dependencies.ts';
 import { createIndexedDbStore } from '#storage/indexeddb-store.ts';
 import type { Pairing } from '#sync/pairing.ts';

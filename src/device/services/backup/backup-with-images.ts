@@ -1,6 +1,6 @@
 /** A backup whose cards have pictures is a ZIP file, which holds these and the same text as any other backup. */
 import { ok, type Result } from '#base/result.ts';
-import { imageIdsIn } from '#content/card-images.ts';
+import { imageIdsIn } from '#content/own-cards/card-images.ts';
 import {
   type ArchiveError,
   archiveIn,

@@ -1,6 +1,6 @@
 /** Exports the learner's grades as a table for other programs. For backups, see `log-backup.ts`. */
-import type { LogEvent, ProgressEvent } from '#progress/event.ts';
-import { isKnown } from '#progress/subjects.ts';
+import type { LogEvent, ProgressEvent } from '#progress/log/event.ts';
+import { isKnown } from '#progress/projections/subjects.ts';
 import { DAY_MS, studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
 
 /**

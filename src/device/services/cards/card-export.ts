@@ -3,11 +3,11 @@ import { LARGEST_FILE_BYTES, MOST_CARDS } from '#card-files/limits.ts';
 import { noteOf } from '#card-files/own-note.ts';
 import { sharedFile, SUSPENDED_TAG } from '#card-files/shared-file.ts';
 import type { ImageFileNames } from '#card-files/side-html.ts';
-import { imageIdsIn } from '#content/card-images.ts';
+import { imageIdsIn } from '#content/own-cards/card-images.ts';
 import type { DeckCard } from '#content/compiled.ts';
-import { keyOfOwnCard, ownCardId } from '#content/own-card-id.ts';
-import { type CardText, type OwnCard, partsOfText } from '#content/own-card.ts';
-import type { CardRow } from '#progress/rows.ts';
+import { keyOfOwnCard, ownCardId } from '#content/own-cards/own-card-id.ts';
+import { type CardText, type OwnCard, partsOfText } from '#content/own-cards/own-card.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
 import { courseNote } from './course-note.ts';
 
 interface ExportedCards {

@@ -1,11 +1,11 @@
 /** Writes a planned import to the log, whole or not at all, and takes it out again. */
 import { ok, type Result } from '#base/result.ts';
-import { markdownOfPlain } from '#content/markdown-escapes.ts';
-import { deckNamed } from '#progress/deck-naming.ts';
-import type { EventBody, ImportedSchedule, WritingEdit } from '#progress/event.ts';
-import { importChanged, undoVersionOf } from '#progress/imports.ts';
-import { deletionOf, editOf, inBatches, MOST_EDITS, textsWritten } from '#progress/writing-edits.ts';
-import { isPresent, MARKUP_FIELD, textOf, type Texts, type WritingRow } from '#progress/writing.ts';
+import { markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
+import { deckNamed } from '#progress/decks/deck-naming.ts';
+import type { EventBody, ImportedSchedule, WritingEdit } from '#progress/log/event.ts';
+import { importChanged, undoVersionOf } from '#progress/decks/imports.ts';
+import { deletionOf, editOf, inBatches, MOST_EDITS, textsWritten } from '#progress/writing/writing-edits.ts';
+import { isPresent, MARKUP_FIELD, textOf, type Texts, type WritingRow } from '#progress/writing/writing.ts';
 import type { Services } from '#services/services.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import { changesHoldings, type ImportPlan, type PlannedText, renamesDeck, writtenSchedulesOf } from './import-plan.ts';

@@ -1,11 +1,11 @@
 /** Every card of the course and of the learner, with where it stands. This reads all texts, so the daily path avoids it. */
 import { ok, type Result } from '#base/result.ts';
-import { plainWordsOf } from '#content/card-words.ts';
-import { filledIn, parseClozes } from '#content/clozes.ts';
-import { plainText } from '#content/markup.ts';
-import { type Import, importsOf, noImports } from '#progress/imports.ts';
-import { compareText } from '#progress/order.ts';
-import { IMPORT_FIELD, isPresent, textOf, type WritingRow } from '#progress/writing.ts';
+import { plainWordsOf } from '#content/own-cards/card-words.ts';
+import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
+import { plainText } from '#content/text/markup.ts';
+import { type Import, importsOf, noImports } from '#progress/decks/imports.ts';
+import { compareText } from '#progress/log/order.ts';
+import { IMPORT_FIELD, isPresent, textOf, type WritingRow } from '#progress/writing/writing.ts';
 import type { Services } from '#services/services.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';

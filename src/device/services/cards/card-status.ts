@@ -1,7 +1,7 @@
 /** Where a card stands: whether it is in the reviews, when it is due, and how likely the learner is to recall it now. */
 import { majorOf } from '#content/revision.ts';
-import type { CardRow } from '#progress/rows.ts';
-import { isWeak } from '#progress/weak-card.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
+import { isWeak } from '#progress/memory/weak-card.ts';
 import { recallProbability } from '#scheduling/forgetting-curve.ts';
 import { askedOn } from '#scheduling/next-day.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';

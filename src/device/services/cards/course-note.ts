@@ -2,10 +2,10 @@
 import { BASIC, EDITED_TAG, SUSPENDED_TAG, type AnkiNote } from '#card-files/shared-file.ts';
 import { escapedHtml } from '#card-files/side-html.ts';
 import type { DeckCard } from '#content/compiled.ts';
-import { parseMarkup, type MarkupNode } from '#content/markup.ts';
+import { parseMarkup, type MarkupNode } from '#content/text/markup.ts';
 import { majorOf } from '#content/revision.ts';
-import { isWordingOutdated } from '#progress/card-wording.ts';
-import type { CardRow } from '#progress/rows.ts';
+import { isWordingOutdated } from '#progress/writing/card-wording.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
 
 /** A card with a blank becomes a question and an answer too. */
 export function courseNote(card: DeckCard, row: CardRow | undefined): AnkiNote {

@@ -2,8 +2,8 @@
  * Every card counts in exactly one deck, so the decks add up: a key concept, the course's optional cards, an import, or
  * the cards that the learner wrote.
  */
-import { keyOfOwnCard } from '#content/own-card-id.ts';
-import type { Import } from '#progress/imports.ts';
+import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
+import type { Import } from '#progress/decks/imports.ts';
 import { askedCards } from '#services/study/planned-day.ts';
 import type { CardList } from './card-list.ts';
 import { isStarted } from './card-status.ts';

@@ -1,7 +1,7 @@
 import { ok, type Result } from '#base/result.ts';
-import { undoVersionOf } from '#progress/imports.ts';
-import { isKnown } from '#progress/subjects.ts';
-import { IMPORT_FIELD } from '#progress/writing.ts';
+import { undoVersionOf } from '#progress/decks/imports.ts';
+import { isKnown } from '#progress/projections/subjects.ts';
+import { IMPORT_FIELD } from '#progress/writing/writing.ts';
 import type { ProgressStore, StorageError } from '#services/study/progress-service.ts';
 
 /** The keys of the imported texts that the learner has changed by hand. It reads the whole log. */

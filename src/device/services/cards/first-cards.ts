@@ -1,11 +1,11 @@
 /** Reads only the newest cards of a very long list, so that it can be shown before all texts and schedules are read. */
-import { keyOfOwnCard } from '#content/own-card-id.ts';
+import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import type { Services } from '#services/services.ts';
 import { ownCardsIn } from '#services/study/own-deck.ts';
 import { readSettings } from '#services/study/settings.ts';
 import { queueOfDay } from '#services/study/todays-queue.ts';
-import { noStanding } from '#progress/standing.ts';
+import { noStanding } from '#progress/course/standing.ts';
 import { type CardList, listOwnCards } from './card-list.ts';
 
 /** Its `queue` knows only the rows of these cards. */

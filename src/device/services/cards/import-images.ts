@@ -1,6 +1,6 @@
 /** Stores the pictures of an import before its cards, and takes them out again. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { imageIdsIn } from '#content/card-images.ts';
+import { imageIdsIn } from '#content/own-cards/card-images.ts';
 import { storageName } from '#services/device/storage-names.ts';
 import type { CardImage, ImageError } from '#services/images/image-service.ts';
 import type { Services } from '#services/services.ts';

@@ -3,7 +3,7 @@ import { failed, ok, type Result } from '#base/result.ts';
 import { isJson } from '#card-files/json/is-json.ts';
 import { LARGEST_FILE_BYTES } from '#card-files/limits.ts';
 import { hasMarkdownName, isMarkdown, type TextFile } from '#card-files/markdown/is-markdown.ts';
-import { PASTED } from '#progress/imports.ts';
+import { PASTED } from '#progress/decks/imports.ts';
 import { type ArchiveError, archiveIn } from '#services/images/image-files.ts';
 import type { ReadMedium } from '#storage/named-images.ts';
 import { type FileError, readFileText } from './card-file-text.ts';

@@ -1,7 +1,7 @@
 import { ok, type Result } from '#base/result.ts';
 import type { Deck } from '#content/compiled.ts';
-import { isOwnCardId, keyOfOwnCard } from '#content/own-card-id.ts';
-import { isPresent } from '#progress/writing.ts';
+import { isOwnCardId, keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
+import { isPresent } from '#progress/writing/writing.ts';
 import type { ProgressStore, StorageError } from '#services/study/progress-service.ts';
 import { ownCardsOf, type StudyCard } from './study-card.ts';
 

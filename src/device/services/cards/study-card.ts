@@ -1,11 +1,11 @@
 import type { Deck, DeckCard } from '#content/compiled.ts';
-import { ownCardId } from '#content/own-card-id.ts';
-import { type OwnCard, partsOfText } from '#content/own-card.ts';
+import { ownCardId } from '#content/own-cards/own-card-id.ts';
+import { type OwnCard, partsOfText } from '#content/own-cards/own-card.ts';
 import { majorOf } from '#content/revision.ts';
-import { isWordingOutdated } from '#progress/card-wording.ts';
-import { cardTextOf } from '#progress/own-card-fields.ts';
-import type { CardRow } from '#progress/rows.ts';
-import type { WritingRow } from '#progress/writing.ts';
+import { isWordingOutdated } from '#progress/writing/card-wording.ts';
+import { cardTextOf } from '#progress/decks/own-card-fields.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
+import type { WritingRow } from '#progress/writing/writing.ts';
 
 interface StoredOwnCard extends OwnCard {
   readonly writing: WritingRow;

@@ -4,7 +4,7 @@
  */
 import { modelRevisions } from '#design/revisions.ts';
 import { unseenLossesOf } from '#design/unseen-losses.ts';
-import { fieldNamesOf, rivalsOf, type Texts, type WritingRow } from '#progress/writing.ts';
+import { fieldNamesOf, rivalsOf, type Texts, type WritingRow } from '#progress/writing/writing.ts';
 import { acceptedField, SET_UP_PREFIX, setUpField } from './review-fields.ts';
 import { withoutWithdrawnWords } from './withdrawn-words.ts';
 

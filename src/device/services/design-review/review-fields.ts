@@ -1,8 +1,8 @@
 /** The fields of a design review: the system's name, an answer under the id of each question, and those named here. */
 import { checksumOf } from '#base/checksum.ts';
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import type { Question, Trap } from '#content/track.ts';
-import { fieldNamesOf, textOf, type WritingRow } from '#progress/writing.ts';
+import { fieldNamesOf, textOf, type WritingRow } from '#progress/writing/writing.ts';
 
 export const SET_UP_PREFIX = 'set-up:';
 

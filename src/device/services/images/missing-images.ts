@@ -1,5 +1,5 @@
-import { imagesNamedBy } from '#progress/images-in-use.ts';
-import { isPresent } from '#progress/writing.ts';
+import { imagesNamedBy } from '#progress/decks/images-in-use.ts';
+import { isPresent } from '#progress/writing/writing.ts';
 import type { Services } from '#services/services.ts';
 
 /** How many pictures the learner's cards show that this device does not have, or 0 if its storage cannot be read. */

@@ -1,6 +1,6 @@
 /** Makes an image for a card out of what the learner has chosen, pasted or photographed. */
 import { failed, type Result } from '#base/result.ts';
-import { LARGEST_IMAGE_BYTES } from '#content/card-images.ts';
+import { LARGEST_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
 import { type CardImage, type ImageFileError, imageOf } from '#storage/image-file.ts';
 import { imageUrlOf } from './image-url.ts';
 

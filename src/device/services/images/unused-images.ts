@@ -1,7 +1,7 @@
 import { ok, type Result } from '#base/result.ts';
-import { imageIdsIn } from '#content/card-images.ts';
-import { imagesNamedBy } from '#progress/images-in-use.ts';
-import { isPresent } from '#progress/writing.ts';
+import { imageIdsIn } from '#content/own-cards/card-images.ts';
+import { imagesNamedBy } from '#progress/decks/images-in-use.ts';
+import { isPresent } from '#progress/writing/writing.ts';
 import { textOfDrafts } from '#services/device/drafts.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import { interruptibly } from '#storage/interruptible.ts';

@@ -6,7 +6,7 @@ import { checkOutcome } from '#assessment/check-result.ts';
 import type { Confidence } from '#assessment/response.ts';
 import { ok, type Result } from '#base/result.ts';
 import { majorOf } from '#content/revision.ts';
-import type { EventBody, GradeOutcome } from '#progress/event.ts';
+import type { EventBody, GradeOutcome } from '#progress/log/event.ts';
 import { memoryDigest } from '#scheduling/card-schedule.ts';
 import { dueOn } from '#scheduling/next-day.ts';
 import type { Instant } from '#scheduling/study-day.ts';

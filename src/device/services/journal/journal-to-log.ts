@@ -1,5 +1,5 @@
 import { failed, ok, type Result } from '#base/result.ts';
-import type { EventBody, ProgressEvent } from '#progress/event.ts';
+import type { EventBody, ProgressEvent } from '#progress/log/event.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '../services.ts';
 import type { JournalEntry } from './journal.ts';

@@ -1,4 +1,4 @@
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import type { Grade } from '#scheduling/memory.ts';
 
 type Body<Kind extends EventBody['kind']> = Extract<EventBody, { readonly kind: Kind }>;

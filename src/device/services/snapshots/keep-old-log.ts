@@ -1,4 +1,4 @@
-import { inOrder } from '#progress/order.ts';
+import { inOrder } from '#progress/log/order.ts';
 import { eventsAtAnyVersion, readAnyVersion } from '#storage/any-version.ts';
 import { writeBackup } from '#storage/backup-text.ts';
 import { systemClock } from '#services/device/clock.ts';

@@ -3,9 +3,9 @@
  * learner answers every card before it with Good, and does nothing else.
  */
 import { majorOf } from '#content/revision.ts';
-import { cardProjection } from '#progress/card-projection.ts';
-import { dayProjection } from '#progress/day-projection.ts';
-import type { CardRow } from '#progress/rows.ts';
+import { cardProjection } from '#progress/projections/card-projection.ts';
+import { dayProjection } from '#progress/projections/day-projection.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { correctedRetention } from '#scheduling/own-forgetting.ts';
 import { dayStartMs, type StudyDay } from '#scheduling/study-day.ts';

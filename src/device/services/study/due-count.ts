@@ -1,6 +1,6 @@
-import { isOwnCardId, keyOfOwnCard } from '#content/own-card-id.ts';
+import { isOwnCardId, keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
 import { majorOf } from '#content/revision.ts';
-import type { CardRow } from '#progress/rows.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
 import { isDueBy } from '#scheduling/next-day.ts';
 import { dueOwnCards } from '#scheduling/own-cards-today.ts';
 import { isDueOn } from '#scheduling/queue.ts';

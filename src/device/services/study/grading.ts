@@ -1,8 +1,8 @@
 /** Computes the due days that the grade buttons show, and makes the event that stores the chosen one. */
 import type { Result } from '#base/result.ts';
-import type { EventBody } from '#progress/event.ts';
-import type { CardRow } from '#progress/rows.ts';
-import { reviewDayOf, type Rhythm } from '#progress/weekly-review.ts';
+import type { EventBody } from '#progress/log/event.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
+import { reviewDayOf, type Rhythm } from '#progress/planning/weekly-review.ts';
 import { type CardMemory, dueDay, memoryDigest } from '#scheduling/card-schedule.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { grades, type Grade } from '#scheduling/memory.ts';

@@ -1,5 +1,5 @@
 import type { CheckBank } from '#content/compiled.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { drillHead, parseDrillId } from '#assessment/drill-head.ts';
 import type { ContentService } from '#services/content/content-service.ts';
 import { loadDrills } from '#services/content/load-drills.ts';

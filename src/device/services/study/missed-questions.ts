@@ -1,5 +1,5 @@
 /** Keeps the promise that a missed question comes back the next day. It is asked in the review, in place of its card. */
-import type { CardRow, MissedQuestion } from '#progress/rows.ts';
+import type { CardRow, MissedQuestion } from '#progress/projections/rows.ts';
 import { isBuried } from '#scheduling/next-day.ts';
 import type { QueuedCard } from '#scheduling/queue.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';

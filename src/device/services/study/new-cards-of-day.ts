@@ -1,9 +1,9 @@
 /** Works out which cards are still new, and which of them a day has room for. */
 import type { Deck, DeckCard } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
-import { deadlinePace, sharePerVisit, visitsLeft } from '#progress/deadline-pace.ts';
-import type { CardRow } from '#progress/rows.ts';
-import { reviewMinutesOn } from '#progress/weekly-review.ts';
+import { deadlinePace, sharePerVisit, visitsLeft } from '#progress/planning/deadline-pace.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
+import { reviewMinutesOn } from '#progress/planning/weekly-review.ts';
 import { newCardsToday } from '#scheduling/new-cards.ts';
 import { isBuried } from '#scheduling/next-day.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';

@@ -1,7 +1,7 @@
 /** Older apps kept written answers and lab set-ups outside the log, where no backup found them. */
 import { checksumOf } from '#base/checksum.ts';
-import { editOf, textsWritten } from '#progress/writing-edits.ts';
-import type { WritingKind } from '#progress/writing.ts';
+import { editOf, textsWritten } from '#progress/writing/writing-edits.ts';
+import type { WritingKind } from '#progress/writing/writing.ts';
 import { keepText, keptText } from '#services/device/kept-text.ts';
 import { storageName } from '#services/device/storage-names.ts';
 import { deleteOldSetUps, oldSetUps } from '#storage/old-lab-database.ts';

@@ -2,9 +2,9 @@
  * Decides whether new cards keep the day's review open. They do if they were added before the day's first activity or
  * while the review was open. Any others are optional until tomorrow, because they would reopen a finished day.
  */
-import { deadlineOf } from '#progress/deadline.ts';
-import { stepsFinishedOn } from '#progress/finished-steps.ts';
-import type { CardSource } from '#progress/rows.ts';
+import { deadlineOf } from '#progress/planning/deadline.ts';
+import { stepsFinishedOn } from '#progress/course/finished-steps.ts';
+import type { CardSource } from '#progress/projections/rows.ts';
 import type { Instant } from '#scheduling/study-day.ts';
 import { cardSources, type CardTest, isMainCard } from './card-sources.ts';
 import type { TodaysQueue } from './todays-queue.ts';

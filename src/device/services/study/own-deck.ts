@@ -1,5 +1,5 @@
-import { isOwnCardId, keyOfOwnCard } from '#content/own-card-id.ts';
-import type { CardRow, OwnDeckRow } from '#progress/rows.ts';
+import { isOwnCardId, keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
+import type { CardRow, OwnDeckRow } from '#progress/projections/rows.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 
 /** The ids of the learner's own cards that are not deleted, in the order of their groups. */

@@ -2,7 +2,7 @@
  * The queue holds everything that could be reviewed on a day, and the day's plan says how much of it is asked for.
  * Whatever a screen says about today or a coming day comes from here.
  */
-import { dayPlan, type DayPlan, type ReviewFacts, type ReviewTask } from '#progress/day-plan.ts';
+import { dayPlan, type DayPlan, type ReviewFacts, type ReviewTask } from '#progress/planning/day-plan.ts';
 import { isBuried } from '#scheduling/next-day.ts';
 import type { QueuedCard } from '#scheduling/queue.ts';
 import { dayStartMs, type Instant } from '#scheduling/study-day.ts';

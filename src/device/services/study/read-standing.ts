@@ -1,5 +1,5 @@
 import { ok, type Result } from '#base/result.ts';
-import { standingOf, type Standing } from '#progress/standing.ts';
+import { standingOf, type Standing } from '#progress/course/standing.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { Services } from '../services.ts';
 import type { StorageError } from './progress-service.ts';

@@ -1,5 +1,5 @@
 /** Keeps the promise of Again, that a card returns soon, also for a learner who has left the review in between. */
-import { isOwnCardId } from '#content/own-card-id.ts';
+import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import { majorOf } from '#content/revision.ts';
 import { isBuried } from '#scheduling/next-day.ts';
 import { hasTimeForCard } from '#scheduling/review-time.ts';

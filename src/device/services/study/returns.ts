@@ -2,10 +2,10 @@
  * Answers when something comes back, for every screen that says so. It asks the queue about the later day, so the
  * answers hold if the learner does nothing until then. `coming-days.ts` also plays the reviews in between.
  */
-import { isOwnCardId } from '#content/own-card-id.ts';
+import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import { majorOf } from '#content/revision.ts';
-import type { CardRow } from '#progress/rows.ts';
-import { nextReviewDay, reviewDayOf } from '#progress/weekly-review.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
+import { nextReviewDay, reviewDayOf } from '#progress/planning/weekly-review.ts';
 import { askedOn, dueOn } from '#scheduling/next-day.ts';
 import { describeDue, type StudyDay } from '#scheduling/study-day.ts';
 import { returningQuestions } from './missed-questions.ts';

@@ -1,7 +1,7 @@
-import { isOwnCardId } from '#content/own-card-id.ts';
+import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import { askedOn } from '#scheduling/next-day.ts';
-import { deadlinePace } from '#progress/deadline-pace.ts';
-import type { StudyPlan } from '#progress/outlook.ts';
+import { deadlinePace } from '#progress/planning/deadline-pace.ts';
+import type { StudyPlan } from '#progress/planning/outlook.ts';
 import { isStarted } from '#services/cards/card-status.ts';
 import type { TodaysQueue } from './todays-queue.ts';
 

@@ -1,6 +1,6 @@
 import { ok, type Result } from '#base/result.ts';
-import type { Rows } from '#progress/rows.ts';
-import type { Standing } from '#progress/standing.ts';
+import type { Rows } from '#progress/projections/rows.ts';
+import type { Standing } from '#progress/course/standing.ts';
 import type { Services } from '../services.ts';
 import type { StorageError } from './progress-service.ts';
 import { readStanding } from './read-standing.ts';

@@ -4,12 +4,12 @@
  */
 import { ok, type Result } from '#base/result.ts';
 import type { Deck, DeckCard } from '#content/compiled.ts';
-import { isOwnCardId, keyOfOwnCard } from '#content/own-card-id.ts';
+import { isOwnCardId, keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
 import { majorOf } from '#content/revision.ts';
-import type { Settings } from '#progress/settings.ts';
-import type { CardRow, MissedQuestion } from '#progress/rows.ts';
-import { isBackFromPause, isShortDay } from '#progress/recent-days.ts';
-import { isWeekly, lastReviewDay, reviewMinutesOn } from '#progress/weekly-review.ts';
+import type { Settings } from '#progress/log/settings.ts';
+import type { CardRow, MissedQuestion } from '#progress/projections/rows.ts';
+import { isBackFromPause, isShortDay } from '#progress/planning/recent-days.ts';
+import { isWeekly, lastReviewDay, reviewMinutesOn } from '#progress/planning/weekly-review.ts';
 import { isImpossible, isBuried, isDueBy } from '#scheduling/next-day.ts';
 import { dueOwnCards, roomForOwnCards } from '#scheduling/own-cards-today.ts';
 import { forgettingRatio } from '#scheduling/own-forgetting.ts';

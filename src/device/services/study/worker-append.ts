@@ -1,5 +1,5 @@
 import { ok } from '#base/result.ts';
-import type { EventBody, ProgressEvent } from '#progress/event.ts';
+import type { EventBody, ProgressEvent } from '#progress/log/event.ts';
 import type { ProgressStore } from '#storage/progress-store.ts';
 import type { AppendReply, AppendRequest, LogNames } from '#workers/log-worker.ts';
 import { askStorageWorker } from '../ask-storage-worker.ts';

@@ -1,5 +1,5 @@
-import type { LogEvent } from '#progress/event.ts';
-import type { Replayed } from '#progress/replay.ts';
+import type { LogEvent } from '#progress/log/event.ts';
+import type { Replayed } from '#progress/projections/replay.ts';
 import type { RebuildReply, RebuildRequest } from '#workers/log-replay.ts';
 import { askWorker, type WorkerFor } from '../ask-worker.ts';
 

@@ -2,8 +2,8 @@
  * Two texts are compared as they were written, with their case, signs and order. Only emphasis, Markdown's escapes,
  * spacing and the numbers of gaps make no difference, because those depend on the kind of file.
  */
-import { filledIn, parseClozes } from '#content/clozes.ts';
-import type { CardText } from '#content/own-card.ts';
+import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
+import type { CardText } from '#content/own-cards/own-card.ts';
 
 export type Written = Pick<CardText, 'markup' | 'prompt' | 'answer'>;
 

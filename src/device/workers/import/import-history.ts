@@ -3,11 +3,11 @@
  * of the card, and a later one adds a `rowsImported` event, because the card may then differ from its row.
  */
 import { checksumOf } from '#base/checksum.ts';
-import { guidPrefix } from '#content/own-card-id.ts';
-import type { EventOf, ImportedRow, LogEvent, WritingEdit } from '#progress/event.ts';
-import { undoVersionOf } from '#progress/imports.ts';
-import { isKnown } from '#progress/subjects.ts';
-import { IMPORT_FIELD, type Texts } from '#progress/writing.ts';
+import { guidPrefix } from '#content/own-cards/own-card-id.ts';
+import type { EventOf, ImportedRow, LogEvent, WritingEdit } from '#progress/log/event.ts';
+import { undoVersionOf } from '#progress/decks/imports.ts';
+import { isKnown } from '#progress/projections/subjects.ts';
+import { IMPORT_FIELD, type Texts } from '#progress/writing/writing.ts';
 
 /** The fields that a file and the learner can both change. The tags are merged one by one, and the markup follows the sides. */
 export const mergedFields = ['prompt', 'answer', 'reversed', 'concept'] as const;

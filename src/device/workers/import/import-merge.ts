@@ -1,11 +1,11 @@
 /** Merges three versions of a text: its row as it was last imported, its row now, and the card that the learner has. */
 import { checksumOf } from '#base/checksum.ts';
-import { clozeNumbers } from '#content/clozes.ts';
-import { markdownOfPlain } from '#content/markdown-escapes.ts';
-import type { CardText } from '#content/own-card.ts';
-import type { ImportedRow } from '#progress/event.ts';
-import { tagsIn } from '#progress/own-card-fields.ts';
-import { MARKUP_FIELD, type Texts } from '#progress/writing.ts';
+import { clozeNumbers } from '#content/own-cards/clozes.ts';
+import { markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
+import type { CardText } from '#content/own-cards/own-card.ts';
+import type { ImportedRow } from '#progress/log/event.ts';
+import { tagsIn } from '#progress/decks/own-card-fields.ts';
+import { MARKUP_FIELD, type Texts } from '#progress/writing/writing.ts';
 import { mergedFields, SIDES } from './import-history.ts';
 
 interface Versions {

@@ -1,9 +1,9 @@
 /** Decides which schedules an import writes. As with texts, only what has changed since the last import is news. */
 import type { PartSchedule } from '#card-files/file-card.ts';
-import { ownCardId } from '#content/own-card-id.ts';
-import type { ImportedSchedule, LogEvent } from '#progress/event.ts';
-import type { CardRow } from '#progress/rows.ts';
-import { isKnown } from '#progress/subjects.ts';
+import { ownCardId } from '#content/own-cards/own-card-id.ts';
+import type { ImportedSchedule, LogEvent } from '#progress/log/event.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
+import { isKnown } from '#progress/projections/subjects.ts';
 import type { ImportedMemory } from '#scheduling/imported-memory.ts';
 
 export interface PlannedSchedule {

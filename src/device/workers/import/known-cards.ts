@@ -1,8 +1,8 @@
 /** Reads what the device knows about the learner's own cards, for the plan of an import. */
 import { ok, type Result } from '#base/result.ts';
-import { noImports, undoVersionOf } from '#progress/imports.ts';
-import type { ImportsRow } from '#progress/rows.ts';
-import { IMPORT_FIELD, isDeleted, isPresent, type WritingRow } from '#progress/writing.ts';
+import { noImports, undoVersionOf } from '#progress/decks/imports.ts';
+import type { ImportsRow } from '#progress/projections/rows.ts';
+import { IMPORT_FIELD, isDeleted, isPresent, type WritingRow } from '#progress/writing/writing.ts';
 import type { LogReader } from '#storage/log-reader.ts';
 import type { StorageError } from '#storage/progress-store.ts';
 import { historiesOf } from './import-history.ts';

@@ -5,9 +5,9 @@
  */
 import { groupedBy } from '#base/grouped-by.ts';
 import type { Pause } from '#card-files/limits.ts';
-import { imageIdsIn } from '#content/card-images.ts';
-import { labelOn } from '#progress/imports.ts';
-import type { ImportsRow } from '#progress/rows.ts';
+import { imageIdsIn } from '#content/own-cards/card-images.ts';
+import { labelOn } from '#progress/decks/imports.ts';
+import type { ImportsRow } from '#progress/projections/rows.ts';
 import { answerOf, questionOf, wholeOf, wholeWithoutPicturesOf, withoutNumber, type Written } from './as-written.ts';
 import {
   collidingKeyOf,

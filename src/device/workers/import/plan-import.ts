@@ -3,9 +3,9 @@ import { checksumOf } from '#base/checksum.ts';
 import { ok, type Result } from '#base/result.ts';
 import type { IncomingCard } from '#card-files/file-card.ts';
 import type { Pause } from '#card-files/limits.ts';
-import { ownCardId } from '#content/own-card-id.ts';
-import { type CardText, partsOfText } from '#content/own-card.ts';
-import { deckNameOf, suggestedNameOf } from '#progress/deck-naming.ts';
+import { ownCardId } from '#content/own-cards/own-card-id.ts';
+import { type CardText, partsOfText } from '#content/own-cards/own-card.ts';
+import { deckNameOf, suggestedNameOf } from '#progress/decks/deck-naming.ts';
 import {
   currentNamesOf,
   type Import,
@@ -15,9 +15,9 @@ import {
   labelOn,
   nameInLabel,
   PASTED,
-} from '#progress/imports.ts';
-import { cardTextOf } from '#progress/own-card-fields.ts';
-import { isPresent } from '#progress/writing.ts';
+} from '#progress/decks/imports.ts';
+import { cardTextOf } from '#progress/decks/own-card-fields.ts';
+import { isPresent } from '#progress/writing/writing.ts';
 import type { Instant } from '#scheduling/study-day.ts';
 import type { LogReader } from '#storage/log-reader.ts';
 import type { StorageError } from '#storage/progress-store.ts';

@@ -2,7 +2,7 @@
  * Judges whether one card is a rewording of another. A wrong pair takes a card away, while a missed pair only leaves a
  * duplicate, so in doubt two cards are different.
  */
-import { imageIdsIn } from '#content/card-images.ts';
+import { imageIdsIn } from '#content/own-cards/card-images.ts';
 import { answerOf, questionOf, withoutNumber, type Written } from './as-written.ts';
 
 /** The words and signs of a card, as they were written. The words in its gaps count for both sides. */

@@ -1,10 +1,10 @@
 /** What the rows of a file are compared with. */
 import { checksumOf } from '#base/checksum.ts';
 import { groupedBy } from '#base/grouped-by.ts';
-import { ownCardId } from '#content/own-card-id.ts';
-import { type CardText, emptyCardText, partsOfText } from '#content/own-card.ts';
-import { cardFields, cardTextOf } from '#progress/own-card-fields.ts';
-import { isDeleted } from '#progress/writing.ts';
+import { ownCardId } from '#content/own-cards/own-card-id.ts';
+import { type CardText, emptyCardText, partsOfText } from '#content/own-cards/own-card.ts';
+import { cardFields, cardTextOf } from '#progress/decks/own-card-fields.ts';
+import { isDeleted } from '#progress/writing/writing.ts';
 import type { Written } from './as-written.ts';
 import { lastRowOf, lastSidesOf } from './import-history.ts';
 import type { Known } from './plan-text.ts';

@@ -1,5 +1,5 @@
 /** Describes a position in the phrases that a guide tests with `shows` and `lacks`. */
-import type { PositionTest } from '#content/puzzle-guide.ts';
+import type { PositionTest } from '#content/puzzles/puzzle-guide.ts';
 import type { BoardNode } from '#simulator/board.ts';
 import type { CellRow } from '#simulator/node-summary.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';

@@ -1,5 +1,5 @@
-import { markupNodes } from '#content/markup.ts';
-import type { ItemOf } from '#content/item.ts';
+import { markupNodes } from '#content/text/markup.ts';
+import type { ItemOf } from '#content/questions/item.ts';
 import type { ForAuthors, ItemRules } from '../item-rules.ts';
 import { firstOption, isRightOption, shareOf, shownOptions } from './options.ts';
 import { right, wrong } from './samples.ts';

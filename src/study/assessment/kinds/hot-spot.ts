@@ -1,5 +1,5 @@
-import type { RunEvent } from '#content/figure.ts';
-import type { ItemOf } from '#content/item.ts';
+import type { RunEvent } from '#content/figures/figure.ts';
+import type { ItemOf } from '#content/questions/item.ts';
 import type { ForAuthors, ItemRules } from '../item-rules.ts';
 import { firstOption, isRightOption, type OneChosen, shownPart } from './options.ts';
 import { sampleRun } from './samples.ts';

@@ -1,6 +1,6 @@
 import { shuffled } from '#base/random.ts';
-import type { ItemOf } from '#content/item.ts';
-import { plainText } from '#content/markup.ts';
+import type { ItemOf } from '#content/questions/item.ts';
+import { plainText } from '#content/text/markup.ts';
 import type { ForAuthors, ItemRules } from '../item-rules.ts';
 import { shareOf } from './options.ts';
 

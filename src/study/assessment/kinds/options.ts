@@ -1,6 +1,6 @@
 /** What the kinds with options have in common. */
 import { type Random, shuffled } from '#base/random.ts';
-import type { Option } from '#content/item.ts';
+import type { Option } from '#content/questions/item.ts';
 import type { ShownPart } from '../item-rules.ts';
 import { withReferringLast } from '../last-options.ts';
 

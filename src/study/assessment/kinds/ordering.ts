@@ -1,5 +1,5 @@
 import { type Random, shuffled } from '#base/random.ts';
-import type { ItemOf } from '#content/item.ts';
+import type { ItemOf } from '#content/questions/item.ts';
 import type { ForAuthors, ItemRules } from '../item-rules.ts';
 import { shareOf, shownPart } from './options.ts';
 

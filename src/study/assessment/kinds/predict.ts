@@ -1,4 +1,4 @@
-import type { ItemOf } from '#content/item.ts';
+import type { ItemOf } from '#content/questions/item.ts';
 import type { ForAuthors, ItemRules } from '../item-rules.ts';
 import { firstOption, type OneChosen } from './options.ts';
 import { right, sampleRun, wrong } from './samples.ts';

@@ -2,7 +2,7 @@
  * Parts for the samples of several kinds. The annotations let the bundler leave out the samples, because without them it
  * would have to assume that these calls have an effect.
  */
-import type { Run } from '#content/figure.ts';
+import type { Run } from '#content/figures/figure.ts';
 
 /* @__NO_SIDE_EFFECTS__ */
 export const right = (id: string) => ({ id, text: `Text of ${id}`, why: 'It is so.', isRight: true });

@@ -1,4 +1,4 @@
-import type { ItemOf } from '#content/item.ts';
+import type { ItemOf } from '#content/questions/item.ts';
 import type { ForAuthors, ItemRules } from '../item-rules.ts';
 import { firstOption, isRightOption, type OneChosen, shownOptions } from './options.ts';
 import { right, wrong } from './samples.ts';

@@ -1,5 +1,5 @@
 /** Fills the templates of a card with the fields of its note. */
-import { type ClozeNode, clozeNumbers, filledIn, parseClozes } from '#content/clozes.ts';
+import { type ClozeNode, clozeNumbers, filledIn, parseClozes } from '#content/own-cards/clozes.ts';
 import type { Styling } from '../css-rules.ts';
 import { SPOKEN_TEXT } from '../remark.ts';
 import { type Design, layoutOf, type SideLayout } from './card-layout.ts';

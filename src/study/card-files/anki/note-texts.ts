@@ -2,8 +2,8 @@
  * Decides which texts a note gives. Its gaps share one text, and so do two templates that mirror each other. Every
  * other template becomes a text of its own.
  */
-import { clozeNumbers } from '#content/clozes.ts';
-import type { CardPart } from '#content/own-card-id.ts';
+import { clozeNumbers } from '#content/own-cards/clozes.ts';
+import type { CardPart } from '#content/own-cards/own-card-id.ts';
 import { sheetOf } from '../css-rules.ts';
 import { type CardHtml, cardHtml, isEmptyField } from './card-html.ts';
 import type { Design } from './card-layout.ts';

@@ -1,5 +1,5 @@
 /** Makes the blocks of a Markdown file from its tree, and notes its comments and the marks that are not closed. */
-import { LONGEST_CARD_CHARACTERS } from '#content/card-limit.ts';
+import { LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { isAsking } from '../column-names.ts';
 import type { Block } from './block.ts';
 import type { Leaf } from './leaves.ts';

@@ -1,6 +1,6 @@
 /** markdown-it, set up to find the blocks of a file of cards. HTML is left as text, because decks put cards inside it. */
 import MarkdownIt, { type StateBlock, type Token } from 'markdown-it';
-import { hasSparseTable } from '#content/markdown-parser.ts';
+import { hasSparseTable } from '#content/own-cards/markdown-parser.ts';
 
 const parser = new MarkdownIt({ html: false, maxNesting: 60 }).disable('reference');
 const alt = ['paragraph', 'blockquote', 'list'];

@@ -1,7 +1,7 @@
 /** Rewrites a side from a Markdown file for our cards, which know neither files, Obsidian's links nor most of HTML. */
-import { imageMarkdown } from '#content/card-images.ts';
-import { LONGEST_CARD_CHARACTERS } from '#content/card-limit.ts';
-import { escapeMarkdown, markdownOfPlain } from '#content/markdown-escapes.ts';
+import { imageMarkdown } from '#content/own-cards/card-images.ts';
+import { LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
+import { escapeMarkdown, markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
 import { isAddress } from '../html-lines.ts';
 import { nameOfMedium } from '../html-text.ts';
 import { wordsOfHtml } from '../lost-words.ts';

@@ -1,5 +1,5 @@
 /** The styles in which people write cards in Markdown, and our guess which of them a file has. */
-import { partsOfPrompt } from '#content/own-card.ts';
+import { partsOfPrompt } from '#content/own-cards/own-card.ts';
 import { hasGap } from '../rows.ts';
 import type { Block, Draft } from './block.ts';
 import { isDocument, withoutUsualSections } from './documents.ts';

@@ -1,9 +1,9 @@
 /** The dialogs that write or report a card. They are in one file that is loaded when the first of them opens. */
 import { useEffect, useState } from 'preact/hooks';
 import type { Deck } from '#content/compiled.ts';
-import type { Item } from '#content/item.ts';
-import { type CardText, emptyCardText } from '#content/own-card.ts';
-import type { CardRow } from '#progress/rows.ts';
+import type { Item } from '#content/questions/item.ts';
+import { type CardText, emptyCardText } from '#content/own-cards/own-card.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
 import type { StudyCard } from '#services/cards/study-card.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { useServices } from '#services/services.ts';

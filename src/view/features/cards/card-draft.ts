@@ -1,14 +1,14 @@
 /** The text that a new card starts with, and the rules of the form in which it is written. */
-import { cardLengthOf, LONGEST_CARD_CHARACTERS } from '#content/card-limit.ts';
-import { clozeNumbers } from '#content/clozes.ts';
+import { cardLengthOf, LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
+import { clozeNumbers } from '#content/own-cards/clozes.ts';
 import type { Deck } from '#content/compiled.ts';
-import type { Item } from '#content/item.ts';
-import { hasFormatting, hasMarkdownSigns, markdownOfPlain } from '#content/markdown-escapes.ts';
-import { type MarkupNode, parseMarkup } from '#content/markup.ts';
-import { type CardText, emptyCardText } from '#content/own-card.ts';
-import { LONGEST_OWN_WORDS_CHARACTERS } from '#progress/limits.ts';
+import type { Item } from '#content/questions/item.ts';
+import { hasFormatting, hasMarkdownSigns, markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
+import { type MarkupNode, parseMarkup } from '#content/text/markup.ts';
+import { type CardText, emptyCardText } from '#content/own-cards/own-card.ts';
+import { LONGEST_OWN_WORDS_CHARACTERS } from '#progress/log/limits.ts';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
-import { wholeQuestion } from '#content/question-words.ts';
+import { wholeQuestion } from '#content/questions/question-words.ts';
 
 type Sides = Pick<CardText, 'prompt' | 'answer'>;
 

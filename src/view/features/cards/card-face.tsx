@@ -1,5 +1,5 @@
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import { sidesOf } from '#content/own-card-sides.ts';
+import { sidesOf } from '#content/own-cards/own-card-sides.ts';
 import { Prose } from '#figures/prose.tsx';
 import type { CardWords } from '#services/cards/study-card.ts';
 import { hiddenBlank } from '#ui/text/markup.tsx';

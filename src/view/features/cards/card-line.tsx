@@ -1,7 +1,7 @@
-import { plainWordsOf } from '#content/card-words.ts';
-import { markupNodes } from '#content/markup.ts';
-import { sidesOf } from '#content/own-card-sides.ts';
-import type { CardRow } from '#progress/rows.ts';
+import { plainWordsOf } from '#content/own-cards/card-words.ts';
+import { markupNodes } from '#content/text/markup.ts';
+import { sidesOf } from '#content/own-cards/own-card-sides.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
 import { type StudyCard, shownWords } from '#services/cards/study-card.ts';
 import { directionOf } from '#ui/text/direction.ts';
 

@@ -1,8 +1,8 @@
 import { nounFor } from '#base/counted.ts';
-import type { Source } from '#content/source.ts';
+import type { Source } from '#content/reference/source.ts';
 import { majorOf } from '#content/revision.ts';
-import { isWordingOutdated } from '#progress/card-wording.ts';
-import type { CardRow } from '#progress/rows.ts';
+import { isWordingOutdated } from '#progress/writing/card-wording.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
 import type { StudyCard } from '#services/cards/study-card.ts';
 import { href } from '#services/device/navigation-service.ts';

@@ -1,6 +1,6 @@
 import { useMemo } from 'preact/hooks';
-import { hasMarkdownSigns } from '#content/markdown-escapes.ts';
-import { differenceOf, type SideVersion } from '#content/own-card-difference.ts';
+import { hasMarkdownSigns } from '#content/own-cards/markdown-escapes.ts';
+import { differenceOf, type SideVersion } from '#content/own-cards/own-card-difference.ts';
 import css from './compared-side.module.css';
 import { OwnText } from './own-text.tsx';
 

@@ -1,5 +1,5 @@
 import { counted } from '#base/counted.ts';
-import { tagsIn } from '#progress/own-card-fields.ts';
+import { tagsIn } from '#progress/decks/own-card-fields.ts';
 import type { Draft } from '#services/device/drafts.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Disclosure } from '#ui/controls/disclosure.tsx';

@@ -1,6 +1,6 @@
 import { majorOf } from '#content/revision.ts';
-import { isWordingOutdated } from '#progress/card-wording.ts';
-import type { CardRow } from '#progress/rows.ts';
+import { isWordingOutdated } from '#progress/writing/card-wording.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
 import type { StudyCard } from '#services/cards/study-card.ts';
 
 /** The learner's wording of a card whose question the course has changed since. The card itself shows the new one. */

@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import { partsOfText } from '#content/own-card.ts';
+import { partsOfText } from '#content/own-cards/own-card.ts';
 import { missingPartWords } from '#features/page/missing-part.tsx';
-import type { CardRow } from '#progress/rows.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
 import type { StudyCard } from '#services/cards/study-card.ts';
 import { fileWithImages } from '#services/images/image-files.ts';
 import { type Services, useServices } from '#services/services.ts';

@@ -1,10 +1,10 @@
 /** Shows a side that is written in Markdown. This file and the parser are loaded with the first such card. */
 import { type ComponentChildren, h } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { looksLikeCode } from '#content/looks-like-code.ts';
-import { type CardElement, type CardNode, markdownNodes } from '#content/markdown-nodes.ts';
-import type { WordRun } from '#content/own-card-sides.ts';
-import type { CardText } from '#content/own-card.ts';
+import { looksLikeCode } from '#content/own-cards/looks-like-code.ts';
+import { type CardElement, type CardNode, markdownNodes } from '#content/own-cards/markdown-nodes.ts';
+import type { WordRun } from '#content/own-cards/own-card-sides.ts';
+import type { CardText } from '#content/own-cards/own-card.ts';
 import { classNames } from '#ui/styles/class-names.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import { directionOf } from '#ui/text/direction.ts';

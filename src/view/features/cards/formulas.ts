@@ -1,7 +1,7 @@
 /** Sets TeX as MathML, which the browser lays out itself. `service-worker/file-groups.ts` knows this file by its name. */
 import fontUrl from '@fontsource/stix-two-math/files/stix-two-math-latin-400-normal.woff2?url';
 import temml from 'temml';
-import { LONGEST_FORMULA_CHARACTERS } from '#content/card-limit.ts';
+import { LONGEST_FORMULA_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { adaptColours } from './formula-colours.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { EventBody, LogEvent, ProgressEvent } from '#progress/event.ts';
+import type { EventBody, LogEvent, ProgressEvent } from '#progress/log/event.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 
 const isGrade = (event: LogEvent): event is Extract<ProgressEvent, { kind: 'cardGraded' }> =>

@@ -1,4 +1,4 @@
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import { revisionOf } from '#content/revision.ts';
 
 interface Mistake {

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { looksLikeCode } from '#content/looks-like-code.ts';
-import type { WordRun, Stretch } from '#content/own-card-sides.ts';
+import { looksLikeCode } from '#content/own-cards/looks-like-code.ts';
+import type { WordRun, Stretch } from '#content/own-cards/own-card-sides.ts';
 import { classNames } from '#ui/styles/class-names.ts';
 import { directionOf } from '#ui/text/direction.ts';
 import { hiddenBlank } from '#ui/text/markup.tsx';

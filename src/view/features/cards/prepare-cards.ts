@@ -1,4 +1,4 @@
-import { hasFormatting } from '#content/markdown-escapes.ts';
+import { hasFormatting } from '#content/own-cards/markdown-escapes.ts';
 import type { StudyCard } from '#services/cards/study-card.ts';
 import { loadFormatting } from './own-text.tsx';
 

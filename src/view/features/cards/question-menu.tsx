@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { IconButton } from '#ui/controls/icon-button.tsx';
 import { MenuDialog } from '#ui/controls/menu-dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';

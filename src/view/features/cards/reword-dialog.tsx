@@ -1,8 +1,8 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { DeckCard } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
-import type { CardRow } from '#progress/rows.ts';
-import { deletionOf, editOf, textsWritten } from '#progress/writing-edits.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
+import { deletionOf, editOf, textsWritten } from '#progress/writing/writing-edits.ts';
 import { takeOlderDraft } from '#services/device/drafts.ts';
 import { useServices } from '#services/services.ts';
 import { newVersion } from '#services/study/new-version.ts';

@@ -1,7 +1,7 @@
 /** What the buttons on a deck, a concept or a filtered list of cards do. */
 import { counted, nounFor } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { Concept } from '#content/concept.ts';
+import type { Concept } from '#content/reference/concept.ts';
 import { STUDY_MORE, taskWords } from '#features/day/step-words.ts';
 import { type CardFilter, filterCards, queryOfFilter } from '#services/cards/card-filter.ts';
 import type { CardList, ListedCard } from '#services/cards/card-list.ts';

@@ -1,6 +1,6 @@
 import { useRef, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import { imageMarkdown } from '#content/card-images.ts';
+import { imageMarkdown } from '#content/own-cards/card-images.ts';
 import type { ImageFileError } from '#services/images/image-service.ts';
 import { LARGEST_PICKED_BYTES, pickedImage } from '#services/images/picked-image.ts';
 import { removeUnusedImages } from '#services/images/unused-images.ts';

@@ -1,6 +1,6 @@
 import { checksumOf } from '#base/checksum.ts';
-import type { CardText } from '#content/own-card.ts';
-import type { WritingRow } from '#progress/writing.ts';
+import type { CardText } from '#content/own-cards/own-card.ts';
+import type { WritingRow } from '#progress/writing/writing.ts';
 import { takeOlderDraft } from '#services/device/drafts.ts';
 import { useFormDraft, type FormDraft } from '#features/writing/use-form-draft.ts';
 import { asTyped } from './card-draft.ts';

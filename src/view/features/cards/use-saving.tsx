@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { useServices } from '#services/services.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';

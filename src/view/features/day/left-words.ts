@@ -1,7 +1,7 @@
 /** What Today and the ending of a review say about the cards that no task asks for. */
 import { counted } from '#base/counted.ts';
 import { listed } from '#base/listed.ts';
-import { isWeekly } from '#progress/weekly-review.ts';
+import { isWeekly } from '#progress/planning/weekly-review.ts';
 import { describeDue } from '#scheduling/study-day.ts';
 import { askedCards, planOfQueue } from '#services/study/planned-day.ts';
 import { nextReview, queueOn } from '#services/study/returns.ts';

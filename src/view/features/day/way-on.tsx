@@ -1,7 +1,7 @@
 /** Where the endings lead. Those inside the course go on through it, and all others only to what the day still asks for. */
 import type { VNode } from 'preact';
-import { minutesForStep } from '#progress/day-plan.ts';
-import { successorOf, type CourseStep } from '#progress/next-step.ts';
+import { minutesForStep } from '#progress/planning/day-plan.ts';
+import { successorOf, type CourseStep } from '#progress/planning/next-step.ts';
 import { href } from '#services/device/navigation-service.ts';
 import type { Day } from '#services/study/read-day.ts';
 import { Button } from '#ui/controls/button.tsx';

@@ -1,7 +1,7 @@
 /** What a question says about the answer that the learner has given. */
 import type { Marked } from '#assessment/response.ts';
-import type { Item } from '#content/item.ts';
-import { plainText } from '#content/markup.ts';
+import type { Item } from '#content/questions/item.ts';
+import { plainText } from '#content/text/markup.ts';
 import type { Reasons } from './drawn-kind.ts';
 import type { Given } from './open-item.ts';
 

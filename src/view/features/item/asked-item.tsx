@@ -2,7 +2,7 @@ import type { Ref } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { optionsAsRows } from '#assessment/arrange-parts.ts';
 import { rightIds } from '#assessment/kinds/options.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { Prose } from '#figures/prose.tsx';
 import { countHint } from '#ui/answers/checkbox-list.tsx';
 import { showFeedback } from '#ui/answers/show-feedback.ts';

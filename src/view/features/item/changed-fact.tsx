@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Twin } from '#content/item.ts';
+import type { Twin } from '#content/questions/item.ts';
 import { PictureView } from '#figures/pictures/picture-view.tsx';
 import type { ShownTarget } from '#figures/pictures/targets.tsx';
 import { Prose } from '#figures/prose.tsx';

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { ShownParts } from '#assessment/item-rules.ts';
 import type { AnswerForm } from '#assessment/response.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import type { AnswerDraft } from './draft.ts';
 
 export interface AnswerProps<OfKind extends Item> {

@@ -2,7 +2,7 @@
 import type { ItemKind } from '#assessment/item-rules.ts';
 import type { AnswerTo, Response } from '#assessment/kinds.ts';
 import type { AnswerForm } from '#assessment/response.ts';
-import type { Item, ItemOf } from '#content/item.ts';
+import type { Item, ItemOf } from '#content/questions/item.ts';
 import type { AnswerDraft } from './draft.ts';
 import type { DrawnKind } from './drawn-kind.ts';
 import { drawnCloze } from './kinds/cloze.tsx';

@@ -1,7 +1,7 @@
 import type { ShownParts } from '#assessment/item-rules.ts';
 import type { Response } from '#assessment/kinds.ts';
 import type { Confidence, Marked } from '#assessment/response.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import type { AnswerDraft } from './draft.ts';
 
 /** An answer that the learner has given. `confidence` is `null` for a question that does not ask for it. */

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { optionsAsRows } from '#assessment/arrange-parts.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { isTable } from '#figures/pictures/lay-out.ts';
 import { PictureView } from '#figures/pictures/picture-view.tsx';
 import { logWords } from '#figures/pictures/table-words.ts';

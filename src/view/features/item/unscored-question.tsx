@@ -3,7 +3,7 @@ import { useId, useState } from 'preact/hooks';
 import { arrangeParts } from '#assessment/arrange-parts.ts';
 import { mark } from '#assessment/mark.ts';
 import { hashText } from '#base/random.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';

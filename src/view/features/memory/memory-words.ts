@@ -1,5 +1,5 @@
 import { counted } from '#base/counted.ts';
-import type { ConceptLevel } from '#progress/concept-level.ts';
+import type { ConceptLevel } from '#progress/memory/concept-level.ts';
 
 const WEEK_DAYS = 7;
 const MONTH_DAYS = 30.44;

@@ -1,5 +1,5 @@
 import { CHECK_ITEMS } from '#assessment/check-size.ts';
-import type { ModuleState } from '#progress/module-state.ts';
+import type { ModuleState } from '#progress/course/module-state.ts';
 import { Ring } from '#ui/drawing/ring.tsx';
 
 /** A node for each question of the best check, lit if it was right. A pass adds the seal, which makes it the module's emblem. */

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import { plainText } from '#content/markup.ts';
-import type { Concept } from '#content/concept.ts';
+import { plainText } from '#content/text/markup.ts';
+import type { Concept } from '#content/reference/concept.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { Tile } from '#ui/drawing/tile.tsx';

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { isPresent } from '#progress/writing.ts';
+import { isPresent } from '#progress/writing/writing.ts';
 import { useWriting, type Writing } from '#features/writing/use-writing.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { announce } from '#ui/layout/live-region.tsx';

@@ -1,7 +1,7 @@
 /** What the models of the screens have in common. */
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import type { SubjectKind } from '#progress/rows.ts';
+import type { SubjectKind } from '#progress/projections/rows.ts';
 import { onTimePassed } from '#services/device/time-passed.ts';
 import { useServices, type Services } from '#services/services.ts';
 

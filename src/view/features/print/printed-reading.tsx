@@ -1,7 +1,7 @@
 /** The text of sections for print. It is complete, shows every figure at the end of its run, and has no buttons. */
 import type { ModuleContent, ModuleSummary } from '#content/compiled.ts';
-import type { Lesson } from '#content/lesson.ts';
-import { textsOfSummary } from '#content/summary.ts';
+import type { Lesson } from '#content/lessons/lesson.ts';
+import { textsOfSummary } from '#content/lessons/summary.ts';
 import { Prose } from '#figures/prose.tsx';
 import { hiddenBlank } from '#ui/text/markup.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';

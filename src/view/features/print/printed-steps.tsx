@@ -2,9 +2,9 @@
 import { Fragment, type ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 import type { ModuleContent, RecordSummary } from '#content/compiled.ts';
-import type { Figure, Run } from '#content/figure.ts';
-import type { Lesson, LessonStep } from '#content/lesson.ts';
-import type { Block, ScreenBlock } from '#content/section.ts';
+import type { Figure, Run } from '#content/figures/figure.ts';
+import type { Lesson, LessonStep } from '#content/lessons/lesson.ts';
+import type { Block, ScreenBlock } from '#content/lessons/section.ts';
 import { ProseBlock } from '#features/reading/prose-block.tsx';
 import { ToldStep } from '#features/reading/told-step.tsx';
 import { Prose } from '#figures/prose.tsx';

@@ -1,5 +1,5 @@
 import type { QuestionSummary } from '#content/compiled.ts';
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import { href } from '#services/device/navigation-service.ts';
 import css from './questions-table.module.css';
 

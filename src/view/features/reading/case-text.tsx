@@ -1,4 +1,4 @@
-import { blocksOfCase, type OpeningCase } from '#content/opening-case.ts';
+import { blocksOfCase, type OpeningCase } from '#content/lessons/opening-case.ts';
 import { ProseBlock } from './prose-block.tsx';
 
 /** The frames and paragraphs of a module's opening case, without its title. */

@@ -1,5 +1,5 @@
-import { citationsIn } from '#content/markup.ts';
-import type { Source } from '#content/source.ts';
+import { citationsIn } from '#content/text/markup.ts';
+import type { Source } from '#content/reference/source.ts';
 
 /**
  * The sources that the texts in `content` cite, or that it names by their ids, in the order in which they first occur.

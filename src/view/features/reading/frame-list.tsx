@@ -1,4 +1,4 @@
-import type { Frames } from '#content/section.ts';
+import type { Frames } from '#content/lessons/section.ts';
 import { Prose } from '#figures/prose.tsx';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import styles from './frame-list.module.css';

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { Source } from '#content/source.ts';
+import type { Source } from '#content/reference/source.ts';
 import { Prose } from '#figures/prose.tsx';
 import { SourceLine } from '#ui/text/source-line.tsx';
 import css from './further-reading.module.css';

@@ -1,6 +1,6 @@
-import { blocksOfLesson, blocksOfStep, stepWithBlock, type Lesson } from '#content/lesson.ts';
-import { proseOf } from '#content/minutes.ts';
-import type { Block } from '#content/section.ts';
+import { blocksOfLesson, blocksOfStep, stepWithBlock, type Lesson } from '#content/lessons/lesson.ts';
+import { proseOf } from '#content/lessons/minutes.ts';
+import type { Block } from '#content/lessons/section.ts';
 import type { ContentService } from '#services/content/content-service.ts';
 
 export interface Paragraph {

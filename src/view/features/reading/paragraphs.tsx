@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { parseParagraphs } from '#content/paragraph-breaks.ts';
+import { parseParagraphs } from '#content/text/paragraph-breaks.ts';
 import { Markup } from '#ui/text/markup.tsx';
 
 interface ParagraphsProps {

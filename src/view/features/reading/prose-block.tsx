@@ -1,6 +1,6 @@
 import type { RecordSummary } from '#content/compiled.ts';
-import type { Block, Code } from '#content/section.ts';
-import { plainText } from '#content/markup.ts';
+import type { Block, Code } from '#content/lessons/section.ts';
+import { plainText } from '#content/text/markup.ts';
 import { Prose } from '#figures/prose.tsx';
 import { seenOn } from '#figures/transcript/seen-on.ts';
 import { href } from '#services/device/navigation-service.ts';

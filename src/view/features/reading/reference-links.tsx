@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { ReferencePage } from '#content/reference-page.ts';
+import type { ReferencePage } from '#content/reference/reference-page.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { useServices } from '#services/services.ts';

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import type { Source } from '#content/source.ts';
+import type { Source } from '#content/reference/source.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { MarkupContext } from '#ui/text/markup-context.ts';

@@ -1,7 +1,7 @@
-import { rulesOf } from '#content/actions.ts';
+import { rulesOf } from '#content/actions/actions.ts';
 import type { RecordSummary } from '#content/compiled.ts';
-import { answeredPicture, openingPicture } from '#content/step-pictures.ts';
-import type { Step } from '#content/step.ts';
+import { answeredPicture, openingPicture } from '#content/lessons/step-pictures.ts';
+import type { Step } from '#content/lessons/step.ts';
 import { PictureView } from '#figures/pictures/picture-view.tsx';
 import { Prose } from '#figures/prose.tsx';
 import { RunDiagram } from '#figures/player/run-diagram.tsx';

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import type { Lesson } from '#content/lesson.ts';
-import { pointsBesideCard } from '#content/summary.ts';
+import type { Lesson } from '#content/lessons/lesson.ts';
+import { pointsBesideCard } from '#content/lessons/summary.ts';
 import { Prose } from '#figures/prose.tsx';
 import { PictureView } from '#figures/pictures/picture-view.tsx';
 import css from './whole-idea.module.css';

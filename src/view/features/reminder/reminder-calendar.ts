@@ -3,8 +3,8 @@
  * time that it needs.
  */
 import { counted } from '#base/counted.ts';
-import type { Settings } from '#progress/settings.ts';
-import { nextReviewDay, reviewMinutesOn } from '#progress/weekly-review.ts';
+import type { Settings } from '#progress/log/settings.ts';
+import { nextReviewDay, reviewMinutesOn } from '#progress/planning/weekly-review.ts';
 import { DAY_MS, localDateOf, studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
 
 const LONGEST_LINE_OCTETS = 75;

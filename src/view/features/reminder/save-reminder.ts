@@ -1,4 +1,4 @@
-import type { Settings } from '#progress/settings.ts';
+import type { Settings } from '#progress/log/settings.ts';
 import { DAY_MS } from '#scheduling/study-day.ts';
 import { dismiss } from '#services/device/dismissals.ts';
 import { fullHref } from '#services/device/navigation-service.ts';

@@ -1,5 +1,5 @@
 import { failed, type Result } from '#base/result.ts';
-import type { ProgressEvent } from '#progress/event.ts';
+import type { ProgressEvent } from '#progress/log/event.ts';
 import type { PendingEvent } from '#services/journal/pending-event.ts';
 import { moveEntryToLog, moveJournalToLog } from '#services/journal/journal-to-log.ts';
 import type { StorageError } from '#services/study/progress-service.ts';

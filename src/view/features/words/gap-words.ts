@@ -1,4 +1,4 @@
-import { WEEK_DAYS } from '#progress/weekly-review.ts';
+import { WEEK_DAYS } from '#progress/planning/weekly-review.ts';
 
 /** How often somebody studies: "every day", "every 3 days" or "once a week". */
 export function gapWords(gapDays: number): string {

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { counted } from '#base/counted.ts';
-import { needsChoice, textsOf, writingKinds, type WritingKind, type WritingRow } from '#progress/writing.ts';
+import { needsChoice, textsOf, writingKinds, type WritingKind, type WritingRow } from '#progress/writing/writing.ts';
 import type { Services } from '#services/services.ts';
 import { fieldLabels } from '#services/design-review/review-fields.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';

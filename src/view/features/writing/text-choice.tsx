@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
-import type { SideVersion } from '#content/own-card-difference.ts';
-import type { WritingEdit } from '#progress/event.ts';
-import { LONGEST_OWN_WORDS_CHARACTERS } from '#progress/limits.ts';
-import { choiceOf, deletionOf, revivalOf, textsWritten } from '#progress/writing-edits.ts';
+import type { SideVersion } from '#content/own-cards/own-card-difference.ts';
+import type { WritingEdit } from '#progress/log/event.ts';
+import { LONGEST_OWN_WORDS_CHARACTERS } from '#progress/log/limits.ts';
+import { choiceOf, deletionOf, revivalOf, textsWritten } from '#progress/writing/writing-edits.ts';
 import {
   disputedFields,
   isDeletionDisputed,
@@ -14,7 +14,7 @@ import {
   type TextVersion,
   type WritingKind,
   type WritingRow,
-} from '#progress/writing.ts';
+} from '#progress/writing/writing.ts';
 import { isAnswerField } from '#services/design-review/review-fields.ts';
 import { newVersion } from '#services/study/new-version.ts';
 import type { StorageError } from '#services/study/progress-service.ts';

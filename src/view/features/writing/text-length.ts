@@ -1,4 +1,4 @@
-import { storedLengthOf } from '#content/card-limit.ts';
+import { storedLengthOf } from '#content/own-cards/card-limit.ts';
 
 /** The longest text of a field that saves itself. Even if JSON escapes every character, it fits into one event. */
 const LONGEST_TEXT_CHARACTERS = 40_000;

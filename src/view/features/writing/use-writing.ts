@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks';
-import type { WritingKind, WritingRow } from '#progress/writing.ts';
+import type { WritingKind, WritingRow } from '#progress/writing/writing.ts';
 import { useServices } from '#services/services.ts';
 import { onWindowEvents } from '#ui/layout/window-event.ts';
 import { useWatched } from '#features/page/screen-model.ts';

@@ -3,9 +3,9 @@
  * event when the learner leaves the field. A text that is too long for the log stays as a draft.
  */
 import { computed } from '@preact/signals';
-import type { WritingEdit } from '#progress/event.ts';
-import { applyEdit, deletionOf, editOf, textsWritten } from '#progress/writing-edits.ts';
-import { blankWriting, textOf, type Texts, type WritingKind, type WritingRow } from '#progress/writing.ts';
+import type { WritingEdit } from '#progress/log/event.ts';
+import { applyEdit, deletionOf, editOf, textsWritten } from '#progress/writing/writing-edits.ts';
+import { blankWriting, textOf, type Texts, type WritingKind, type WritingRow } from '#progress/writing/writing.ts';
 import { openDraft } from '#services/device/drafts.ts';
 import type { JournalEntry } from '#services/journal/journal.ts';
 import { moveEntryToLog } from '#services/journal/journal-to-log.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import type { HashRingBlock } from '#content/hash-ring.ts';
+import type { HashRingBlock } from '#content/figures/hash-ring.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import css from './hash-ring.module.css';

@@ -1,4 +1,4 @@
-import type { Point } from '#content/drawing.ts';
+import type { Point } from '#content/figures/drawing.ts';
 import { canvas } from '#ui/drawing/canvas.ts';
 import css from './hash-ring.module.css';
 import { allServers, KEY_COUNT, pointsOf, turnOf, type Server, type ServerPoint } from './placement.ts';

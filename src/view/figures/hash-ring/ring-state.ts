@@ -1,6 +1,6 @@
 /** What the reader has done to the ring, and what came of it. */
 import { listed } from '#base/listed.ts';
-import type { HashRingBlock } from '#content/hash-ring.ts';
+import type { HashRingBlock } from '#content/figures/hash-ring.ts';
 import { allServers, KEY_COUNT, keyHashes, ownersOf, type Rule, type Server } from './placement.ts';
 
 export interface RingState {

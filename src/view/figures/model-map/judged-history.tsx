@@ -1,6 +1,6 @@
 import { useId, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { strongerThan } from '#content/model-order.ts';
-import type { Model } from '#content/models.ts';
+import { strongerThan } from '#content/reference/model-order.ts';
+import type { Model } from '#content/reference/models.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { TryList } from '#ui/answers/try-list.tsx';
 import { modelNames, runOfHistory } from './model-history.ts';

@@ -3,9 +3,9 @@
  * diagram can draw.
  */
 import { listed } from '#base/listed.ts';
-import type { Run } from '#content/figure.ts';
-import { strongerThan } from '#content/model-order.ts';
-import type { HistoryOperation, Model } from '#content/models.ts';
+import type { Run } from '#content/figures/figure.ts';
+import { strongerThan } from '#content/reference/model-order.ts';
+import type { HistoryOperation, Model } from '#content/reference/models.ts';
 
 /**
  * The models whose histories the reader judges by `model`. They are the model itself, and models below or beside it

@@ -3,9 +3,9 @@
  * a model before seeing the verdict.
  */
 import { useId, useState } from 'preact/hooks';
-import { plainText } from '#content/markup.ts';
-import { allImplied, strongerThan } from '#content/model-order.ts';
-import type { Model, ModelsBlock } from '#content/models.ts';
+import { plainText } from '#content/text/markup.ts';
+import { allImplied, strongerThan } from '#content/reference/model-order.ts';
+import type { Model, ModelsBlock } from '#content/reference/models.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import { judgedBy, modelNames } from './model-history.ts';
 import { JudgedHistory } from './judged-history.tsx';

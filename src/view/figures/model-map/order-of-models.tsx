@@ -1,5 +1,5 @@
-import { allImplied, layersOf, strongerThan } from '#content/model-order.ts';
-import type { Model } from '#content/models.ts';
+import { allImplied, layersOf, strongerThan } from '#content/reference/model-order.ts';
+import type { Model } from '#content/reference/models.ts';
 import { classNames } from '#ui/styles/class-names.ts';
 import { Icon } from '#ui/styles/icon.tsx';
 import { modelNames } from './model-history.ts';

@@ -1,6 +1,6 @@
 /** Lays out a few named amounts as level bars. A chart shares their scale and their tones. */
-import type { PictureOf, Tone } from '#content/picture.ts';
-import type { SceneBar } from '#content/scene.ts';
+import type { PictureOf, Tone } from '#content/figures/picture.ts';
+import type { SceneBar } from '#content/figures/scene.ts';
 import {
   amountWords,
   type Drawn,

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { AnswerFigure } from '#content/card.ts';
+import type { AnswerFigure } from '#content/questions/card.ts';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { afterLayout } from '#ui/layout/after-layout.ts';
 import { PictureView } from './picture-view.tsx';

@@ -1,5 +1,5 @@
 /** Lays out rows of values as a chart of upright bars and lines. */
-import type { PictureOf } from '#content/picture.ts';
+import type { PictureOf } from '#content/figures/picture.ts';
 import { scaleEnd, toneOfAmount } from './amounts.ts';
 import {
   amountWords,

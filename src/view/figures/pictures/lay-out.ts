@@ -1,8 +1,8 @@
 /** Turns a picture into a scene. It needs only a width and never asks a browser, so the content check sees what learners see. */
-import { hasKind } from '#content/picture-changes.ts';
-import type { PictureOf, StepPicture } from '#content/picture.ts';
-import type { Scene } from '#content/scene.ts';
-import type { Target } from '#content/step.ts';
+import { hasKind } from '#content/figures/picture-changes.ts';
+import type { PictureOf, StepPicture } from '#content/figures/picture.ts';
+import type { Scene } from '#content/figures/scene.ts';
+import type { Target } from '#content/lessons/step.ts';
 import { nodeBox, pillWidth } from '#ui/drawing/geometry.ts';
 import { layOutBars } from './amounts.ts';
 import { layOutChart } from './chart.ts';

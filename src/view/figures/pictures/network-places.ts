@@ -1,4 +1,4 @@
-import type { PictureOf } from '#content/picture.ts';
+import type { PictureOf } from '#content/figures/picture.ts';
 import { everyPart, roomAt, shareOf } from './sketch.ts';
 
 type Network = PictureOf<'network'>;

@@ -1,4 +1,4 @@
-import type { Point } from '#content/drawing.ts';
+import type { Point } from '#content/figures/drawing.ts';
 import { pillWidth } from '#ui/drawing/geometry.ts';
 
 export const PILL_LINE = 13;

@@ -1,5 +1,5 @@
 /** The parts that only the pictures of steps have. They belong inside an `svg` with the class `canvas`. */
-import type { SceneBar, SceneChart, SceneLog, SceneNote } from '#content/scene.ts';
+import type { SceneBar, SceneChart, SceneLog, SceneNote } from '#content/figures/scene.ts';
 import { CELL_GAP, CELL_HEIGHT, CELL_WIDTH } from './cell-size.ts';
 import { PILL_LINE, pillSize } from './pill-size.ts';
 import css from './scene.module.css';

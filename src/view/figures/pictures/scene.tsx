@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { Scene } from '#content/scene.ts';
+import type { Scene } from '#content/figures/scene.ts';
 import { canvas as canvasClass } from '#ui/drawing/canvas.ts';
 import { Cross, Node } from '#ui/drawing/parts.tsx';
 import { layWire, OnWire } from '#ui/drawing/drawing-view.tsx';

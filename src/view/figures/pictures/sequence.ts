@@ -1,5 +1,5 @@
 /** Lays out messages between lanes. An event has a row of its own unless it `isBeside` another, and time runs downwards. */
-import type { PictureOf } from '#content/picture.ts';
+import type { PictureOf } from '#content/figures/picture.ts';
 import { pillWidth } from '#ui/drawing/geometry.ts';
 import {
   crownOf,

@@ -2,9 +2,9 @@
  * What the layouts of all kinds share. Each turns a picture into the parts of a scene, on a canvas whose letters are 11
  * units high. A layout sees all states of its picture, and leaves room for each, so that the parts that stay do not move.
  */
-import type { Point } from '#content/drawing.ts';
-import type { Server, Tone } from '#content/picture.ts';
-import type { Scene, SceneNote } from '#content/scene.ts';
+import type { Point } from '#content/figures/drawing.ts';
+import type { Server, Tone } from '#content/figures/picture.ts';
+import type { Scene, SceneNote } from '#content/figures/scene.ts';
 import { nodeBox } from '#ui/drawing/geometry.ts';
 import { balanced, isWhole, textWidth } from './text-width.ts';
 

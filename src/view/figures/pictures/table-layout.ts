@@ -1,6 +1,6 @@
 /** Gives the rows and columns of a table their places, which are the same in all its states. */
-import type { Cell } from '#content/picture.ts';
-import type { Target } from '#content/step.ts';
+import type { Cell } from '#content/figures/picture.ts';
+import type { Target } from '#content/lessons/step.ts';
 import { textWidth } from './text-width.ts';
 import { partOf, type Table } from './lay-out.ts';
 import { inSlots, LEAST_TARGET_PX, most, sum } from './sketch.ts';

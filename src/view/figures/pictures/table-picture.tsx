@@ -1,7 +1,7 @@
 /** Draws a table of facts, which a screen reader can walk through, or logs, of which it says each as one sentence. */
 import type { ComponentChildren } from 'preact';
-import { indexOfCell } from '#content/picture-changes.ts';
-import type { Server } from '#content/picture.ts';
+import { indexOfCell } from '#content/figures/picture-changes.ts';
+import type { Server } from '#content/figures/picture.ts';
 import { canvas } from '#ui/drawing/canvas.ts';
 import { Cross, Crown } from '#ui/drawing/parts.tsx';
 import { useIsWide } from '#ui/layout/use-media.ts';

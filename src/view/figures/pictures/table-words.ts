@@ -1,5 +1,5 @@
 /** Says in words what the shapes and colours of a table show. A screen reader takes one press for each text. */
-import type { Cell, Server } from '#content/picture.ts';
+import type { Cell, Server } from '#content/figures/picture.ts';
 import { type Column, labelOf, type Row } from './table-layout.ts';
 
 const SPOKEN_TONES = { strong: 'marked', good: 'good', bad: 'bad', faint: 'missing', struck: 'discarded' };

@@ -1,5 +1,5 @@
 /** The things in a picture that can be tapped or have changed, each with an outline that says how it stands. */
-import type { Target } from '#content/step.ts';
+import type { Target } from '#content/lessons/step.ts';
 import type { Area } from './sketch.ts';
 import css from './targets.module.css';
 

@@ -1,5 +1,5 @@
 /** Lays out rows of time, to scale. Words that do not fit into their span stand above or below its row. */
-import type { PictureOf, Tone } from '#content/picture.ts';
+import type { PictureOf, Tone } from '#content/figures/picture.ts';
 import {
   amountWords,
   type Drawn,

@@ -1,4 +1,4 @@
-import type { Round } from '#content/puzzle.ts';
+import type { Round } from '#content/puzzles/puzzle.ts';
 import { sceneryOfGame, withoutSpareRoom, type Scenery } from '#figures/stage/scenery.ts';
 import type { Game } from '#puzzles/game.ts';
 import { nearMissOf } from '#puzzles/start.ts';

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import type { Run } from '#content/figure.ts';
-import { plainText } from '#content/markup.ts';
+import type { Run } from '#content/figures/figure.ts';
+import { plainText } from '#content/text/markup.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { DiagramWithText } from '#figures/player/diagram-with-text.tsx';
 import css from './history.module.css';

@@ -1,6 +1,6 @@
 /** Turns the moves that were made in a game into a run for the diagram. */
 import { assert } from '#base/assert.ts';
-import type { Run, RunEvent } from '#content/figure.ts';
+import type { Run, RunEvent } from '#content/figures/figure.ts';
 import type { DrawnEvent } from '#puzzles/games/game-entry.ts';
 import type { Game } from '#puzzles/game.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';

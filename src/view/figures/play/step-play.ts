@@ -1,6 +1,6 @@
 /** The rules of a step with moves: what its board shows and offers, and when its goal is won or lost. */
 import { movesOfSolution } from '#content/actions/move.ts';
-import type { AskOf } from '#content/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import { testOf } from '#puzzles/condition.ts';
 import type { Game } from '#puzzles/game.ts';
 import { allowing } from '#puzzles/limits.ts';

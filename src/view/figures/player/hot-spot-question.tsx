@@ -1,5 +1,5 @@
-import type { ItemOf } from '#content/item.ts';
-import { plainText } from '#content/markup.ts';
+import type { ItemOf } from '#content/questions/item.ts';
+import { plainText } from '#content/text/markup.ts';
 import { classNames } from '#ui/styles/class-names.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import { OptionList, type OptionListProps } from '#ui/answers/option-list.tsx';

@@ -1,6 +1,6 @@
-import type { Run } from '#content/figure.ts';
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
-import type { Simulation } from '#content/simulation.ts';
+import type { Run } from '#content/figures/figure.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
+import type { Simulation } from '#content/simulations/simulation.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { diagramScale, UNITS_A_MOVE } from '#figures/runs/diagram-time.ts';
 

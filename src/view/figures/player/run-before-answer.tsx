@@ -1,4 +1,4 @@
-import type { Run } from '#content/figure.ts';
+import type { Run } from '#content/figures/figure.ts';
 import { RunView } from './run-view.tsx';
 import { useRunPlayer } from './use-run-player.ts';
 

@@ -2,7 +2,7 @@
 import type { RefObject, VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { listed } from '#base/listed.ts';
-import type { Run } from '#content/figure.ts';
+import type { Run } from '#content/figures/figure.ts';
 import scene from '#figures/pictures/scene.module.css';
 import { USUAL, useRoom } from '#figures/pictures/use-room.ts';
 import { canvasWidth, isCrowded, LaneNames } from '#figures/timeline/lane-names.tsx';

@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'preact/hooks';
 import { leftOut } from '#base/left-out.ts';
-import type { Run } from '#content/figure.ts';
+import type { Run } from '#content/figures/figure.ts';
 import { RunView } from './run-view.tsx';
 import { useRunPlayer } from './use-run-player.ts';
 import { Dialog } from '#ui/controls/dialog.tsx';

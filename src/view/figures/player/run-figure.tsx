@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Run } from '#content/figure.ts';
+import type { Run } from '#content/figures/figure.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Deferred } from '#ui/layout/deferred.tsx';
 import { DiagramWithText } from './diagram-with-text.tsx';

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Run } from '#content/figure.ts';
-import { plainText } from '#content/markup.ts';
+import type { Run } from '#content/figures/figure.ts';
+import { plainText } from '#content/text/markup.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { DiagramWithText } from './diagram-with-text.tsx';

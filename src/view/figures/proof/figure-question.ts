@@ -1,4 +1,4 @@
-import type { Simulation } from '#content/simulation.ts';
+import type { Simulation } from '#content/simulations/simulation.ts';
 import { canonicalJson, digestText, hash64 } from '#simulator/digest.ts';
 
 /** A phone can search this many worlds within seconds, and has enough memory for them. */

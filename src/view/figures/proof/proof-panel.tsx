@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Simulation } from '#content/simulation.ts';
+import type { Simulation } from '#content/simulations/simulation.ts';
 import type { SearchOutcome, SearchQuestion } from '#services/simulation/search-service.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';

@@ -1,4 +1,4 @@
-import type { Simulation } from '#content/simulation.ts';
+import type { Simulation } from '#content/simulations/simulation.ts';
 import type { SearchOutcome } from '#services/simulation/search-service.ts';
 import { questionKey } from './figure-question.ts';
 import answers from './stored-answers.json' with { type: 'json' };

@@ -1,5 +1,5 @@
 /** How the time of a simulation becomes the time of its diagram. */
-import type { Simulation } from '#content/simulation.ts';
+import type { Simulation } from '#content/simulations/simulation.ts';
 
 /** The time between two moves of a script, in the diagram's units of time. */
 export const UNITS_A_MOVE = 4;

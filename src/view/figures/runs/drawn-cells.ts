@@ -1,4 +1,4 @@
-import type { DrawnCell } from '#content/figure.ts';
+import type { DrawnCell } from '#content/figures/figure.ts';
 import type { NodeSummary } from '#simulator/node-summary.ts';
 
 /** The row of a node, such as its log, as a diagram draws it. */

@@ -3,7 +3,7 @@
  * the worlds of the run, so a figure cannot show anything that its protocol does not do.
  */
 import { assert } from '#base/assert.ts';
-import type { DrawnCell, Run, RunEvent } from '#content/figure.ts';
+import type { DrawnCell, Run, RunEvent } from '#content/figures/figure.ts';
 import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
 import type { Happening } from '#simulator/schedule.ts';
 import { nodeName } from '#simulator/node-name.ts';

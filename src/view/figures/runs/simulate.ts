@@ -1,7 +1,7 @@
 /** Runs a protocol as a simulation in the content describes, and turns what happened into a run for the diagram. */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { Run, RunEvent } from '#content/figure.ts';
-import type { Simulation, SimulationError } from '#content/simulation.ts';
+import type { Run, RunEvent } from '#content/figures/figure.ts';
+import type { Simulation, SimulationError } from '#content/simulations/simulation.ts';
 import type { CatalogEntry, Example } from '#protocols/kit/catalog-entry.ts';
 import { exampleOf, variationErrorPath, variationErrorText } from '#protocols/kit/variation.ts';
 import { apply, initialWorld } from '#simulator/apply.ts';

@@ -1,6 +1,6 @@
 /** The messages on the board: a chip for each send, the routes of the selected one, and the fold with all the rest. */
 import { counted } from '#base/counted.ts';
-import type { Point } from '#content/drawing.ts';
+import type { Point } from '#content/figures/drawing.ts';
 import type { BoardMessage, BoardState } from '#simulator/board.ts';
 import { Cross } from '#ui/drawing/parts.tsx';
 import { Wire } from '#ui/drawing/wire.tsx';

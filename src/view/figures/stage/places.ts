@@ -1,5 +1,5 @@
 /** The geometry of the stage. All numbers are pixels. */
-import type { Point } from '#content/drawing.ts';
+import type { Point } from '#content/figures/drawing.ts';
 import { nodeBox } from '#ui/drawing/geometry.ts';
 
 export type Link = readonly [one: number, other: number];

@@ -3,7 +3,7 @@
  * moves or time. The lab adds messages that fly, and the board adds chips that wait for a tap.
  */
 import type { ComponentChildren } from 'preact';
-import type { DrawnNode, Point } from '#content/drawing.ts';
+import type { DrawnNode, Point } from '#content/figures/drawing.ts';
 import { canvas } from '#ui/drawing/canvas.ts';
 import { Cross, Crown, Node } from '#ui/drawing/parts.tsx';
 import { Wire } from '#ui/drawing/wire.tsx';

@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'preact/hooks';
-import type { Point } from '#content/drawing.ts';
+import type { Point } from '#content/figures/drawing.ts';
 import type { BoardState } from '#simulator/board.ts';
 import { crownOf, type Seat } from './board-layout.ts';
 import { placeChips } from './chip-places.ts';

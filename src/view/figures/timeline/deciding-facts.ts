@@ -1,5 +1,5 @@
 /** Chooses what a timeline says about the state of one machine. */
-import type { ComposedFact, RunTimeline } from '#content/run-timeline.ts';
+import type { ComposedFact, RunTimeline } from '#content/simulations/run-timeline.ts';
 import type { Marks } from '#figures/play/marks.ts';
 import { cellWords, tagPhrase, tagsOf, type Hidden, type Tag } from '#figures/board/tags.ts';
 import type { BoardNode } from '#simulator/board.ts';

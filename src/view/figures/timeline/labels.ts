@@ -1,5 +1,5 @@
 /** Wraps and places the words of a timeline. A reader gives words to the nearest lane, so they must stay with their own. */
-import type { SceneNote } from '#content/scene.ts';
+import type { SceneNote } from '#content/figures/scene.ts';
 import { pillSize } from '#figures/pictures/pill-size.ts';
 import { linesOf, onCanvas, widthOf, write } from '#figures/pictures/sketch.ts';
 import type { Box, Sheet } from './sheet.ts';

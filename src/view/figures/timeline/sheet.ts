@@ -1,6 +1,6 @@
 /** The canvas of a timeline while it is filled from the top. */
-import type { Point } from '#content/drawing.ts';
-import type { SceneNote } from '#content/scene.ts';
+import type { Point } from '#content/figures/drawing.ts';
+import type { SceneNote } from '#content/figures/scene.ts';
 import { emptySketch, most, type Sketch } from '#figures/pictures/sketch.ts';
 import type { StoryEvent } from './story.ts';
 

@@ -1,6 +1,6 @@
 /** Works out what the board of a lesson shows. */
 import { movesOfSolution } from '#content/actions/move.ts';
-import type { AskOf } from '#content/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import { replayOf, stepBoard, type StepPlay } from '#figures/play/step-play.ts';
 import type { Game } from '#puzzles/game.ts';
 import type { BoardNode, BoardState } from '#simulator/board.ts';

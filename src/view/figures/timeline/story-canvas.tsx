@@ -4,8 +4,8 @@
  */
 import type { ComponentChildren, VNode } from 'preact';
 import { groupedBy } from '#base/grouped-by.ts';
-import type { Point } from '#content/drawing.ts';
-import type { Scene } from '#content/scene.ts';
+import type { Point } from '#content/figures/drawing.ts';
+import type { Scene } from '#content/figures/scene.ts';
 import { PILL_LINE } from '#figures/pictures/pill-size.ts';
 import { Bar, Words } from '#figures/pictures/scene-parts.tsx';
 import sceneCss from '#figures/pictures/scene.module.css';

@@ -1,5 +1,5 @@
 /** Turns a run, whose events have times, into a story. The event at index `i` of the run becomes move `i + 1`. */
-import type { Run, RunEvent } from '#content/figure.ts';
+import type { Run, RunEvent } from '#content/figures/figure.ts';
 import { withRoutes, type TimedEvent } from './routes.ts';
 import type { Story } from './story.ts';
 

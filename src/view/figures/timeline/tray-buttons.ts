@@ -1,5 +1,5 @@
 /** The buttons at the end of the lanes: the messages in flight, or the targets of a fault. */
-import type { RunTimeline } from '#content/run-timeline.ts';
+import type { RunTimeline } from '#content/simulations/run-timeline.ts';
 import { distinctLabel } from '#figures/board/chips.ts';
 import { choicesOn, forbiddenOn } from '#figures/board/choices.ts';
 import { messageWords } from '#figures/board/message-words.ts';

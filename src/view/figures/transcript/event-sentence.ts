@@ -1,5 +1,5 @@
 import { capitalized } from '#base/capitalized.ts';
-import type { RecordedStep } from '#content/record.ts';
+import type { RecordedStep } from '#content/figures/record.ts';
 
 /** What the signals do that a run sends to a process. */
 const signals: Readonly<Record<string, string>> = {

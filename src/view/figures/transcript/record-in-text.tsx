@@ -5,7 +5,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { RecordPage, RecordPages } from '#content/compiled.ts';
-import type { Block } from '#content/section.ts';
+import type { Block } from '#content/lessons/section.ts';
 import { RunFigure } from '#figures/player/run-figure.tsx';
 import { href } from '#services/device/navigation-service.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';

@@ -3,8 +3,8 @@
  * second, so the diagram keeps the order of the events and gives each of them the same room.
  */
 import { capitalized } from '#base/capitalized.ts';
-import type { Run, RunEvent } from '#content/figure.ts';
-import type { RecordedMessage, RecordedRun, RecordedStep } from '#content/record.ts';
+import type { Run, RunEvent } from '#content/figures/figure.ts';
+import type { RecordedMessage, RecordedRun, RecordedStep } from '#content/figures/record.ts';
 import { eventSentence } from './event-sentence.ts';
 
 /** In the diagram's units of time. */

@@ -1,4 +1,4 @@
-import type { RecordedStep } from '#content/record.ts';
+import type { RecordedStep } from '#content/figures/record.ts';
 import { eventSentence } from './event-sentence.ts';
 import { Prose } from '../prose.tsx';
 import css from './transcript.module.css';

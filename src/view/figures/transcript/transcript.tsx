@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { RecordedStep } from '#content/record.ts';
+import type { RecordedStep } from '#content/figures/record.ts';
 import css from './transcript.module.css';
 import { TranscriptStep } from './transcript-step.tsx';
 

@@ -1,7 +1,7 @@
 import { counted } from '#base/counted.ts';
-import type { Settings } from '#progress/settings.ts';
-import { daysToCatchUp } from '#progress/catching-up.ts';
-import { isWeekly, reviewMinutesOn } from '#progress/weekly-review.ts';
+import type { Settings } from '#progress/log/settings.ts';
+import { daysToCatchUp } from '#progress/planning/catching-up.ts';
+import { isWeekly, reviewMinutesOn } from '#progress/planning/weekly-review.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import type { PlannedSchedule } from '#services/cards/import-plan.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { Drawing } from '#content/drawing.ts';
+import type { Drawing } from '#content/figures/drawing.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Banner } from '#ui/drawing/banner.tsx';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';

@@ -9,8 +9,8 @@ import {
   MOST_ROWS,
 } from '#card-files/limits.ts';
 import { type ChangeKind, type LeftOutKind, type Remark, SPOKEN_TEXT } from '#card-files/remark.ts';
-import { LARGEST_IMAGE_BYTES } from '#content/card-images.ts';
-import { LONGEST_CARD_CHARACTERS } from '#content/card-limit.ts';
+import { LARGEST_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
+import { LONGEST_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { countCards, type ImportPlan, schedulesOf } from '#services/cards/import-plan.ts';
 import type { ImportSource, SourceError } from '#services/cards/import-source.ts';
 import type { ReadingError } from '#services/cards/source-preview.ts';

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import { plainWordsOf } from '#content/card-words.ts';
-import { filledIn, parseClozes } from '#content/clozes.ts';
-import type { SideVersion } from '#content/own-card-difference.ts';
-import type { Texts } from '#progress/writing.ts';
+import { plainWordsOf } from '#content/own-cards/card-words.ts';
+import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
+import type { SideVersion } from '#content/own-cards/own-card-difference.ts';
+import type { Texts } from '#progress/writing/writing.ts';
 import { countCards, type ImportPlan, type PlannedText, shortenedOf } from '#services/cards/import-plan.ts';
 import { OptionList } from '#ui/answers/option-list.tsx';
 import { Button } from '#ui/controls/button.tsx';

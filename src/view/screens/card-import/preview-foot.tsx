@@ -1,7 +1,7 @@
 import { type ReadonlySignal, useComputed } from '@preact/signals';
 import { counted } from '#base/counted.ts';
 import { isNameTooLong } from '#features/cards/deck-name-field.tsx';
-import { tidiedName } from '#progress/deck-naming.ts';
+import { tidiedName } from '#progress/decks/deck-naming.ts';
 import { changesHoldings, countCards, type ImportPlan, renamesDeck, schedulesOf } from '#services/cards/import-plan.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Foot } from '#ui/layout/foot.tsx';

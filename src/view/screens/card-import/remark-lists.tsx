@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import type { Remark } from '#card-files/remark.ts';
 import { filledCells } from '#card-files/rows.ts';
-import { plainWordsOf } from '#content/card-words.ts';
+import { plainWordsOf } from '#content/own-cards/card-words.ts';
 import { type ImportPlan, shortenedOf } from '#services/cards/import-plan.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { FoldRow } from '#features/page/fold-row.tsx';

@@ -2,9 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import { plainWordsOf } from '#content/card-words.ts';
-import { filledIn, parseClozes } from '#content/clozes.ts';
-import type { Texts } from '#progress/writing.ts';
+import { plainWordsOf } from '#content/own-cards/card-words.ts';
+import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
+import type { Texts } from '#progress/writing/writing.ts';
 import type { ImportPlan, PlannedText } from '#services/cards/import-plan.ts';
 import { OptionList } from '#ui/answers/option-list.tsx';
 import { Button } from '#ui/controls/button.tsx';

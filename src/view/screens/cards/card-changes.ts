@@ -1,10 +1,10 @@
 /** What can be done to many cards at once. Each change knows the events that undo it, except for a reset. */
 import { counted } from '#base/counted.ts';
-import { keyOfOwnCard } from '#content/own-card-id.ts';
-import type { EventBody } from '#progress/event.ts';
-import type { CardRow } from '#progress/rows.ts';
-import { deletionOf, revivalOf, textsWritten } from '#progress/writing-edits.ts';
-import { partsOfText } from '#content/own-card.ts';
+import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
+import type { EventBody } from '#progress/log/event.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
+import { deletionOf, revivalOf, textsWritten } from '#progress/writing/writing-edits.ts';
+import { partsOfText } from '#content/own-cards/own-card.ts';
 import type { ListedCard } from '#services/cards/card-list.ts';
 
 export interface CardChange {

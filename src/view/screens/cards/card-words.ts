@@ -1,6 +1,6 @@
 import type { Deck } from '#content/compiled.ts';
-import { isWeak } from '#progress/weak-card.ts';
-import { needsChoice } from '#progress/writing.ts';
+import { isWeak } from '#progress/memory/weak-card.ts';
+import { needsChoice } from '#progress/writing/writing.ts';
 import type { CardList, ListedCard } from '#services/cards/card-list.ts';
 import { statusOf } from '#services/cards/card-status.ts';
 import { deckOf } from '#services/cards/study-card.ts';

@@ -1,7 +1,7 @@
 /** The list of cards: its filter, the cards that the learner has ticked, and the changes that they make. */
 import { computed, signal } from '@preact/signals';
 import { ok } from '#base/result.ts';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { type CardFilter, filterCards, noFilter } from '#services/cards/card-filter.ts';
 import { type CardList, readCardList } from '#services/cards/card-list.ts';
 import { type FirstCards, readFirstCards } from '#services/cards/first-cards.ts';

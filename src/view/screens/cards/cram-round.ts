@@ -1,6 +1,6 @@
 /** Which cards a round of cramming asks, and in which order. */
-import { isOwnCardId, partOfOwnCard } from '#content/own-card-id.ts';
-import { isWeak } from '#progress/weak-card.ts';
+import { isOwnCardId, partOfOwnCard } from '#content/own-cards/own-card-id.ts';
+import { isWeak } from '#progress/memory/weak-card.ts';
 import { type CardFilter, filterCards, filterOfQuery, queryOfFilter } from '#services/cards/card-filter.ts';
 import type { CardList, ListedCard } from '#services/cards/card-list.ts';
 import { statusOf } from '#services/cards/card-status.ts';

@@ -7,7 +7,7 @@ import { STUDY_MORE } from '#features/day/step-words.ts';
 import { LevelMeter } from '#features/memory/level-meter.tsx';
 import { Rows } from '#features/page/fold-row.tsx';
 import grid from '#features/page/tile-grid.module.css';
-import { begunRows, conceptLevels } from '#progress/concept-level.ts';
+import { begunRows, conceptLevels } from '#progress/memory/concept-level.ts';
 import { isDueBy } from '#scheduling/next-day.ts';
 import { cardsOfConcept } from '#services/cards/cards-of-concept.ts';
 import { noFilter } from '#services/cards/card-filter.ts';

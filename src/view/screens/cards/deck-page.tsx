@@ -6,7 +6,7 @@ import { Rows } from '#features/page/fold-row.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { isoDateWords } from '#features/words/date-words.ts';
-import { type Import, nameInLabel, timeInLabel } from '#progress/imports.ts';
+import { type Import, nameInLabel, timeInLabel } from '#progress/decks/imports.ts';
 import type { CardList } from '#services/cards/card-list.ts';
 import { countDecks, emptyDeck } from '#services/cards/decks.ts';
 import { href } from '#services/device/navigation-service.ts';

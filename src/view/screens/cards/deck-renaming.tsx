@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { DeckNameField, isNameTooLong } from '#features/cards/deck-name-field.tsx';
-import { tidiedName } from '#progress/deck-naming.ts';
-import type { Import } from '#progress/imports.ts';
+import { tidiedName } from '#progress/decks/deck-naming.ts';
+import type { Import } from '#progress/decks/imports.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';

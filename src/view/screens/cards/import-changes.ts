@@ -1,11 +1,11 @@
 /** What can be done to an import as a whole. Every change can be undone. */
 import { checksumOf } from '#base/checksum.ts';
 import { counted } from '#base/counted.ts';
-import { keyOfOwnCard } from '#content/own-card-id.ts';
-import { deckNamed, numberedName } from '#progress/deck-naming.ts';
-import { type Import, importChanged, keysOnlyOf, labelOn } from '#progress/imports.ts';
-import { deletionOf, textsWritten } from '#progress/writing-edits.ts';
-import type { WritingRow } from '#progress/writing.ts';
+import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
+import { deckNamed, numberedName } from '#progress/decks/deck-naming.ts';
+import { type Import, importChanged, keysOnlyOf, labelOn } from '#progress/decks/imports.ts';
+import { deletionOf, textsWritten } from '#progress/writing/writing-edits.ts';
+import type { WritingRow } from '#progress/writing/writing.ts';
 import { type CardList, type ListedCard, writingsOf } from '#services/cards/card-list.ts';
 import type { CardChange } from './card-changes.ts';
 import { importName } from './named-decks.ts';

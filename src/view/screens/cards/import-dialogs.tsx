@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import { keyOfOwnCard } from '#content/own-card-id.ts';
-import type { Import } from '#progress/imports.ts';
+import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
+import type { Import } from '#progress/decks/imports.ts';
 import type { CardList } from '#services/cards/card-list.ts';
 import { readEditedKeys } from '#services/cards/edited-texts.ts';
 import { useServices } from '#services/services.ts';

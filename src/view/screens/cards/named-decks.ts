@@ -1,9 +1,9 @@
 /** The decks as Flashcards shows them, with their names and pictures. */
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { Concept } from '#content/concept.ts';
+import type { Concept } from '#content/reference/concept.ts';
 import { DEEPER_DECK_NAME, WRITTEN_DECK_NAME } from '#features/cards/deck-names.ts';
-import { deckNameOf } from '#progress/deck-naming.ts';
-import { type Import, importsWithCards } from '#progress/imports.ts';
+import { deckNameOf } from '#progress/decks/deck-naming.ts';
+import { type Import, importsWithCards } from '#progress/decks/imports.ts';
 import { queryOfFilter } from '#services/cards/card-filter.ts';
 import { type CardList, writingsOf } from '#services/cards/card-list.ts';
 import { conceptDeck, DEEPER_DECK, importDeck, WRITTEN_DECK } from '#services/cards/decks.ts';

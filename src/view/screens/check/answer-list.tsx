@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { counted } from '#base/counted.ts';
-import { nameOfQuestion } from '#content/question-words.ts';
-import type { CheckRow } from '#progress/rows.ts';
+import { nameOfQuestion } from '#content/questions/question-words.ts';
+import type { CheckRow } from '#progress/projections/rows.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { Icon } from '#ui/styles/icon.tsx';
 import { WORD_GAP } from '#ui/text/word-gap.ts';

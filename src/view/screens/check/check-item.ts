@@ -1,9 +1,9 @@
 import { arrangeParts } from '#assessment/arrange-parts.ts';
 import { mark } from '#assessment/mark.ts';
 import { hashText } from '#base/random.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import type { CheckAnswer } from '#assessment/check-attempt.ts';
-import type { CheckRow } from '#progress/rows.ts';
+import type { CheckRow } from '#progress/projections/rows.ts';
 import { draftOf, emptyDraft } from '#features/item/draft.ts';
 import type { OpenItem } from '#features/item/open-item.ts';
 

@@ -2,8 +2,8 @@
 import { computed } from '@preact/signals';
 import type { Confidence } from '#assessment/response.ts';
 import type { CheckBank, SectionSummary } from '#content/compiled.ts';
-import type { Item } from '#content/item.ts';
-import type { CheckRow } from '#progress/rows.ts';
+import type { Item } from '#content/questions/item.ts';
+import type { CheckRow } from '#progress/projections/rows.ts';
 import { loadDrills } from '#services/content/load-drills.ts';
 import { visitRecord } from '#services/device/visits.ts';
 import type { Services } from '#services/services.ts';

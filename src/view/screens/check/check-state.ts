@@ -3,9 +3,9 @@ import { mark } from '#assessment/mark.ts';
 import type { Response } from '#assessment/kinds.ts';
 import type { Confidence } from '#assessment/response.ts';
 import type { CheckBank } from '#content/compiled.ts';
-import type { Item, ItemHead } from '#content/item.ts';
-import type { CheckHistory } from '#progress/attempt-day.ts';
-import type { EventBody } from '#progress/event.ts';
+import type { Item, ItemHead } from '#content/questions/item.ts';
+import type { CheckHistory } from '#progress/course/attempt-day.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import {
   headOf,
   nextItem,
@@ -15,7 +15,7 @@ import {
   withAnswer,
   type CheckAnswer,
 } from '#assessment/check-attempt.ts';
-import type { CheckRow } from '#progress/rows.ts';
+import type { CheckRow } from '#progress/projections/rows.ts';
 import type { PendingEvent } from '#services/journal/pending-event.ts';
 import type { DrillOf, DrillOptions } from '#assessment/drill-head.ts';
 import type { StorageError } from '#services/study/progress-service.ts';

@@ -1,5 +1,5 @@
 /** What the device keeps of a visit to a check: the question on the screen, with what the learner has entered there. */
-import type { CheckRow } from '#progress/rows.ts';
+import type { CheckRow } from '#progress/projections/rows.ts';
 import { digestOf } from '#services/device/visits.ts';
 import { emptyDraft } from '#features/item/draft.ts';
 import { answeredItem, askedItem, type OpenCheckItem } from './check-item.ts';

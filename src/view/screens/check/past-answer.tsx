@@ -1,5 +1,5 @@
 import type { CheckBank } from '#content/compiled.ts';
-import type { CheckRow } from '#progress/rows.ts';
+import type { CheckRow } from '#progress/projections/rows.ts';
 import { AskedItem } from '#features/item/asked-item.tsx';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
 import { href } from '#services/device/navigation-service.ts';

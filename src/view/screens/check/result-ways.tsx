@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { readingListAfter, type ReadingList } from '#assessment/reading-list.ts';
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { CheckRow } from '#progress/rows.ts';
+import type { CheckRow } from '#progress/projections/rows.ts';
 import { href } from '#services/device/navigation-service.ts';
 import type { Day } from '#services/study/read-day.ts';
 import { Button } from '#ui/controls/button.tsx';

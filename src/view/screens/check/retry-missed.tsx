@@ -1,6 +1,6 @@
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import type { Item } from '#content/item.ts';
-import type { CheckRow } from '#progress/rows.ts';
+import type { Item } from '#content/questions/item.ts';
+import type { CheckRow } from '#progress/projections/rows.ts';
 import { visitRecord } from '#services/device/visits.ts';
 import { useServices } from '#services/services.ts';
 import type { QuestionWork } from '#features/item/open-item.ts';

@@ -1,7 +1,7 @@
 /** The cards of a concept as its page shows them. */
 import type { DeckCard } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
-import type { CardRow } from '#progress/rows.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
 import type { CardHistory } from '#scheduling/card-history.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { type CardStatus, statusOf } from '#services/cards/card-status.ts';

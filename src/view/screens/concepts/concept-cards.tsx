@@ -1,5 +1,5 @@
 import { counted } from '#base/counted.ts';
-import type { Concept } from '#content/concept.ts';
+import type { Concept } from '#content/reference/concept.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { CardLine } from '#features/cards/card-line.tsx';

@@ -1,9 +1,9 @@
 import { signal } from '@preact/signals';
 import { itemsOnMainSteps } from '#assessment/main-items.ts';
 import { situationsOf } from '#assessment/twins.ts';
-import type { Concept } from '#content/concept.ts';
-import { isTaught } from '#progress/played-steps.ts';
-import { conceptLevels, type ConceptLevel } from '#progress/concept-level.ts';
+import type { Concept } from '#content/reference/concept.ts';
+import { isTaught } from '#progress/course/played-steps.ts';
+import { conceptLevels, type ConceptLevel } from '#progress/memory/concept-level.ts';
 import { readCardList } from '#services/cards/card-list.ts';
 import { cardsOfConcept } from '#services/cards/cards-of-concept.ts';
 import type { StorageError } from '#services/study/progress-service.ts';

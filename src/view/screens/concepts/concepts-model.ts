@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { conceptLevels, type ConceptLevels } from '#progress/concept-level.ts';
+import { conceptLevels, type ConceptLevels } from '#progress/memory/concept-level.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';
 import type { Services } from '#services/services.ts';

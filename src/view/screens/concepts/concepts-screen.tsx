@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { Concept } from '#content/concept.ts';
+import type { Concept } from '#content/reference/concept.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { EmptyState } from '#ui/layout/empty-state.tsx';
 import { Button } from '#ui/controls/button.tsx';

@@ -1,8 +1,8 @@
 /**
  * Sorts and filters the concepts for their page, which lists the ten key concepts by module and all others by letter.
  */
-import { plainText } from '#content/markup.ts';
-import type { Concept } from '#content/concept.ts';
+import { plainText } from '#content/text/markup.ts';
+import type { Concept } from '#content/reference/concept.ts';
 import { normalized, hasWordBeginning, wordsIn } from '#text-search/find-words.ts';
 
 export interface Letter {

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { PuzzleSummary } from '#content/compiled.ts';
-import { puzzleProgress, type PuzzleProgress } from '#progress/puzzle-progress.ts';
+import { puzzleProgress, type PuzzleProgress } from '#progress/course/puzzle-progress.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';

@@ -1,5 +1,5 @@
-import { deletionOf, textsWritten } from '#progress/writing-edits.ts';
-import { blankWriting, isPresent, type WritingRow } from '#progress/writing.ts';
+import { deletionOf, textsWritten } from '#progress/writing/writing-edits.ts';
+import { blankWriting, isPresent, type WritingRow } from '#progress/writing/writing.ts';
 import { designReviewQuery } from '#services/design-review/review-fields.ts';
 import { newVersion } from '#services/study/new-version.ts';
 import type { StorageError } from '#services/study/progress-service.ts';

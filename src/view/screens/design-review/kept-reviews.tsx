@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { Question } from '#content/track.ts';
-import { needsChoice, textOf, type WritingRow } from '#progress/writing.ts';
+import { needsChoice, textOf, type WritingRow } from '#progress/writing/writing.ts';
 import { systemName } from '#services/design-review/review-fields.ts';
 import { summaryOfReview } from '#services/design-review/review-summary.ts';
 import { riskCount } from '#services/design-review/review-words.ts';

@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import type { Question, Trap } from '#content/track.ts';
 import { LengthNotice } from '#features/writing/length-notice.tsx';
 import { tooLongWords } from '#features/writing/text-length.ts';

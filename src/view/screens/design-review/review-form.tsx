@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { Question } from '#content/track.ts';
-import type { WritingRow } from '#progress/writing.ts';
+import type { WritingRow } from '#progress/writing/writing.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { LengthNotice } from '#features/writing/length-notice.tsx';
 import { TextChoice } from '#features/writing/text-choice.tsx';

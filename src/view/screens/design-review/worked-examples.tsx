@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { QuestionPages } from '#content/compiled.ts';
-import type { WorkedExample } from '#content/worked-example.ts';
+import type { WorkedExample } from '#content/reference/worked-example.ts';
 import { Prose } from '#figures/prose.tsx';
 import { useServices } from '#services/services.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { SetUp } from '#design/model.ts';
-import { editOf, textsWritten } from '#progress/writing-edits.ts';
-import { isPresent, textOf, type WritingRow } from '#progress/writing.ts';
+import { editOf, textsWritten } from '#progress/writing/writing-edits.ts';
+import { isPresent, textOf, type WritingRow } from '#progress/writing/writing.ts';
 import { filedSetUpOf } from './filed-findings.ts';
 import type { Design } from './load-design.ts';
 import type { DesignReport } from './use-design-report.ts';

@@ -1,7 +1,7 @@
 /** Says how the verdict differs with an alternative. Backticks in the sentences mark code. */
 import { listed } from '#base/listed.ts';
 import type { DesignPage } from '#content/compiled.ts';
-import type { Change } from '#content/design.ts';
+import type { Change } from '#content/simulations/design.ts';
 import type { Alternative, VerdictEffect, Gain, Setback } from '#design/alternatives.ts';
 import { pairsOnlyIn, singleFaults } from '#design/answers.ts';
 import { settingsAfter } from '#design/changes.ts';

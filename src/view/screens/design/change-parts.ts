@@ -1,6 +1,6 @@
 /** The parts of a written change, which the page and the export name alike. */
-import type { Change } from '#content/design.ts';
-import type { Source } from '#content/source.ts';
+import type { Change } from '#content/simulations/design.ts';
+import type { Source } from '#content/reference/source.ts';
 import { citedOrder } from '#features/reading/cited-order.ts';
 import { PITFALL_LABEL } from '#services/design-review/review-options.ts';
 

@@ -1,6 +1,6 @@
 /** Puts a set-up, its answers and its alternatives into the words that a design review keeps. */
 import type { DesignPage } from '#content/compiled.ts';
-import type { Change } from '#content/design.ts';
+import type { Change } from '#content/simulations/design.ts';
 import type { Alternative } from '#design/alternatives.ts';
 import type { DesignAnswer, Finding, FindingId } from '#design/answers.ts';
 import type { SetUp } from '#design/model.ts';

@@ -1,4 +1,4 @@
-import type { CardText } from '#content/own-card.ts';
+import type { CardText } from '#content/own-cards/own-card.ts';
 import type { DesignAnswer, Finding } from '#design/answers.ts';
 import type { SetUp } from '#design/model.ts';
 import { unseenLossesOf } from '#design/unseen-losses.ts';

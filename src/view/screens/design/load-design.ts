@@ -1,5 +1,5 @@
 import type { DesignPage, DesignPages } from '#content/compiled.ts';
-import type { Source } from '#content/source.ts';
+import type { Source } from '#content/reference/source.ts';
 import { designModels } from '#design/catalog.ts';
 import type { DesignModel } from '#design/model.ts';
 import { citedOrder } from '#features/reading/cited-order.ts';

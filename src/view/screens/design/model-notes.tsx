@@ -1,7 +1,7 @@
 /** What a model rests on and what it leaves out. These must stand inside `References` with the design's sources. */
 import type { DesignPage } from '#content/compiled.ts';
 import { Prose } from '#figures/prose.tsx';
-import { outagePath } from '#progress/outages.ts';
+import { outagePath } from '#progress/course/outages.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';

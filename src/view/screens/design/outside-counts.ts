@@ -1,6 +1,6 @@
 /** The counts that the small print of a set-up names, so that no headline or label is more comforting than that. */
 import type { DesignPage } from '#content/compiled.ts';
-import type { Assumption } from '#content/design.ts';
+import type { Assumption } from '#content/simulations/design.ts';
 import type { DesignAnswer } from '#design/answers.ts';
 import { holds } from '#design/condition.ts';
 import type { SettingValues } from '#design/model.ts';

@@ -1,4 +1,4 @@
-import { parseMarkup, type MarkupNode } from '#content/markup.ts';
+import { parseMarkup, type MarkupNode } from '#content/text/markup.ts';
 
 /** A text of the course without its citations and links, for places that know no markup but code. */
 export const withCodeOnly = (markup: string): string => textOf(parseMarkup(markup));

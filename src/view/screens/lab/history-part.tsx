@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks';
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import { siteOrigin } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';

@@ -1,6 +1,6 @@
 /** Everything that the lab's screen can read and do. Its parts share one `LabState`. */
 import { batch } from '@preact/signals';
-import type { WhatIf } from '#content/what-if.ts';
+import type { WhatIf } from '#content/simulations/what-if.ts';
 import type { ActiveFault } from '#lab/active-faults.ts';
 import { lasting } from '#lab/comparison/changes.ts';
 import type { Comparison } from '#lab/comparison/compare.ts';

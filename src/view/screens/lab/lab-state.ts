@@ -3,7 +3,7 @@
  * has asked. The run itself is no signal, because it changes in every frame.
  */
 import { batch, signal } from '@preact/signals';
-import type { WhatIf } from '#content/what-if.ts';
+import type { WhatIf } from '#content/simulations/what-if.ts';
 import type { Comparison } from '#lab/comparison/compare.ts';
 import { startCompared } from '#lab/comparison/comparison-link.ts';
 import type { LabSettings } from '#lab/settings.ts';

@@ -1,5 +1,5 @@
 /** The stretch of a run that is drawn when it stands still, and which event of the picture is which instant of the run. */
-import type { Run, RunEvent } from '#content/figure.ts';
+import type { Run, RunEvent } from '#content/figures/figure.ts';
 import { runOfTrace } from '#figures/runs/run-of-trace.ts';
 import { kindOf } from '#lab/guides/guide.ts';
 import type { Kept } from '#lab/lab-run.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import type { WhatIf } from '#content/what-if.ts';
+import type { WhatIf } from '#content/simulations/what-if.ts';
 import { useAddress } from '#features/page/use-address.ts';
 import { catalog } from '#protocols/catalog.ts';
 import { useServices } from '#services/services.ts';

@@ -1,8 +1,8 @@
 import { useId, useState } from 'preact/hooks';
-import type { WritingEdit } from '#progress/event.ts';
-import { LONGEST_NAME_CHARACTERS } from '#progress/limits.ts';
-import { deletionOf, editOf, textsWritten } from '#progress/writing-edits.ts';
-import { isPresent, textOf, type WritingRow } from '#progress/writing.ts';
+import type { WritingEdit } from '#progress/log/event.ts';
+import { LONGEST_NAME_CHARACTERS } from '#progress/log/limits.ts';
+import { deletionOf, editOf, textsWritten } from '#progress/writing/writing-edits.ts';
+import { isPresent, textOf, type WritingRow } from '#progress/writing/writing.ts';
 import { newVersion } from '#services/study/new-version.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';

@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import type { WhatIf } from '#content/what-if.ts';
+import type { WhatIf } from '#content/simulations/what-if.ts';
 import { Prose } from '#figures/prose.tsx';
 import { TryList } from '#ui/answers/try-list.tsx';
 import { Button } from '#ui/controls/button.tsx';

@@ -1,5 +1,5 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
-import type { WhatIf } from '#content/what-if.ts';
+import type { WhatIf } from '#content/simulations/what-if.ts';
 import type { LabMove } from '#lab/lab-moves.ts';
 import { moveFocus } from '#ui/layout/focus.ts';
 import { announce } from '#ui/layout/live-region.tsx';

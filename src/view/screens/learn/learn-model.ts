@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
-import { moduleState, type ModuleState } from '#progress/module-state.ts';
+import { moduleState, type ModuleState } from '#progress/course/module-state.ts';
 import type { Services } from '#services/services.ts';
 import { loadExtraOffers, type ExtraOffers } from '#features/modules/extra-offers.ts';
 import { sectionMarks, type SectionMarks } from '#features/modules/section-marks.ts';

@@ -1,4 +1,4 @@
-import type { Lesson } from '#content/lesson.ts';
+import type { Lesson } from '#content/lessons/lesson.ts';
 import { IconButton } from '#ui/controls/icon-button.tsx';
 import { Deferred } from '#ui/layout/deferred.tsx';
 import { notesOn, type Bookmarks } from './bookmarks.tsx';

@@ -1,8 +1,8 @@
 import type { Note } from '#features/notes/note.ts';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { plainText } from '#content/markup.ts';
-import type { Lesson } from '#content/lesson.ts';
-import type { Block } from '#content/section.ts';
+import { plainText } from '#content/text/markup.ts';
+import type { Lesson } from '#content/lessons/lesson.ts';
+import type { Block } from '#content/lessons/section.ts';
 import { useNotes } from '#features/notes/use-notes.ts';
 import { textsOfBlock } from '#features/reading/load-paragraph.ts';
 import { Button } from '#ui/controls/button.tsx';

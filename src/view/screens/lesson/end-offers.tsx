@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { PracticeLink } from '#content/compiled.ts';
-import { isArticle } from '#content/lesson.ts';
-import { plainText } from '#content/markup.ts';
+import { isArticle } from '#content/lessons/lesson.ts';
+import { plainText } from '#content/text/markup.ts';
 import { useAddress } from '#features/page/use-address.ts';
 import { citedOrder } from '#features/reading/cited-order.ts';
 import { referenceRow, useReferencePagesOf } from '#features/reading/reference-links.tsx';

@@ -1,9 +1,9 @@
 /** The transitions that answer the questions of a section: its steps, predictions and those in one's own words. */
-import type { OwnWords } from '#content/own-words.ts';
+import type { OwnWords } from '#content/lessons/own-words.ts';
 import { majorOf } from '#content/revision.ts';
-import { isArticle, type Lesson } from '#content/lesson.ts';
-import type { Step } from '#content/step.ts';
-import { storedName } from '#content/stored-name.ts';
+import { isArticle, type Lesson } from '#content/lessons/lesson.ts';
+import type { Step } from '#content/lessons/step.ts';
+import { storedName } from '#content/lessons/stored-name.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import type { PendingEvent } from '#services/journal/pending-event.ts';
 import { moveTo, passStep, savePlace, stepsToRepeat } from './lesson-moves.ts';

@@ -1,5 +1,5 @@
 /** The transitions that end a section, either through its recall prompts or by skipping it. */
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import type { PendingEvent } from '#services/journal/pending-event.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { moveTo, placeAfterCards } from './lesson-moves.ts';

@@ -2,11 +2,11 @@
 import { computed } from '@preact/signals';
 import { itemsOnMainSteps } from '#assessment/main-items.ts';
 import { sectionOfItem } from '#assessment/mixed-draw.ts';
-import type { Item } from '#content/item.ts';
-import type { OwnWords } from '#content/own-words.ts';
-import type { Lesson } from '#content/lesson.ts';
-import type { Step } from '#content/step.ts';
-import type { ProgressEvent } from '#progress/event.ts';
+import type { Item } from '#content/questions/item.ts';
+import type { OwnWords } from '#content/lessons/own-words.ts';
+import type { Lesson } from '#content/lessons/lesson.ts';
+import type { Step } from '#content/lessons/step.ts';
+import type { ProgressEvent } from '#progress/log/event.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { visitRecord } from '#services/device/visits.ts';
 import type { PendingEvent } from '#services/journal/pending-event.ts';

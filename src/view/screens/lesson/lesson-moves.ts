@@ -1,8 +1,8 @@
 /** The transitions that move through a section. The place is saved by an answer, by Next and by reading on in an article. */
-import { isArticle } from '#content/lesson.ts';
-import { isJudged } from '#content/step-answers.ts';
-import { storedName } from '#content/stored-name.ts';
-import { seenName } from '#progress/played-steps.ts';
+import { isArticle } from '#content/lessons/lesson.ts';
+import { isJudged } from '#content/lessons/step-answers.ts';
+import { storedName } from '#content/lessons/stored-name.ts';
+import { seenName } from '#progress/course/played-steps.ts';
 import type { PendingEvent } from '#services/journal/pending-event.ts';
 import {
   hasEnded,

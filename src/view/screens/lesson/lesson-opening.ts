@@ -1,11 +1,11 @@
 /** The transitions that open a section and follow a link within it. Arriving somewhere never saves the place. */
-import { blocksOfLesson, isArticle, stepWithBlock, type Lesson } from '#content/lesson.ts';
-import { predictionOf } from '#content/minutes.ts';
-import { isJudged } from '#content/step-answers.ts';
-import { storedName } from '#content/stored-name.ts';
-import { SUMMARY_ID } from '#content/summary.ts';
-import { playedSteps } from '#progress/played-steps.ts';
-import type { PromptRow, SectionRow } from '#progress/rows.ts';
+import { blocksOfLesson, isArticle, stepWithBlock, type Lesson } from '#content/lessons/lesson.ts';
+import { predictionOf } from '#content/lessons/minutes.ts';
+import { isJudged } from '#content/lessons/step-answers.ts';
+import { storedName } from '#content/lessons/stored-name.ts';
+import { SUMMARY_ID } from '#content/lessons/summary.ts';
+import { playedSteps } from '#progress/course/played-steps.ts';
+import type { PromptRow, SectionRow } from '#progress/projections/rows.ts';
 import { sourceAnchor } from '#ui/text/source-anchor.ts';
 import { firstTryLogged, promptOfStep } from './lesson-answers.ts';
 import { moveTo, savePlace, unfoldAtWork } from './lesson-moves.ts';

@@ -1,11 +1,11 @@
 /** Finds the section, and the place in it, that an address or the log names. */
 import type { CheckBank, ModuleContent, RecordPages } from '#content/compiled.ts';
-import { isArticle, stepWithBlock, type Lesson, type LessonStep } from '#content/lesson.ts';
-import { isJudged, stepNamed } from '#content/step-answers.ts';
-import { SUMMARY_ID } from '#content/summary.ts';
+import { isArticle, stepWithBlock, type Lesson, type LessonStep } from '#content/lessons/lesson.ts';
+import { isJudged, stepNamed } from '#content/lessons/step-answers.ts';
+import { SUMMARY_ID } from '#content/lessons/summary.ts';
 import type { Screen } from '#features/page/screen.ts';
-import { EXTRA_ID } from '#progress/played-steps.ts';
-import type { SectionRow } from '#progress/rows.ts';
+import { EXTRA_ID } from '#progress/course/played-steps.ts';
+import type { SectionRow } from '#progress/projections/rows.ts';
 import type { ContentService } from '#services/content/content-service.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { sourceAnchor } from '#ui/text/source-anchor.ts';

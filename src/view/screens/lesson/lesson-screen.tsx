@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { isArticle } from '#content/lesson.ts';
-import { SUMMARY_ID } from '#content/summary.ts';
+import { isArticle } from '#content/lessons/lesson.ts';
+import { SUMMARY_ID } from '#content/lessons/summary.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
 import type { Screen } from '#features/page/screen.ts';
 import { useAddress } from '#features/page/use-address.ts';

@@ -1,7 +1,7 @@
 /** The state of one visit to a section. Its transitions are pure, so the model does all reading and writing. */
-import type { Item } from '#content/item.ts';
-import { isArticle, type Lesson, type LessonStep } from '#content/lesson.ts';
-import type { EventBody } from '#progress/event.ts';
+import type { Item } from '#content/questions/item.ts';
+import { isArticle, type Lesson, type LessonStep } from '#content/lessons/lesson.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import type { PendingEvent } from '#services/journal/pending-event.ts';
 import type { StorageError } from '#services/study/progress-service.ts';

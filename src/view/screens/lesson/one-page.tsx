@@ -1,7 +1,7 @@
 import { Fragment } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import type { Block } from '#content/section.ts';
-import { SUMMARY_ID, textsOfSummary } from '#content/summary.ts';
+import type { Block } from '#content/lessons/section.ts';
+import { SUMMARY_ID, textsOfSummary } from '#content/lessons/summary.ts';
 import { PrintedSteps } from '#features/print/printed-steps.tsx';
 import { citedOrder } from '#features/reading/cited-order.ts';
 import { References } from '#features/reading/references.tsx';

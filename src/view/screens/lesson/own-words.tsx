@@ -1,6 +1,6 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { OwnWords } from '#content/own-words.ts';
-import { storedName } from '#content/stored-name.ts';
+import type { OwnWords } from '#content/lessons/own-words.ts';
+import { storedName } from '#content/lessons/stored-name.ts';
 import { Prose } from '#figures/prose.tsx';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { LengthNotice } from '#features/writing/length-notice.tsx';

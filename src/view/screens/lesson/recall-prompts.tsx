@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { Card } from '#content/card.ts';
+import type { Card } from '#content/questions/card.ts';
 import { majorOf } from '#content/revision.ts';
-import type { Lesson } from '#content/lesson.ts';
+import type { Lesson } from '#content/lessons/lesson.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';

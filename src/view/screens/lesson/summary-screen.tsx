@@ -1,9 +1,9 @@
 /** The whole idea of a section on a page of its own, which is what a reader sends to a colleague. */
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { isArticle, type Lesson } from '#content/lesson.ts';
-import { plainText } from '#content/markup.ts';
-import { pointsBesideCard, textsOfSummary } from '#content/summary.ts';
+import { isArticle, type Lesson } from '#content/lessons/lesson.ts';
+import { plainText } from '#content/text/markup.ts';
+import { pointsBesideCard, textsOfSummary } from '#content/lessons/summary.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
 import type { Screen } from '#features/page/screen.ts';
 import { ShareDialog } from '#features/page/share-dialog.tsx';

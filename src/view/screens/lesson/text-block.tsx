@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { leftOut } from '#base/left-out.ts';
-import type { SectionScreen } from '#content/section.ts';
+import type { SectionScreen } from '#content/lessons/section.ts';
 import { MissingPart } from '#features/page/missing-part.tsx';
 import { ProseBlock } from '#features/reading/prose-block.tsx';
 import { Deferred } from '#ui/layout/deferred.tsx';

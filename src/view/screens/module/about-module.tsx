@@ -1,5 +1,5 @@
 import type { ModuleContent } from '#content/compiled.ts';
-import type { Source } from '#content/source.ts';
+import type { Source } from '#content/reference/source.ts';
 import type { Module } from '#content/track.ts';
 import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';

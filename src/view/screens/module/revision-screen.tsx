@@ -1,6 +1,6 @@
 import type { ModuleContent } from '#content/compiled.ts';
-import { textsOfSummary } from '#content/summary.ts';
-import type { Source } from '#content/source.ts';
+import { textsOfSummary } from '#content/lessons/summary.ts';
+import type { Source } from '#content/reference/source.ts';
 import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';

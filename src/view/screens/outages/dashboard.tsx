@@ -1,5 +1,5 @@
 import type { OutagePage, PlayedMoment } from '#content/compiled.ts';
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { Diagram } from './diagram.tsx';

@@ -1,6 +1,6 @@
-import type { Drawing, Point } from '#content/drawing.ts';
-import { DIAGRAM_SIZE, wireName } from '#content/outage-diagram.ts';
-import type { DiagramLook, OutageDiagram } from '#content/outage.ts';
+import type { Drawing, Point } from '#content/figures/drawing.ts';
+import { DIAGRAM_SIZE, wireName } from '#content/outages/outage-diagram.ts';
+import type { DiagramLook, OutageDiagram } from '#content/outages/outage.ts';
 import { canvas } from '#ui/drawing/canvas.ts';
 import { nodeBox } from '#ui/drawing/geometry.ts';
 import { Note } from '#ui/drawing/parts.tsx';

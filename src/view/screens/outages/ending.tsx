@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { nounFor } from '#base/counted.ts';
-import type { Source } from '#content/source.ts';
-import { outagePath } from '#progress/outages.ts';
+import type { Source } from '#content/reference/source.ts';
+import { outagePath } from '#progress/course/outages.ts';
 import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';

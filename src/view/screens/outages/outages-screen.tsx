@@ -1,8 +1,8 @@
 import { capitalized } from '#base/capitalized.ts';
 import type { Drawings, OutageSummary, ModuleSummary } from '#content/compiled.ts';
-import { plainText } from '#content/markup.ts';
-import { outagesOf } from '#progress/outages.ts';
-import type { PromptRow } from '#progress/rows.ts';
+import { plainText } from '#content/text/markup.ts';
+import { outagesOf } from '#progress/course/outages.ts';
+import type { PromptRow } from '#progress/projections/rows.ts';
 import { href } from '#services/device/navigation-service.ts';
 import type { Services } from '#services/services.ts';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import type { PlayedMoment, PlayedOption } from '#content/compiled.ts';
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import { Prose } from '#figures/prose.tsx';
 import type { AnswerOption } from '#ui/answers/option-row.tsx';
 import { FoldedOptions } from '#ui/answers/other-options.tsx';

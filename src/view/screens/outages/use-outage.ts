@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { OutagePage } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
-import { outageAnswered, outageFinished } from '#progress/outages.ts';
+import { outageAnswered, outageFinished } from '#progress/course/outages.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import { useServices } from '#services/services.ts';

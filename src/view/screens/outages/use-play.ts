@@ -1,6 +1,6 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { OutagePage } from '#content/compiled.ts';
-import { outagePrompt } from '#progress/outages.ts';
+import { outagePrompt } from '#progress/course/outages.ts';
 import type { EntryKey } from '#services/device/navigation-service.ts';
 import { visitRecord } from '#services/device/visits.ts';
 import { useServices } from '#services/services.ts';

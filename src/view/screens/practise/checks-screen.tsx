@@ -1,5 +1,5 @@
 import type { FamilySummary, ModuleSummary } from '#content/compiled.ts';
-import { moduleState } from '#progress/module-state.ts';
+import { moduleState } from '#progress/course/module-state.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { href } from '#services/device/navigation-service.ts';
 import type { Services } from '#services/services.ts';
@@ -12,7 +12,7 @@ import { PageHeader } from '#features/page/page-header.tsx';
 import { keepLoading, stateOf, useWatched } from '#features/page/screen-model.ts';
 import type { Screen } from '#features/page/screen.ts';
 import { readStanding } from '#services/study/read-standing.ts';
-import { noStanding, type Standing } from '#progress/standing.ts';
+import { noStanding, type Standing } from '#progress/course/standing.ts';
 import styles from './checks-screen.module.css';
 
 interface ChecksData {

@@ -1,5 +1,5 @@
 import type { CheckBank, FamilySummary } from '#content/compiled.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { nextLevel, type DrillAnswer } from '#drills/next-level.ts';
 import { drillHead, levels, parseDrillId, type Level, type DrillOf } from '#assessment/drill-head.ts';
 import { loadDrills } from '#services/content/load-drills.ts';

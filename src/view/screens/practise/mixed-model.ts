@@ -1,8 +1,8 @@
 import { headOf } from '#assessment/check-attempt.ts';
 import { drawMixed, sectionOfItem } from '#assessment/mixed-draw.ts';
 import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
-import type { Item } from '#content/item.ts';
-import { isTaught } from '#progress/played-steps.ts';
+import type { Item } from '#content/questions/item.ts';
+import { isTaught } from '#progress/course/played-steps.ts';
 import { drillAfterMiss, drillHead, parseDrillId, type DrillOf } from '#assessment/drill-head.ts';
 import { loadDrills } from '#services/content/load-drills.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
@@ -12,7 +12,7 @@ import type { Services } from '#services/services.ts';
 import type { QuestionWork } from '#features/item/open-item.ts';
 import { stateOf } from '#features/page/screen-model.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
-import { wholeQuestion } from '#content/question-words.ts';
+import { wholeQuestion } from '#content/questions/question-words.ts';
 import { withoutTwinsOf } from '#assessment/twins.ts';
 import { readStanding } from '#services/study/read-standing.ts';
 

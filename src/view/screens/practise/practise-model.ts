@@ -1,11 +1,11 @@
-import type { PuzzleRow } from '#progress/rows.ts';
-import { isPresent } from '#progress/writing.ts';
+import type { PuzzleRow } from '#progress/projections/rows.ts';
+import { isPresent } from '#progress/writing/writing.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { Services } from '#services/services.ts';
 import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
 import { keepLoading, latestLoad, stateOf } from '#features/page/screen-model.ts';
 import { readStanding } from '#services/study/read-standing.ts';
-import { noStanding, type Standing } from '#progress/standing.ts';
+import { noStanding, type Standing } from '#progress/course/standing.ts';
 
 /** The page works without the log, and then looks as it does on the first day. */
 export interface PractiseState {

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { Reason } from '#content/puzzle.ts';
+import type { Reason } from '#content/puzzles/puzzle.ts';
 import { Prose } from '#figures/prose.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';

@@ -5,7 +5,7 @@ import { TryList } from '#ui/answers/try-list.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { Icon } from '#ui/styles/icon.tsx';
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import { useQueue } from '#features/memory/use-queue.ts';
 import { whenAskedAgain } from '#services/study/returns.ts';
 import { focusGoal } from './goal.tsx';

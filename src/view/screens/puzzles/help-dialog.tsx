@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import { Prose } from '#figures/prose.tsx';
 import type { MovePath } from '#puzzles/play.ts';
 import { Button } from '#ui/controls/button.tsx';

@@ -1,6 +1,6 @@
 import type { PuzzleSummary } from '#content/compiled.ts';
-import { puzzleProgress } from '#progress/puzzle-progress.ts';
-import type { PuzzleRow } from '#progress/rows.ts';
+import { puzzleProgress } from '#progress/course/puzzle-progress.ts';
+import type { PuzzleRow } from '#progress/projections/rows.ts';
 
 /** The puzzle to play after the one with the id `last`: the next one in the course that is neither solved nor extra. */
 export function nextPuzzle(

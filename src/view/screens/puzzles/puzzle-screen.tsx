@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { ModuleSummary, ProvenPuzzle, PuzzlePages, PuzzleSummary } from '#content/compiled.ts';
-import { SUMMARY_ID } from '#content/summary.ts';
-import type { Source } from '#content/source.ts';
+import { SUMMARY_ID } from '#content/lessons/summary.ts';
+import type { Source } from '#content/reference/source.ts';
 import { useServices } from '#services/services.ts';
 import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { classNames } from '#ui/styles/class-names.ts';

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import type { PuzzleSummary } from '#content/compiled.ts';
-import { puzzleProgress } from '#progress/puzzle-progress.ts';
-import type { PuzzleRow } from '#progress/rows.ts';
+import { puzzleProgress } from '#progress/course/puzzle-progress.ts';
+import type { PuzzleRow } from '#progress/projections/rows.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
 import { keepLoading } from '#features/page/screen-model.ts';

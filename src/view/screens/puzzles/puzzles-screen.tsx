@@ -1,6 +1,6 @@
 import { counted } from '#base/counted.ts';
 import type { Drawings, ModuleSummary, PuzzleSummary } from '#content/compiled.ts';
-import { puzzleProgress, type PuzzleProgress } from '#progress/puzzle-progress.ts';
+import { puzzleProgress, type PuzzleProgress } from '#progress/course/puzzle-progress.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Beads } from '#ui/drawing/beads.tsx';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';

@@ -1,6 +1,6 @@
 import { useId } from 'preact/hooks';
-import type { Repair, RepairChoice, RepairSwitch } from '#content/puzzle.ts';
-import { costOf, leastCost, repairedSystem, verdictOfRepair } from '#content/repair.ts';
+import type { Repair, RepairChoice, RepairSwitch } from '#content/puzzles/puzzle.ts';
+import { costOf, leastCost, repairedSystem, verdictOfRepair } from '#content/puzzles/repair.ts';
 import { formattedCount } from '#figures/proof/proof-words.ts';
 import { Prose } from '#figures/prose.tsx';
 import { Fold } from './fold.tsx';

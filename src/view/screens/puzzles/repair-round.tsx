@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Repair, RepairChoice, RepairSwitch } from '#content/puzzle.ts';
-import { builtRepair, costOf, leastCost, verdictOfRepair, type RepairVerdict } from '#content/repair.ts';
+import type { Repair, RepairChoice, RepairSwitch } from '#content/puzzles/puzzle.ts';
+import { builtRepair, costOf, leastCost, verdictOfRepair, type RepairVerdict } from '#content/puzzles/repair.ts';
 import { Prose } from '#figures/prose.tsx';
 import { OptionList } from '#ui/answers/option-list.tsx';
 import { Button } from '#ui/controls/button.tsx';

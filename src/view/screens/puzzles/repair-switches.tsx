@@ -1,5 +1,5 @@
-import type { RepairKit, RepairSwitch } from '#content/puzzle.ts';
-import { costOf } from '#content/repair.ts';
+import type { RepairKit, RepairSwitch } from '#content/puzzles/puzzle.ts';
+import { costOf } from '#content/puzzles/repair.ts';
 import { Prose } from '#figures/prose.tsx';
 import { KeyHint } from '#ui/controls/key-hint.tsx';
 import { digitKeys, useShortcuts } from '#ui/controls/shortcuts.ts';

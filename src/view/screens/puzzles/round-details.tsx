@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { DeckCard, ModuleSummary, ProvenPuzzle } from '#content/compiled.ts';
-import type { Source } from '#content/source.ts';
+import type { Source } from '#content/reference/source.ts';
 import { runOfGame } from '#figures/play/run-of-game.ts';
 import { formattedCount } from '#figures/proof/proof-words.ts';
 import { Prose } from '#figures/prose.tsx';

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { failed } from '#base/result.ts';
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { useRunPlayer } from '#figures/player/use-run-player.ts';
 import { PlayerButtons } from '#figures/player/player-buttons.tsx';
 import type { MovePath } from '#puzzles/play.ts';

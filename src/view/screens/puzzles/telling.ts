@@ -1,5 +1,5 @@
-import type { Puzzle, Round } from '#content/puzzle.ts';
-import type { RunTimeline } from '#content/run-timeline.ts';
+import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
+import type { RunTimeline } from '#content/simulations/run-timeline.ts';
 
 type Told = Pick<Puzzle, 'timeline' | 'hides'>;
 

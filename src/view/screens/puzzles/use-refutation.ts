@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
-import { plainText } from '#content/markup.ts';
-import type { Reason } from '#content/puzzle.ts';
+import { plainText } from '#content/text/markup.ts';
+import type { Reason } from '#content/puzzles/puzzle.ts';
 import type { MovePath } from '#puzzles/play.ts';
 import { isClaimRight } from '#puzzles/judge.ts';
 import { announce } from '#ui/layout/live-region.tsx';

@@ -1,6 +1,6 @@
 /** Works out what a round's board offers in the player's position, and turns a tap on it into an action. */
 import { useMemo } from 'preact/hooks';
-import type { Guide } from '#content/puzzle-guide.ts';
+import type { Guide } from '#content/puzzles/puzzle-guide.ts';
 import type { Offer } from '#figures/timeline/offer.ts';
 import type { RoundInPlay } from '#puzzles/round-in-play.ts';
 import type { BoardMove } from '#puzzles/board-moves.ts';

@@ -1,6 +1,6 @@
 import { useEffect } from 'preact/hooks';
 import type { Drawings, ModuleSummary, QuestionPages } from '#content/compiled.ts';
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import type { Question } from '#content/track.ts';
 import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';

@@ -1,6 +1,6 @@
 import { counted } from '#base/counted.ts';
 import type { QuestionPages } from '#content/compiled.ts';
-import { isPresent, textOf, type WritingRow } from '#progress/writing.ts';
+import { isPresent, textOf, type WritingRow } from '#progress/writing/writing.ts';
 import { systemName } from '#services/design-review/review-fields.ts';
 import { href } from '#services/device/navigation-service.ts';
 import type { Services } from '#services/services.ts';

@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { RecordPage } from '#content/compiled.ts';
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';
 import { hasWordBeginning, normalized, wordsIn } from '#text-search/find-words.ts';

@@ -1,5 +1,5 @@
 /** The three parts of a page to look up a protocol: what a node keeps, what it sends, and what it does. */
-import type { RuleHarm, ReferencePage, ReferenceRule } from '#content/reference-page.ts';
+import type { RuleHarm, ReferencePage, ReferenceRule } from '#content/reference/reference-page.ts';
 import { labLinkOfProtocol } from '#figures/player/lab-link.ts';
 import { Prose } from '#figures/prose.tsx';
 import styles from './reference-screen.module.css';

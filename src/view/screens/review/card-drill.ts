@@ -1,4 +1,4 @@
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 
 /** Questions that a review asks in place of a card. */
 export interface CardDrill {

@@ -1,10 +1,10 @@
 import { parseDrillId } from '#assessment/drill-head.ts';
 import { sectionOfItem } from '#assessment/mixed-draw.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { majorOf } from '#content/revision.ts';
 import { chooseCardDrill } from '#drills/card-drills.ts';
-import { isTaught } from '#progress/played-steps.ts';
-import type { MissedQuestion } from '#progress/rows.ts';
+import { isTaught } from '#progress/course/played-steps.ts';
+import type { MissedQuestion } from '#progress/projections/rows.ts';
 import { loadDrills } from '#services/content/load-drills.ts';
 import type { Services } from '#services/services.ts';
 import { loadQuestion } from '#services/study/load-question.ts';

@@ -1,7 +1,7 @@
 /** Runs the transitions of a review, and reads and writes the log for them. */
 import { computed } from '@preact/signals';
 import { ok } from '#base/result.ts';
-import { isOwnCardId } from '#content/own-card-id.ts';
+import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import { majorOf } from '#content/revision.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';

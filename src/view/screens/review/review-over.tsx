@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { isOwnCardId } from '#content/own-card-id.ts';
+import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import { hourWords, keepReminderHour } from '#features/reminder/reminder-hour.ts';
 import { saveReminder } from '#features/reminder/save-reminder.ts';
-import type { Settings } from '#progress/settings.ts';
+import type { Settings } from '#progress/log/settings.ts';
 import { firstGrades } from '#scheduling/session.ts';
 import { describeDue } from '#scheduling/study-day.ts';
 import { dismiss, isDismissed } from '#services/device/dismissals.ts';

@@ -1,7 +1,7 @@
 /** The state of one review and its transitions. They are pure, so the model does all reading and writing. */
-import { isOwnCardId } from '#content/own-card-id.ts';
-import type { EventBody, LogEvent } from '#progress/event.ts';
-import type { CardRow } from '#progress/rows.ts';
+import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
+import type { EventBody, LogEvent } from '#progress/log/event.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import {
   currentCard,

@@ -1,7 +1,7 @@
 /** The learner's notes and cards as things that the search can find. */
 import { useEffect, useState } from 'preact/hooks';
-import { plainWordsOf } from '#content/card-words.ts';
-import { filledIn, parseClozes } from '#content/clozes.ts';
+import { plainWordsOf } from '#content/own-cards/card-words.ts';
+import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
 import { type CardList, type ListedCard, readCardList } from '#services/cards/card-list.ts';
 import { shownWords } from '#services/cards/study-card.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';

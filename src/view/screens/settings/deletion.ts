@@ -1,6 +1,6 @@
 /** The steps of "Delete everything", and what the learner is told about the result. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { defaultSettings } from '#progress/settings.ts';
+import { defaultSettings } from '#progress/log/settings.ts';
 import { forgetInterruption } from '#services/backup/interruptions.ts';
 import { removeAllDrafts } from '#services/device/drafts.ts';
 import { keepText } from '#services/device/kept-text.ts';

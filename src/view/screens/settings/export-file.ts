@@ -1,7 +1,7 @@
 /** Exports the learner's grades and design reviews to files that other programs can read. */
 import { counted } from '#base/counted.ts';
 import { ok, type Result } from '#base/result.ts';
-import { isPresent } from '#progress/writing.ts';
+import { isPresent } from '#progress/writing/writing.ts';
 import { reviewLogCsv } from '#services/backup/exports.ts';
 import { designReviewMarkdown } from '#services/design-review/design-entry.ts';
 import { fullHref } from '#services/device/navigation-service.ts';

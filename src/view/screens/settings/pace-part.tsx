@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { StudyPlan } from '#progress/outlook.ts';
-import type { Settings } from '#progress/settings.ts';
+import type { StudyPlan } from '#progress/planning/outlook.ts';
+import type { Settings } from '#progress/log/settings.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
 import { Part } from '#features/page/you-page.tsx';

@@ -1,9 +1,9 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { sharePerVisit } from '#progress/deadline-pace.ts';
-import { LONGEST_PLAN_DAYS, reachableDay, shortfall, type StudyPlan } from '#progress/outlook.ts';
-import { isWeekly } from '#progress/weekly-review.ts';
+import { sharePerVisit } from '#progress/planning/deadline-pace.ts';
+import { LONGEST_PLAN_DAYS, reachableDay, shortfall, type StudyPlan } from '#progress/planning/outlook.ts';
+import { isWeekly } from '#progress/planning/weekly-review.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { DAY_MS, type StudyDay } from '#scheduling/study-day.ts';
 import { queryOfFilter } from '#services/cards/card-filter.ts';

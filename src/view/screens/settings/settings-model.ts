@@ -1,6 +1,6 @@
 import { computed, signal } from '@preact/signals';
-import { defaultSettings, type SettingName, type Settings } from '#progress/settings.ts';
-import type { StudyPlan } from '#progress/outlook.ts';
+import { defaultSettings, type SettingName, type Settings } from '#progress/log/settings.ts';
+import type { StudyPlan } from '#progress/planning/outlook.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';

@@ -1,6 +1,6 @@
 import { counted } from '#base/counted.ts';
 import type { TrackFront } from '#content/compiled.ts';
-import type { Source } from '#content/source.ts';
+import type { Source } from '#content/reference/source.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { SourceLine } from '#ui/text/source-line.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';

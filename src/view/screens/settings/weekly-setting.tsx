@@ -1,9 +1,9 @@
 import { useMemo } from 'preact/hooks';
 import { capitalized } from '#base/capitalized.ts';
 import { counted } from '#base/counted.ts';
-import { weekdays, type Settings } from '#progress/settings.ts';
+import { weekdays, type Settings } from '#progress/log/settings.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
-import { rhythmOutlook, type StudyPlan } from '#progress/outlook.ts';
+import { rhythmOutlook, type StudyPlan } from '#progress/planning/outlook.ts';
 import { openReview, planOfQueue } from '#services/study/planned-day.ts';
 import { nextReview } from '#services/study/returns.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';

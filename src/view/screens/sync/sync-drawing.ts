@@ -1,4 +1,4 @@
-import type { Drawing } from '#content/drawing.ts';
+import type { Drawing } from '#content/figures/drawing.ts';
 
 export const syncDrawing: Drawing = {
   meaning: 'A phone and a laptop exchange progress through your own storage.',

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
-import { imagesNamedBy } from '#progress/images-in-use.ts';
-import { isPresent, textOf, type WritingRow } from '#progress/writing.ts';
+import { imagesNamedBy } from '#progress/decks/images-in-use.ts';
+import { isPresent, textOf, type WritingRow } from '#progress/writing/writing.ts';
 import { useServices } from '#services/services.ts';
 import type { TooLargeImage } from '#services/sync/sync-service.ts';
 import { tooLargeWords } from '#features/sync/problem-words.ts';

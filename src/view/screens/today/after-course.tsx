@@ -2,7 +2,7 @@ import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { TotalsRow } from '#features/memory/totals-row.tsx';
 import type { Day } from '#services/study/read-day.ts';
-import { totalsOf } from '#progress/totals.ts';
+import { totalsOf } from '#progress/course/totals.ts';
 
 /** The end of the page for somebody who has passed the course. */
 export function AfterCourse({ day: { rows, puzzles, queue, plan } }: { readonly day: Day }) {

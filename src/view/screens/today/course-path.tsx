@@ -1,5 +1,5 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import { moduleProgress } from '#progress/module-progress.ts';
+import { moduleProgress } from '#progress/course/module-progress.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import styles from './course-path.module.css';

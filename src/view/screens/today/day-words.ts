@@ -1,8 +1,8 @@
 /** What Today says around its list. */
 import { counted } from '#base/counted.ts';
-import { FEW_CARDS } from '#progress/day-plan.ts';
-import { finishingPass, isListed } from '#progress/standing.ts';
-import { isWeekly } from '#progress/weekly-review.ts';
+import { FEW_CARDS } from '#progress/planning/day-plan.ts';
+import { finishingPass, isListed } from '#progress/course/standing.ts';
+import { isWeekly } from '#progress/planning/weekly-review.ts';
 import type { Day } from '#services/study/read-day.ts';
 import { queueOfDay } from '#services/study/todays-queue.ts';
 import { comingWords, moreDueWords } from '#features/day/left-words.ts';

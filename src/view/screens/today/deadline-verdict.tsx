@@ -1,7 +1,7 @@
 import { counted } from '#base/counted.ts';
-import type { Deadline } from '#progress/deadline.ts';
+import type { Deadline } from '#progress/planning/deadline.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
-import { shortfall } from '#progress/outlook.ts';
+import { shortfall } from '#progress/planning/outlook.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { Services } from '#services/services.ts';

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { counted } from '#base/counted.ts';
-import type { Offer } from '#progress/day-offers.ts';
-import { minutesForStep } from '#progress/day-plan.ts';
+import type { Offer } from '#progress/planning/day-offers.ts';
+import { minutesForStep } from '#progress/planning/day-plan.ts';
 import { minutesForCards } from '#scheduling/review-time.ts';
 import { href } from '#services/device/navigation-service.ts';
 import type { Day } from '#services/study/read-day.ts';

@@ -1,7 +1,7 @@
 /** What a row of Today's list says. */
 import { counted } from '#base/counted.ts';
-import type { Task } from '#progress/day-plan.ts';
-import { stepsFinishedOn, type FinishedStep } from '#progress/finished-steps.ts';
+import type { Task } from '#progress/planning/day-plan.ts';
+import { stepsFinishedOn, type FinishedStep } from '#progress/course/finished-steps.ts';
 import { hasTimeForCard } from '#scheduling/review-time.ts';
 import { dayStartMs } from '#scheduling/study-day.ts';
 import type { Day } from '#services/study/read-day.ts';

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Drawings, SectionSummary, TrackIndex } from '#content/compiled.ts';
 import type { Track } from '#content/track.ts';
-import { isAddedSince } from '#progress/familiarity.ts';
-import { finishingPass } from '#progress/standing.ts';
-import type { CheckRow, SectionRow } from '#progress/rows.ts';
+import { isAddedSince } from '#progress/course/familiarity.ts';
+import { finishingPass } from '#progress/course/standing.ts';
+import type { CheckRow, SectionRow } from '#progress/projections/rows.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';

@@ -1,6 +1,6 @@
-import { nameOfQuestion } from '#content/question-words.ts';
+import { nameOfQuestion } from '#content/questions/question-words.ts';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
-import { anotherLook, questionBehind } from '#progress/another-look.ts';
+import { anotherLook, questionBehind } from '#progress/planning/another-look.ts';
 import type { ContentService } from '#services/content/content-service.ts';
 import { loadQuestion } from '#services/study/load-question.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';

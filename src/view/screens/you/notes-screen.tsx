@@ -1,7 +1,7 @@
 import { useRef } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
-import { rivalsOf } from '#progress/writing.ts';
+import { rivalsOf } from '#progress/writing/writing.ts';
 import { harmlessMarkdown, harmlessPhrase } from '#services/backup/harmless-markdown.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';

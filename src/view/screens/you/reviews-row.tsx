@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact';
 import { counted } from '#base/counted.ts';
 import type { Tombstone } from '#content/ledger.ts';
-import { plainText } from '#content/markup.ts';
-import type { CardRow } from '#progress/rows.ts';
-import { reviewMinutesOn, WEEK_DAYS } from '#progress/weekly-review.ts';
+import { plainText } from '#content/text/markup.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
+import { reviewMinutesOn, WEEK_DAYS } from '#progress/planning/weekly-review.ts';
 import { localDateOf } from '#scheduling/study-day.ts';
 import { BarChart } from '#ui/charts/bar-chart.tsx';
 import { FoldRow } from '#features/page/fold-row.tsx';

@@ -1,10 +1,10 @@
 /** Picks the one thing that Progress suggests. It reads the day's plan, and never changes it. */
 import { PASS_RIGHT } from '#assessment/check-result.ts';
 import { counted } from '#base/counted.ts';
-import type { ConceptLevels } from '#progress/concept-level.ts';
-import { minutesForStep, type ReviewTask } from '#progress/day-plan.ts';
-import { stepInModule, type CourseStep } from '#progress/next-step.ts';
-import type { Standing } from '#progress/standing.ts';
+import type { ConceptLevels } from '#progress/memory/concept-level.ts';
+import { minutesForStep, type ReviewTask } from '#progress/planning/day-plan.ts';
+import { stepInModule, type CourseStep } from '#progress/planning/next-step.ts';
+import type { Standing } from '#progress/course/standing.ts';
 import type { Day } from '#services/study/read-day.ts';
 import { stepWords, taskWords, type Way } from '#features/day/step-words.ts';
 

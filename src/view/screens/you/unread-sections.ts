@@ -1,6 +1,6 @@
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
-import { familiarityOf, isAddedSince } from '#progress/familiarity.ts';
-import type { SectionRow } from '#progress/rows.ts';
+import { familiarityOf, isAddedSince } from '#progress/course/familiarity.ts';
+import type { SectionRow } from '#progress/projections/rows.ts';
 
 export interface UnreadSection {
   readonly module: ModuleSummary;

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { calibration, type Calibration } from '#assessment/calibration.ts';
-import { isOwnCardId } from '#content/own-card-id.ts';
-import { begunRows, conceptLevels, type ConceptLevels } from '#progress/concept-level.ts';
+import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
+import { begunRows, conceptLevels, type ConceptLevels } from '#progress/memory/concept-level.ts';
 import type { GrownCard } from '#scheduling/memory-growth.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';

@@ -3,11 +3,11 @@ import type { Calibration } from '#assessment/calibration.ts';
 import { counted } from '#base/counted.ts';
 import { listed } from '#base/listed.ts';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
-import type { ConceptLevels } from '#progress/concept-level.ts';
-import { moduleState } from '#progress/module-state.ts';
-import type { SectionRow } from '#progress/rows.ts';
+import type { ConceptLevels } from '#progress/memory/concept-level.ts';
+import { moduleState } from '#progress/course/module-state.ts';
+import type { SectionRow } from '#progress/projections/rows.ts';
 import type { TodaysQueue } from '#services/study/todays-queue.ts';
-import type { Standing } from '#progress/standing.ts';
+import type { Standing } from '#progress/course/standing.ts';
 
 export type Headline = readonly [string, string];
 

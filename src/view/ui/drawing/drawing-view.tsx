@@ -1,4 +1,4 @@
-import type { Drawing, DrawnNode, DrawnWire, Point } from '#content/drawing.ts';
+import type { Drawing, DrawnNode, DrawnWire, Point } from '#content/figures/drawing.ts';
 import css from './drawing.module.css';
 import { edgeOf, nodeBox, pointAlong } from './geometry.ts';
 import { Cross, Message, Node, Note } from './parts.tsx';

@@ -1,5 +1,5 @@
 /** How large the parts of a drawing are, and where its wires run. */
-import type { DrawnNode, Point } from '#content/drawing.ts';
+import type { DrawnNode, Point } from '#content/figures/drawing.ts';
 
 const RADII = { dot: 4, small: 7, usual: 12, medium: 15, large: 18 };
 

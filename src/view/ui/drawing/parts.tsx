@@ -1,5 +1,5 @@
 /** The few things that every drawing is made of. They belong inside an `svg` with the class `canvas`. */
-import type { DrawnNode, Point } from '#content/drawing.ts';
+import type { DrawnNode, Point } from '#content/figures/drawing.ts';
 import css from './drawing.module.css';
 import { nodeBox, pillWidth } from './geometry.ts';
 

@@ -1,4 +1,4 @@
-import type { Point } from '#content/drawing.ts';
+import type { Point } from '#content/figures/drawing.ts';
 import { pointAlong, pointsAround } from './geometry.ts';
 
 interface RingWire {

@@ -1,4 +1,4 @@
-import type { DrawnWire, Point } from '#content/drawing.ts';
+import type { DrawnWire, Point } from '#content/figures/drawing.ts';
 import css from './drawing.module.css';
 
 interface WireProps extends Pick<DrawnWire, 'state' | 'hue' | 'isCurved' | 'hasArrow'> {

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { Drawing } from '#content/drawing.ts';
+import type { Drawing } from '#content/figures/drawing.ts';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import css from './empty-state.module.css';
 

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { Code } from '#content/section.ts';
+import type { Code } from '#content/lessons/section.ts';
 import css from './code-block.module.css';
 import { CopyButton } from '#ui/controls/copy-button.tsx';
 import { WORD_GAP } from '#ui/text/word-gap.ts';

@@ -1,7 +1,7 @@
 import { Fragment, type ComponentChildren, type VNode } from 'preact';
 import { useContext } from 'preact/hooks';
 import { unreachable } from '#base/assert.ts';
-import type { MarkupNode } from '#content/markup.ts';
+import type { MarkupNode } from '#content/text/markup.ts';
 import { MarkupContext, type MarkupReferences } from './markup-context.ts';
 import css from './markup.module.css';
 import { sourceAnchor } from './source-anchor.ts';

@@ -1,4 +1,4 @@
-import type { Source } from '#content/source.ts';
+import type { Source } from '#content/reference/source.ts';
 
 interface SourceLineProps {
   readonly source: Source;

@@ -1,4 +1,4 @@
-import type { Source } from '#content/source.ts';
+import type { Source } from '#content/reference/source.ts';
 import { SourceLine } from './source-line.tsx';
 import { sourceAnchor } from './source-anchor.ts';
 import css from './source-list.module.css';

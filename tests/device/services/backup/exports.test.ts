@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DeckCard } from '#content/compiled.ts';
-import type { LogEvent } from '#progress/event.ts';
+import type { LogEvent } from '#progress/log/event.ts';
 import { reviewLogCsv } from '#services/backup/exports.ts';
 import { exportCards } from '#services/cards/card-export.ts';
 import { cardRow, eventAfter, gradeOf } from '#tests/support/histories.ts';

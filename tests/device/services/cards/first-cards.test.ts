@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { textsWritten } from '#progress/writing-edits.ts';
+import { textsWritten } from '#progress/writing/writing-edits.ts';
 import { readCardList } from '#services/cards/card-list.ts';
 import { readFirstCards } from '#services/cards/first-cards.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';

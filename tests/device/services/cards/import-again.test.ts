@@ -1,9 +1,9 @@
 /** Files that 5a639497 or 7d2b3e56 misread are imported again. `stored` has the cards that its parsers made of each. */
 import { describe, expect, test } from 'vitest';
 import type { IncomingCard } from '#card-files/file-card.ts';
-import { ownCardId } from '#content/own-card-id.ts';
-import type { CardText } from '#content/own-card.ts';
-import { textOf } from '#progress/writing.ts';
+import { ownCardId } from '#content/own-cards/own-card-id.ts';
+import type { CardText } from '#content/own-cards/own-card.ts';
+import { textOf } from '#progress/writing/writing.ts';
 import { ankiPackage, cloze, reversed } from '#tests/support/anki-packages.ts';
 import { readChosen } from '#tests/support/card-files.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';

@@ -1,8 +1,8 @@
 /** Importing again merges the row as it was, the row as it is, and the learner's card. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { CardText } from '#content/own-card.ts';
-import { needsChoice } from '#progress/writing.ts';
+import type { CardText } from '#content/own-cards/own-card.ts';
+import { needsChoice } from '#progress/writing/writing.ts';
 import { undoImport } from '#services/cards/card-import.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { createMemoryStore } from '#tests/support/memory-store.ts';

@@ -1,7 +1,7 @@
 /** The readers and the planner together, also with the cards that earlier releases have stored for the same files. */
 import { expect, test } from 'vitest';
 import type { IncomingCard } from '#card-files/file-card.ts';
-import type { CardText } from '#content/own-card.ts';
+import type { CardText } from '#content/own-cards/own-card.ts';
 import { applyImport } from '#services/cards/card-import.ts';
 import { countCards, partedOf, withPairsParted } from '#services/cards/import-plan.ts';
 import { newVersion } from '#services/study/new-version.ts';

@@ -1,7 +1,7 @@
 /** A newer file updates the import that it continues, and pairs the cards that it has reworded. */
 import { expect, test } from 'vitest';
 import type { IncomingCard } from '#card-files/file-card.ts';
-import { importsOf, noImports } from '#progress/imports.ts';
+import { importsOf, noImports } from '#progress/decks/imports.ts';
 import { applyImport, undoImport } from '#services/cards/card-import.ts';
 import { countCards, rewordedOf, withPairsParted, withUnmatchedAway } from '#services/cards/import-plan.ts';
 import { newVersion } from '#services/study/new-version.ts';

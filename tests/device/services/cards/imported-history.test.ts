@@ -1,8 +1,8 @@
 /** Packages from the file to the queue: their schedules, the backlog, and cards that a text export has brought before. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isOwnCardId, keyOfOwnCard } from '#content/own-card-id.ts';
-import { isPresent, textsOf } from '#progress/writing.ts';
+import { isOwnCardId, keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
+import { isPresent, textsOf } from '#progress/writing/writing.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import { filterCards, noFilter } from '#services/cards/card-filter.ts';
 import { undoImport } from '#services/cards/card-import.ts';

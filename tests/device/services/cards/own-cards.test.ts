@@ -1,10 +1,10 @@
 /** Own cards from the import to the queue: identity, undoing, merging, and their share of the day's new cards. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isOwnCardId } from '#content/own-card-id.ts';
-import type { EventBody } from '#progress/event.ts';
-import { deletionOf, editOf, textsWritten } from '#progress/writing-edits.ts';
-import { needsChoice, rivalsOf } from '#progress/writing.ts';
+import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
+import type { EventBody } from '#progress/log/event.ts';
+import { deletionOf, editOf, textsWritten } from '#progress/writing/writing-edits.ts';
+import { needsChoice, rivalsOf } from '#progress/writing/writing.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import { exportCards } from '#services/cards/card-export.ts';
 import { filterCards, noFilter } from '#services/cards/card-filter.ts';

@@ -1,8 +1,8 @@
 import MarkdownIt from 'markdown-it';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { unseenLossesOf } from '#design/unseen-losses.ts';
-import { applyEdit } from '#progress/writing-edits.ts';
-import { blankWriting, type Texts, type WritingRow } from '#progress/writing.ts';
+import { applyEdit } from '#progress/writing/writing-edits.ts';
+import { blankWriting, type Texts, type WritingRow } from '#progress/writing/writing.ts';
 import { textsForAdding, type FiledSetUp } from '#services/design-review/filed-set-up.ts';
 import {
   ACCEPTED,

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { createBackupService } from '#services/backup/log-backup.ts';
 import { createSnapshotService } from '#services/snapshots/log-snapshots.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';

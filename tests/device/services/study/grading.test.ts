@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { grades } from '#scheduling/memory.ts';
 import { cardGraded, memoryOf, previewGrades } from '#services/study/grading.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';

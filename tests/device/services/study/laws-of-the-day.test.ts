@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { randomFrom } from '#base/random.ts';
 import { reviewAction } from '#features/cards/study-actions.ts';
 import { comingWords } from '#features/day/left-words.ts';
-import type { SettingName } from '#progress/settings.ts';
+import type { SettingName } from '#progress/log/settings.ts';
 import { filterCards, noFilter } from '#services/cards/card-filter.ts';
 import { readCardList } from '#services/cards/card-list.ts';
 import { countDecks } from '#services/cards/decks.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { lazyProgress } from '#services/study/lazy-progress.ts';
 import type { ProgressStore } from '#services/study/progress-service.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';

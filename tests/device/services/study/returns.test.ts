@@ -2,10 +2,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assert } from '#base/assert.ts';
-import { emptyCardText, partsOfText } from '#content/own-card.ts';
-import type { EventBody } from '#progress/event.ts';
-import { outlook } from '#progress/outlook.ts';
-import { weekdays } from '#progress/settings.ts';
+import { emptyCardText, partsOfText } from '#content/own-cards/own-card.ts';
+import type { EventBody } from '#progress/log/event.ts';
+import { outlook } from '#progress/planning/outlook.ts';
+import { weekdays } from '#progress/log/settings.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { grades, type Grade } from '#scheduling/memory.ts';
 import { describeDue, studyDayOf } from '#scheduling/study-day.ts';

@@ -1,7 +1,7 @@
 /** A learner studies the fixture, and then an update splits its section and moves, removes and adds cards and questions. */
 import { expect, test } from 'vitest';
-import { moduleState } from '#progress/module-state.ts';
-import { nextStep } from '#progress/next-step.ts';
+import { moduleState } from '#progress/course/module-state.ts';
+import { nextStep } from '#progress/planning/next-step.ts';
 import { loadMissed } from '#screens/review/load-card-drills.ts';
 import { countDueCards } from '#services/study/due-count.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultSettings } from '#progress/settings.ts';
+import { defaultSettings } from '#progress/log/settings.ts';
 import { readSettings } from '#services/study/settings.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { contentFromDisk } from '#build/content-from-disk.ts';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { measuredCards } from '#scheduling/concept-memory.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
-import { weekdays } from '#progress/settings.ts';
-import { lastReviewDay, nextReviewDay } from '#progress/weekly-review.ts';
+import type { EventBody } from '#progress/log/event.ts';
+import { weekdays } from '#progress/log/settings.ts';
+import { lastReviewDay, nextReviewDay } from '#progress/planning/weekly-review.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
-import { rhythmOutlook } from '#progress/outlook.ts';
+import { rhythmOutlook } from '#progress/planning/outlook.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import { countDueCards } from '#services/study/due-count.ts';
 import { cardGraded, previewGrades, returnWords } from '#services/study/grading.ts';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { replay } from '#progress/replay.ts';
+import { replay } from '#progress/projections/replay.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { replayInWorker, type ReplayWorker } from '#services/study/worker-replay.ts';
 import { createRebuilder, type RebuildReply } from '#workers/log-replay.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Puzzle } from '#content/puzzle.ts';
+import type { Puzzle } from '#content/puzzles/puzzle.ts';
 import { latencyMapGame } from '#puzzles/games/latency-map-game.ts';
 import {
   latencyMap,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { findTrap } from '#assessment/kinds/numeric.ts';
-import type { ItemOf } from '#content/item.ts';
+import type { ItemOf } from '#content/questions/item.ts';
 import { samples } from '../sample-items.ts';
 
 /** How many millions of local calls of 5 ns fit into 150 ms. */

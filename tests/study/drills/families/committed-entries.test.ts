@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Grid } from '#content/item.ts';
+import type { Grid } from '#content/questions/item.ts';
 import { committedEntries } from '#drills/families/committed-entries.ts';
 import { levels } from '#assessment/drill-head.ts';
 import { receiveAppendEntriesReply } from '#protocols/raft/replication.ts';

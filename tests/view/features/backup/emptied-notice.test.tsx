@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen, waitFor } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { EmptiedNotice } from '#features/backup/emptied-notice.tsx';
 import { createBackupService } from '#services/backup/log-backup.ts';
 import { ServicesContext } from '#services/services.ts';

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { settingsScreen } from '#screens/settings/settings-screen.tsx';
 import { todayScreen } from '#screens/today/today-screen.tsx';
 import { createBackupService } from '#services/backup/log-backup.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { emptyCardText } from '#content/own-card.ts';
+import { emptyCardText } from '#content/own-cards/own-card.ts';
 import {
   draftError,
   draftOfItem,

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, render, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
-import type { AnswerFigure } from '#content/card.ts';
+import type { AnswerFigure } from '#content/questions/card.ts';
 import { CardFace } from '#features/cards/card-face.tsx';
 import { ServicesContext } from '#services/services.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';

@@ -2,9 +2,9 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/preact';
 import type { ComponentChildren } from 'preact';
 import { afterEach, expect, test, vi } from 'vitest';
-import { imageMarkdown } from '#content/card-images.ts';
-import { type CardText, emptyCardText } from '#content/own-card.ts';
-import { cardTextOf } from '#progress/own-card-fields.ts';
+import { imageMarkdown } from '#content/own-cards/card-images.ts';
+import { type CardText, emptyCardText } from '#content/own-cards/own-card.ts';
+import { cardTextOf } from '#progress/decks/own-card-fields.ts';
 import { ServicesContext } from '#services/services.ts';
 import { cardLengthError } from '#features/cards/card-draft.ts';
 import { CardFace } from '#features/cards/card-face.tsx';

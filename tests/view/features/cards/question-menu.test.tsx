@@ -3,7 +3,7 @@ import { fireEvent, render, screen } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
 import { assert } from '#base/assert.ts';
 import { QuestionMenu } from '#features/cards/question-menu.tsx';
-import { cardTextOf } from '#progress/own-card-fields.ts';
+import { cardTextOf } from '#progress/decks/own-card-fields.ts';
 import { ServicesContext } from '#services/services.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

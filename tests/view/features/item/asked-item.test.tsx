@@ -3,15 +3,15 @@ import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { arrangeParts } from '#assessment/arrange-parts.ts';
 import { mark } from '#assessment/mark.ts';
-import type { Grid, Item } from '#content/item.ts';
-import type { Picture } from '#content/picture.ts';
+import type { Grid, Item } from '#content/questions/item.ts';
+import type { Picture } from '#content/figures/picture.ts';
 import { AskedItem } from '#features/item/asked-item.tsx';
 import { type AnswerDraft, draftOf, emptyDraft } from '#features/item/draft.ts';
 import { samples } from '#tests/study/assessment/sample-items.ts';
 import { rightTexts } from '#tests/study/drills/guessers.ts';
 import { responseTo } from '#tests/support/responses.ts';
 import { BEFORE_QUESTION } from '#authoring/compile/question-boundary.ts';
-import { laidOut } from '#content/question-layout.ts';
+import { laidOut } from '#content/questions/question-layout.ts';
 
 const grid: Grid = {
   caption: 'Their logs',

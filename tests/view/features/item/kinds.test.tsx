@@ -2,7 +2,7 @@
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { arrangeParts } from '#assessment/arrange-parts.ts';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { draftOf, emptyDraft } from '#features/item/draft.ts';
 import { drawnKindOf } from '#features/item/kinds.ts';
 import { samples } from '#tests/study/assessment/sample-items.ts';

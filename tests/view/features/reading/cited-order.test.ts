@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Source } from '#content/source.ts';
+import type { Source } from '#content/reference/source.ts';
 import { citedOrder } from '#features/reading/cited-order.ts';
 
 const source = (id: string): Source => ({

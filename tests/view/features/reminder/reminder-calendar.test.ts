@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { defaultSettings } from '#progress/settings.ts';
+import { defaultSettings } from '#progress/log/settings.ts';
 import { foldLine, reminderCalendar } from '#features/reminder/reminder-calendar.ts';
 
 const reminder = {

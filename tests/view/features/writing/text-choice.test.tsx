@@ -2,8 +2,8 @@
 import { render, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { TextChoice } from '#features/writing/text-choice.tsx';
-import { applyEdit } from '#progress/writing-edits.ts';
-import { blankWriting } from '#progress/writing.ts';
+import { applyEdit } from '#progress/writing/writing-edits.ts';
+import { blankWriting } from '#progress/writing/writing.ts';
 import { ServicesContext } from '#services/services.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 

@@ -2,8 +2,8 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
 import { renderToString } from 'preact-render-to-string';
-import { allImplied, layersOf } from '#content/model-order.ts';
-import type { Model, ModelsBlock } from '#content/models.ts';
+import { allImplied, layersOf } from '#content/reference/model-order.ts';
+import type { Model, ModelsBlock } from '#content/reference/models.ts';
 import { judgedBy } from '#figures/model-map/model-history.ts';
 import { ModelMap } from '#figures/model-map/model-map.tsx';
 import { announce, LiveRegion } from '#ui/layout/live-region.tsx';

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import type { Picture } from '#content/picture.ts';
+import type { Picture } from '#content/figures/picture.ts';
 import { PictureView } from '#figures/pictures/picture-view.tsx';
 
 /** The texts that a screen reader finds, each of which takes one press. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { finalBoard } from '#figures/play/final-board.ts';
 import { marksOn } from '#figures/play/marks.ts';
 import { nodeSentences, nodeView } from '#figures/board/node-view.ts';
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { loadGame } from '#puzzles/load-game.ts';
 import { startOf } from '#puzzles/start.ts';
 import { lastState, replayAll } from '#simulator/replay.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Run } from '#content/figure.ts';
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
+import type { Run } from '#content/figures/figure.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { runOfGame } from '#figures/play/run-of-game.ts';
 import { loadGame } from '#puzzles/load-game.ts';
 import { play, startReplay, lastState } from '#simulator/replay.ts';

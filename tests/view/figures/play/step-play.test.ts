@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { gameFor } from '#authoring/loaded-protocols.ts';
 import { compiledContent } from '#build/compiled-content.ts';
 import type { ModuleContent } from '#content/compiled.ts';
-import type { AskOf } from '#content/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import { lastMoveWords } from '#figures/play/last-move-words.ts';
 import { replayOf, standingAfter, stepBoard, stepPlay, type StepPlay } from '#figures/play/step-play.ts';
 import { nodeSentences, nodeView } from '#figures/board/node-view.ts';

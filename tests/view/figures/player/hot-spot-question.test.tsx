@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import { HotSpotList, HotSpotRun } from '#figures/player/hot-spot-question.tsx';
 import { sampleFigure } from '../sample-figure.ts';
 

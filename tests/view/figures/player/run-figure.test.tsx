@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/preact';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Figure } from '#content/figure.ts';
-import { repeatedSteps } from '#content/second-run.ts';
+import type { Figure } from '#content/figures/figure.ts';
+import { repeatedSteps } from '#content/figures/second-run.ts';
 import { RunDialog } from '#figures/player/run-dialog.tsx';
 import { RunFigure } from '#figures/player/run-figure.tsx';
 import { ServicesContext } from '#services/services.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runErrors } from '#authoring/lint/runs.ts';
-import type { Run } from '#content/figure.ts';
+import type { Run } from '#content/figures/figure.ts';
 import { runOfTrace } from '#figures/runs/run-of-trace.ts';
 import { requestResponseEntry } from '#protocols/request-response/entry.ts';
 import type { CatalogEntry, Example } from '#protocols/kit/catalog-entry.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Simulation } from '#content/simulation.ts';
+import type { Simulation } from '#content/simulations/simulation.ts';
 import { simulate } from '#figures/runs/simulate.ts';
 import type { CatalogEntry } from '#protocols/kit/catalog-entry.ts';
 import { raftEntry } from '#protocols/raft/entry.ts';

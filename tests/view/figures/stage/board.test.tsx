@@ -7,7 +7,7 @@ import { boardMoves } from '#puzzles/board-moves.ts';
 import { boardOfReplay } from '#figures/play/board-of-replay.ts';
 import { Board } from '#figures/stage/board.tsx';
 import { sceneryOf, sceneryOfGame } from '#figures/stage/scenery.ts';
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { latencyMapGame } from '#puzzles/games/latency-map-game.ts';
 import { lastState } from '#simulator/replay.ts';
 import type { BoardNode, BoardState } from '#simulator/board.ts';

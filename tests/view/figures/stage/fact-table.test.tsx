@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen, within } from '@testing-library/pre
 import { afterEach, expect, test, vi } from 'vitest';
 import { gameFor } from '#authoring/loaded-protocols.ts';
 import { solutionOf } from '#authoring/prove/step-moves.ts';
-import type { AskOf } from '#content/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import { boardOfReplay } from '#figures/play/board-of-replay.ts';
 import { boardMoves } from '#puzzles/board-moves.ts';
 import { stepPlay } from '#figures/play/step-play.ts';

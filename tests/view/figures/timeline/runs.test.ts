@@ -1,8 +1,8 @@
 /** Compares what the timeline draws with the `Run` that it was given, for every source of runs. */
 import { describe, expect, test } from 'vitest';
 import { hashText, randomFrom } from '#base/random.ts';
-import type { Point } from '#content/drawing.ts';
-import type { Run, RunEvent } from '#content/figure.ts';
+import type { Point } from '#content/figures/drawing.ts';
+import type { Run, RunEvent } from '#content/figures/figure.ts';
 import { runOfGame } from '#figures/play/run-of-game.ts';
 import type { StoryLayout } from '#figures/timeline/lay-out-story.ts';
 import { playbackOf } from '#figures/timeline/playback.ts';

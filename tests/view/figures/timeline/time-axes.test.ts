@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readContent } from '#authoring/parse/read-content.ts';
-import type { Run } from '#content/figure.ts';
+import type { Run } from '#content/figures/figure.ts';
 import { fixedRuns } from './fixed-runs.ts';
 
 const runs = fixedRuns();

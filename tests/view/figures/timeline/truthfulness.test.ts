@@ -1,7 +1,7 @@
 /** Compares what a timeline draws with what has happened in the simulator. */
 import { describe, expect, test } from 'vitest';
-import type { Point } from '#content/drawing.ts';
-import type { SceneNote } from '#content/scene.ts';
+import type { Point } from '#content/figures/drawing.ts';
+import type { SceneNote } from '#content/figures/scene.ts';
 import { collisionsIn } from '#figures/pictures/collisions.ts';
 import { widthOf } from '#figures/pictures/sketch.ts';
 import { decidingFacts } from '#figures/timeline/deciding-facts.ts';

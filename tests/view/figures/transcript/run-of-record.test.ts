@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RecordedMessage } from '#content/record.ts';
+import type { RecordedMessage } from '#content/figures/record.ts';
 import { runOfRecord } from '#figures/transcript/run-of-record.ts';
 import { soundRecord, soundRecordOfMessages } from '#tests/authoring/fixture.ts';
 

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { deckNamed } from '#progress/deck-naming.ts';
-import { textsWritten } from '#progress/writing-edits.ts';
+import { deckNamed } from '#progress/decks/deck-naming.ts';
+import { textsWritten } from '#progress/writing/writing-edits.ts';
 import { cardsScreen } from '#screens/cards/cards-screen.tsx';
 import { reviewScreen } from '#screens/review/review-screen.tsx';
 import { youScreen } from '#screens/you/you-screen.tsx';

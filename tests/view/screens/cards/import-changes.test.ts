@@ -1,6 +1,6 @@
 /** The rows of imports, also of those that older releases have only left a label of. */
 import { expect, test } from 'vitest';
-import { textsWritten } from '#progress/writing-edits.ts';
+import { textsWritten } from '#progress/writing/writing-edits.ts';
 import { cardsOf, removalOf, renamingOf, splitOf } from '#screens/cards/import-changes.ts';
 import { importDecks } from '#screens/cards/named-decks.ts';
 import { readCardList } from '#services/cards/card-list.ts';
@@ -8,7 +8,7 @@ import { readEditedKeys } from '#services/cards/edited-texts.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { cardLines, deleteCard, editCard, importCards, incoming } from '#tests/support/own-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 
 const write = ({ progress, clock }: FakeServices, events: readonly EventBody[]) =>
   valueOf(progress.append(events, clock.now()));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { PASTED } from '#progress/imports.ts';
+import { PASTED } from '#progress/decks/imports.ts';
 import { removalOf, renamingOf } from '#screens/cards/import-changes.ts';
 import { importDecks } from '#screens/cards/named-decks.ts';
 import { createBackupService } from '#services/backup/log-backup.ts';

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import type { Item } from '#content/item.ts';
+import type { Item } from '#content/questions/item.ts';
 import { checkScreen } from '#screens/check/check-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

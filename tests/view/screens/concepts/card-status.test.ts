@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { DeckCard } from '#content/compiled.ts';
-import type { CardRow } from '#progress/rows.ts';
-import { defaultSettings } from '#progress/settings.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
+import { defaultSettings } from '#progress/log/settings.ts';
 import { queueOfDay } from '#services/study/todays-queue.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { statusCounts, withStatus, statusWords } from '#screens/concepts/card-status.ts';
-import { noStanding } from '#progress/standing.ts';
+import { noStanding } from '#progress/course/standing.ts';
 
 const today = 20_000;
 const card: DeckCard = {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Concept } from '#content/concept.ts';
+import type { Concept } from '#content/reference/concept.ts';
 import { byLetter, matching } from '#screens/concepts/glossary.ts';
 
 const concept = (name: string, more: Partial<Concept> = {}): Concept => ({

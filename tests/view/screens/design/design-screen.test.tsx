@@ -3,7 +3,7 @@ import { fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { compiledContent } from '#build/compiled-content.ts';
 import type { DesignPages } from '#content/compiled.ts';
-import { plainText } from '#content/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 import { designScreen } from '#screens/design/design-screen.tsx';
 import { designReviewMarkdown } from '#services/design-review/review-markdown.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { DesignPage } from '#content/compiled.ts';
-import type { Change } from '#content/design.ts';
+import type { Change } from '#content/simulations/design.ts';
 import { alternativesFor } from '#design/alternatives.ts';
 import { answersFor, type FindingId } from '#design/answers.ts';
 import { combinationsFor } from '#design/combinations.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { DesignPage } from '#content/compiled.ts';
-import type { Assumption } from '#content/design.ts';
+import type { Assumption } from '#content/simulations/design.ts';
 import { answersFor } from '#design/answers.ts';
 import type { SettingValues, SetUp } from '#design/model.ts';
 import { completeSettings } from '#design/settings.ts';

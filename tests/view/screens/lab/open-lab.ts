@@ -1,5 +1,5 @@
 /** Opens the lab without a screen, on this device and on another one. */
-import type { WhatIf } from '#content/what-if.ts';
+import type { WhatIf } from '#content/simulations/what-if.ts';
 import { catalog } from '#protocols/catalog.ts';
 import { createLabModel, type LabModel } from '#screens/lab/lab-model.ts';
 import type { RunProgress } from '#screens/lab/lab-state.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { whatIfsFile, type WhatIf } from '#content/what-if.ts';
+import { whatIfsFile, type WhatIf } from '#content/simulations/what-if.ts';
 import { catalog } from '#protocols/catalog.ts';
 import { conditionErrors, testOf } from '#puzzles/condition.ts';
 import { worldObservations } from '#puzzles/world-game.ts';

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { act, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { learnScreen } from '#screens/learn/learn-screen.tsx';
 import { ContentUnavailable } from '#services/content/content-service.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';

@@ -4,11 +4,11 @@ import { act, cleanup, fireEvent, render, screen, waitFor, within } from '@testi
 import { describe, expect, test } from 'vitest';
 import type { Reader } from '#authoring/action-for-authors.ts';
 import { actionOf } from '#authoring/actions.ts';
-import { rulesOf } from '#content/actions.ts';
-import { plainText } from '#content/markup.ts';
-import { rightAnswerOf } from '#content/step-answers.ts';
-import type { Ask } from '#content/step.ts';
-import { LONGEST_NAME_CHARACTERS } from '#progress/limits.ts';
+import { rulesOf } from '#content/actions/actions.ts';
+import { plainText } from '#content/text/markup.ts';
+import { rightAnswerOf } from '#content/lessons/step-answers.ts';
+import type { Ask } from '#content/lessons/step.ts';
+import { LONGEST_NAME_CHARACTERS } from '#progress/log/limits.ts';
 import { ToldStep } from '#features/reading/told-step.tsx';
 import { createLessonModel } from '#screens/lesson/lesson-model.ts';
 import { prepareStep, StepView } from '#screens/lesson/step/step-view.tsx';

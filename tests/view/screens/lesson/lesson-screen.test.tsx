@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import type { ModelsBlock } from '#content/models.ts';
+import type { ModelsBlock } from '#content/reference/models.ts';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { gradeOf } from '#screens/lesson/lesson-answers.ts';
 import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';

@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect } from 'vitest';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
 import { renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { valueOf } from '#tests/support/stores.ts';

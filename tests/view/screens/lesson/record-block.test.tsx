@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import type { RecordedRun } from '#content/record.ts';
+import type { RecordedRun } from '#content/figures/record.ts';
 import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
 import { ContentUnavailable } from '#services/content/content-service.ts';
 import { soundRecord, soundRecordOfMessages } from '#tests/authoring/fixture.ts';

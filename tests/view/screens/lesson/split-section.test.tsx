@@ -3,7 +3,7 @@ import { screen } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import type { Note } from '#features/notes/note.ts';
 import { loadParagraph } from '#features/reading/load-paragraph.ts';
-import { moduleState } from '#progress/module-state.ts';
+import { moduleState } from '#progress/course/module-state.ts';
 import { createCheckModel } from '#screens/check/check-model.ts';
 import { notesOn } from '#screens/lesson/bookmarks.tsx';
 import { inTwoHalves } from '#tests/authoring/steps-fixture.ts';

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { puzzle } from '#content/puzzle.ts';
+import { puzzle } from '#content/puzzles/puzzle.ts';
 import type { Game } from '#puzzles/game.ts';
 import { nearMissOf } from '#puzzles/start.ts';
-import type { PuzzleSystem } from '#content/puzzle-system.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { loadGame } from '#puzzles/load-game.ts';
 import { lastMoveWords } from '#figures/play/last-move-words.ts';
 import { replayAll } from '#simulator/replay.ts';

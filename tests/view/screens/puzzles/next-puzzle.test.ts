@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { PuzzleRow } from '#progress/rows.ts';
+import type { PuzzleRow } from '#progress/projections/rows.ts';
 import { nextPuzzle } from '#screens/puzzles/next-puzzle.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 

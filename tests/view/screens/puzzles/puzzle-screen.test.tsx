@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { ModuleSummary, ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
-import type { Repair } from '#content/puzzle.ts';
+import type { Repair } from '#content/puzzles/puzzle.ts';
 import { loadGame } from '#puzzles/load-game.ts';
 import { sharedText, shareRun } from '#puzzles/share-link.ts';
 import { createPuzzleModel } from '#screens/puzzles/puzzle-model.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
-import type { PuzzleRow } from '#progress/rows.ts';
+import type { PuzzleRow } from '#progress/projections/rows.ts';
 import { roundsAfter, roundToOpen } from '#screens/puzzles/round-to-open.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 

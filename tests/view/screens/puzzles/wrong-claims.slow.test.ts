@@ -2,7 +2,7 @@
 /** No round of the course counts as solved without help after a wrong claim or a wrong tap, whatever comes in between. */
 import { describe, expect, test, vi } from 'vitest';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
-import type { Reason } from '#content/puzzle.ts';
+import type { Reason } from '#content/puzzles/puzzle.ts';
 import { claimBoard } from '#figures/play/claim-board.ts';
 import { targetsOn } from '#figures/stage/target-words.ts';
 import { applyAction, beginAttempt, helpIn, solutionPathOf, type Action } from '#puzzles/attempt.ts';

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ok } from '#base/result.ts';
-import { keyOfOwnCard } from '#content/own-card-id.ts';
-import type { EventBody } from '#progress/event.ts';
-import { textsWritten } from '#progress/writing-edits.ts';
+import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
+import type { EventBody } from '#progress/log/event.ts';
+import { textsWritten } from '#progress/writing/writing-edits.ts';
 import { grades } from '#scheduling/memory.ts';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { createReviewModel, type ReviewModel } from '#screens/review/review-model.ts';

@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test, onTestFinished, vi } from 'vitest';
-import type { EventBody, ProgressEvent } from '#progress/event.ts';
+import type { EventBody, ProgressEvent } from '#progress/log/event.ts';
 import { settingsScreen } from '#screens/settings/settings-screen.tsx';
-import { defaultSettings } from '#progress/settings.ts';
+import { defaultSettings } from '#progress/log/settings.ts';
 import { createBackupService } from '#services/backup/log-backup.ts';
 import type { Services } from '#services/services.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';

@@ -2,7 +2,7 @@
 import { fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
 import { failed } from '#base/result.ts';
-import { imageMarkdown } from '#content/card-images.ts';
+import { imageMarkdown } from '#content/own-cards/card-images.ts';
 import { DAY_MS } from '#scheduling/study-day.ts';
 import { syncScreen } from '#screens/sync/sync-screen.tsx';
 import { codeOf, readCode } from '#services/sync/pairing-code.ts';

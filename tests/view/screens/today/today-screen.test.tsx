@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import type { EventBody } from '#progress/event.ts';
-import { outageFinished } from '#progress/outages.ts';
+import type { EventBody } from '#progress/log/event.ts';
+import { outageFinished } from '#progress/course/outages.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import { todayScreen } from '#screens/today/today-screen.tsx';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';

@@ -2,8 +2,8 @@
 import { fireEvent, render, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { EarlierWording } from '#features/cards/earlier-wording.tsx';
-import type { EventBody, LogEvent } from '#progress/event.ts';
-import { editOf, textsWritten } from '#progress/writing-edits.ts';
+import type { EventBody, LogEvent } from '#progress/log/event.ts';
+import { editOf, textsWritten } from '#progress/writing/writing-edits.ts';
 import { youScreen } from '#screens/you/you-screen.tsx';
 import { shownWords } from '#services/cards/study-card.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';

@@ -2,7 +2,7 @@
 import { screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { ownCardsIn } from '#services/study/own-deck.ts';
-import type { EventBody } from '#progress/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { youScreen } from '#screens/you/you-screen.tsx';
 import { ContentUnavailable } from '#services/content/content-service.ts';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';

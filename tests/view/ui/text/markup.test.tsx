@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import type { MarkupNode } from '#content/markup.ts';
+import type { MarkupNode } from '#content/text/markup.ts';
 import { hiddenBlank, Markup } from '#ui/text/markup.tsx';
 import { MarkupContext, type MarkupReferences } from '#ui/text/markup-context.ts';
 import { SourceList } from '#ui/text/source-list.tsx';

@@ -1,8 +1,8 @@
 import type { ShownParts } from '#assessment/item-rules.ts';
 import type { AnswerTo } from '#assessment/kinds.ts';
 import { rightIds } from '#assessment/kinds/options.ts';
-import type { ItemOf } from '#content/item.ts';
-import { plainText } from '#content/markup.ts';
+import type { ItemOf } from '#content/questions/item.ts';
+import { plainText } from '#content/text/markup.ts';
 import { Prose } from '#figures/prose.tsx';
 import { FoldedOptions } from '#ui/answers/other-options.tsx';
 import { ChoiceBlank, FilledBlank } from '#ui/answers/choice-blank.tsx';

@@ -1,5 +1,5 @@
 import type { OneChosen } from '#assessment/kinds/options.ts';
-import type { ItemOf } from '#content/item.ts';
+import type { ItemOf } from '#content/questions/item.ts';
 import { HotSpotList, HotSpotRun } from '#figures/player/hot-spot-question.tsx';
 import styles from '../item.module.css';
 import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';

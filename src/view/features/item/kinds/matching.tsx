@@ -1,5 +1,5 @@
 import type { AnswerTo } from '#assessment/kinds.ts';
-import type { ItemOf } from '#content/item.ts';
+import type { ItemOf } from '#content/questions/item.ts';
 import { Prose } from '#figures/prose.tsx';
 import { MatchList } from '#ui/answers/match-list.tsx';
 import type { AnswerProps, DrawnKind } from '../drawn-kind.ts';

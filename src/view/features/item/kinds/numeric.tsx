@@ -1,7 +1,7 @@
 import type { AnswerTo } from '#assessment/kinds.ts';
 import { findTrap, numericRules } from '#assessment/kinds/numeric.ts';
-import type { ItemOf } from '#content/item.ts';
-import { withUnit } from '#content/with-unit.ts';
+import type { ItemOf } from '#content/questions/item.ts';
+import { withUnit } from '#content/questions/with-unit.ts';
 import { Prose } from '#figures/prose.tsx';
 import { AnsweredOptions } from '#ui/answers/answered-options.tsx';
 import { NumberField } from '#ui/controls/number-field.tsx';

@@ -1,7 +1,7 @@
 /** What the kinds that are answered with one option have in common. */
 import { type OneChosen, rightIds } from '#assessment/kinds/options.ts';
 import type { ShownParts } from '#assessment/item-rules.ts';
-import type { ItemOf, Option } from '#content/item.ts';
+import type { ItemOf, Option } from '#content/questions/item.ts';
 import { Prose } from '#figures/prose.tsx';
 import { OptionList } from '#ui/answers/option-list.tsx';
 import type { AnswerDraft } from '../draft.ts';

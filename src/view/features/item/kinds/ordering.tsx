@@ -1,5 +1,5 @@
 import type { AnswerTo } from '#assessment/kinds.ts';
-import type { ItemOf } from '#content/item.ts';
+import type { ItemOf } from '#content/questions/item.ts';
 import { OrderList } from '#ui/answers/order-list.tsx';
 import type { DrawnKind } from '../drawn-kind.ts';
 import { drawnOptions } from './one-option.tsx';

@@ -1,5 +1,5 @@
 import type { OneChosen } from '#assessment/kinds/options.ts';
-import type { ItemOf } from '#content/item.ts';
+import type { ItemOf } from '#content/questions/item.ts';
 import { RunBeforeAnswer } from '#figures/player/run-before-answer.tsx';
 import styles from '../item.module.css';
 import type { DrawnKind } from '../drawn-kind.ts';

@@ -1,5 +1,5 @@
 import type { OneChosen } from '#assessment/kinds/options.ts';
-import type { ItemOf } from '#content/item.ts';
+import type { ItemOf } from '#content/questions/item.ts';
 import type { DrawnKind } from '../drawn-kind.ts';
 import { oneOption, Options, optionReasons, rightTexts } from './one-option.tsx';
 

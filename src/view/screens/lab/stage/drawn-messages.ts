@@ -1,5 +1,5 @@
 /** Which messages are drawn where, and which of them have room for a label. */
-import type { Point } from '#content/drawing.ts';
+import type { Point } from '#content/figures/drawing.ts';
 import { kindOf, type ShownKind } from '#lab/guides/guide.ts';
 import { flightsAt, type Flight, type Moment } from '#lab/moment.ts';
 import { boxesOf, type NodeLook } from './node-look.ts';

@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
-import type { Figure } from '#content/figure.ts';
-import { blocksOfLesson, type Lesson } from '#content/lesson.ts';
-import { predictionOf } from '#content/minutes.ts';
-import { repeatedSteps } from '#content/second-run.ts';
-import type { ScreenBlock } from '#content/section.ts';
+import type { Figure } from '#content/figures/figure.ts';
+import { blocksOfLesson, type Lesson } from '#content/lessons/lesson.ts';
+import { predictionOf } from '#content/lessons/minutes.ts';
+import { repeatedSteps } from '#content/figures/second-run.ts';
+import type { ScreenBlock } from '#content/lessons/section.ts';
 import { RunFigure } from '#figures/player/run-figure.tsx';
 import { Prose } from '#figures/prose.tsx';
 import { Deferred } from '#ui/layout/deferred.tsx';

@@ -1,5 +1,5 @@
 import { leftOut } from '#base/left-out.ts';
-import { blocksOfLesson } from '#content/lesson.ts';
+import { blocksOfLesson } from '#content/lessons/lesson.ts';
 import type { ContentService } from '#services/content/content-service.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { loadAhead } from '#ui/layout/deferred.tsx';

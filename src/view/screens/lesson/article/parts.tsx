@@ -1,9 +1,9 @@
 /** The parts of an article: its opening question, the module's case study, and the text under each heading. */
 import { Fragment, type VNode } from 'preact';
-import { rulesOf } from '#content/actions.ts';
-import { blocksOfLesson, type Lesson, type LessonStep } from '#content/lesson.ts';
-import type { OpeningCase as Case } from '#content/opening-case.ts';
-import type { ScreenBlock } from '#content/section.ts';
+import { rulesOf } from '#content/actions/actions.ts';
+import { blocksOfLesson, type Lesson, type LessonStep } from '#content/lessons/lesson.ts';
+import type { OpeningCase as Case } from '#content/lessons/opening-case.ts';
+import type { ScreenBlock } from '#content/lessons/section.ts';
 import { CaseText } from '#features/reading/case-text.tsx';
 import { Prose } from '#figures/prose.tsx';
 import { Disclosure } from '#ui/controls/disclosure.tsx';

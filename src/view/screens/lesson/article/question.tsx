@@ -1,9 +1,9 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useId, useRef, useState } from 'preact/hooks';
-import type { StepOption } from '#content/action-rules.ts';
+import type { StepOption } from '#content/actions/action-rules.ts';
 import { rightOptionsInWords } from '#content/actions/options.ts';
-import { plainText } from '#content/markup.ts';
-import { splitPrompt } from '#content/split-prompt.ts';
+import { plainText } from '#content/text/markup.ts';
+import { splitPrompt } from '#content/questions/split-prompt.ts';
 import { Prose } from '#figures/prose.tsx';
 import type { AnswerOption } from '#ui/answers/option-row.tsx';
 import { OtherOptions } from '#ui/answers/other-options.tsx';

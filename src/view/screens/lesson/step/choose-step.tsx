@@ -1,5 +1,5 @@
 import type { Picked } from '#content/actions/options.ts';
-import type { AskOf } from '#content/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import { StepWithOptions } from './step-options.tsx';
 import type { ActionWidget } from './widget.ts';
 

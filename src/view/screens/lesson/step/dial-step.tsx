@@ -1,7 +1,7 @@
 import { positionsAsOptions } from '#content/actions/dial.ts';
 import type { Picked } from '#content/actions/options.ts';
-import { changedPicture } from '#content/picture-changes.ts';
-import type { AskOf } from '#content/step.ts';
+import { changedPicture } from '#content/figures/picture-changes.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import { PictureView } from '#figures/pictures/picture-view.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import css from './dial.module.css';

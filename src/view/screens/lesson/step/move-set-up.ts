@@ -1,6 +1,6 @@
 /** What a step with moves needs before it can show its board. It is worked out once, if possible ahead of the step. */
 import { movesOfSolution } from '#content/actions/move.ts';
-import type { AskOf } from '#content/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import { stepPlay } from '#figures/play/step-play.ts';
 import { sceneryOfGame, type Scenery } from '#figures/stage/scenery.ts';
 import { settingOfStep, type StepOnTimeline } from '#figures/timeline/step-story.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import { type MadeMoves, movesOfSolution } from '#content/actions/move.ts';
-import type { AskOf } from '#content/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import { lastMoveWords } from '#figures/play/last-move-words.ts';
 import { replayOf, replyTo, standingAfter, stepBoard } from '#figures/play/step-play.ts';
 import { useMoveAnnouncer } from '#figures/board/move-list.tsx';

@@ -1,7 +1,7 @@
 /** The stage needs the simulator, so it is loaded only for a step with moves. */
 import { leftOut } from '#base/left-out.ts';
 import type { MadeMoves } from '#content/actions/move.ts';
-import type { AskOf } from '#content/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import { Deferred, loadAhead } from '#ui/layout/deferred.tsx';
 import { StepFrame } from './step-frame.tsx';
 import css from './step.module.css';

@@ -1,4 +1,4 @@
-import type { AskOf } from '#content/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import { Deferred, loadAhead } from '#ui/layout/deferred.tsx';
 import { StepFrame } from './step-frame.tsx';
 import type { ActionWidget, WidgetProps } from './widget.ts';

@@ -1,5 +1,5 @@
 /** What the widgets share in which the reader picks one answer with a tap, or marks several and then checks them. */
-import type { StepOption } from '#content/action-rules.ts';
+import type { StepOption } from '#content/actions/action-rules.ts';
 import { blamedOption, type Picked } from '#content/actions/options.ts';
 import { Prose } from '#figures/prose.tsx';
 import { toggled } from '#ui/answers/checkbox-list.tsx';

@@ -1,6 +1,6 @@
 import type { Picked } from '#content/actions/options.ts';
 import { targetsAsOptions } from '#content/actions/point.ts';
-import type { AskOf, Target } from '#content/step.ts';
+import type { AskOf, Target } from '#content/lessons/step.ts';
 import { PictureView } from '#figures/pictures/picture-view.tsx';
 import type { Look } from '#figures/pictures/targets.tsx';
 import { type Picking, pickingOf } from './picking.tsx';

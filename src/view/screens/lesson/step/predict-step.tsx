@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Picked } from '#content/actions/options.ts';
-import { plainText } from '#content/markup.ts';
-import type { AskOf } from '#content/step.ts';
+import { plainText } from '#content/text/markup.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import { useRunPlayer } from '#figures/player/use-run-player.ts';
 import { FootAction } from '#ui/layout/study-foot.tsx';
 import { scrollBehavior } from '#ui/layout/bring-into-view.ts';

@@ -1,7 +1,7 @@
 /** What all kinds of step share: where the picture, the words, the verdict and the controls stand, and the buttons. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useId, useRef } from 'preact/hooks';
-import { isJudged } from '#content/step-answers.ts';
+import { isJudged } from '#content/lessons/step-answers.ts';
 import { Prose } from '#figures/prose.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { IconButton } from '#ui/controls/icon-button.tsx';

@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks';
-import { plainText } from '#content/markup.ts';
-import type { Lesson } from '#content/lesson.ts';
-import { textsOfStep } from '#content/step-answers.ts';
-import type { Step } from '#content/step.ts';
+import { plainText } from '#content/text/markup.ts';
+import type { Lesson } from '#content/lessons/lesson.ts';
+import { textsOfStep } from '#content/lessons/step-answers.ts';
+import type { Step } from '#content/lessons/step.ts';
 import { BookmarkNote } from '#features/notes/bookmark-note.tsx';
 import type { Note } from '#features/notes/note.ts';
 import { Dialog } from '#ui/controls/dialog.tsx';

@@ -1,4 +1,4 @@
-import type { StepOption } from '#content/action-rules.ts';
+import type { StepOption } from '#content/actions/action-rules.ts';
 import type { Picked } from '#content/actions/options.ts';
 import { Prose } from '#figures/prose.tsx';
 import { Choices } from '#ui/answers/option-list.tsx';

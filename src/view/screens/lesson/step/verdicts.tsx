@@ -1,9 +1,9 @@
 /** What a step says about a wrong answer, and about the right one. A verdict that is new takes the focus and comes into view. */
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { Mistake } from '#content/action-rules.ts';
-import { rightAnswerOf } from '#content/step-answers.ts';
-import type { Step } from '#content/step.ts';
+import type { Mistake } from '#content/actions/action-rules.ts';
+import { rightAnswerOf } from '#content/lessons/step-answers.ts';
+import type { Step } from '#content/lessons/step.ts';
 import { Prose } from '#figures/prose.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
 import { scrollToVerdict } from './keep-in-view.ts';

@@ -1,7 +1,7 @@
 /** What the lesson needs in order to draw an action. */
 import type { ComponentType } from 'preact';
-import type { StepPicture } from '#content/picture.ts';
-import type { Ask } from '#content/step.ts';
+import type { StepPicture } from '#content/figures/picture.ts';
+import type { Ask } from '#content/lessons/step.ts';
 import type { LessonModel } from '../lesson-model.ts';
 import type { StepProps } from './step-frame.tsx';
 import type { Answered } from './verdicts.tsx';

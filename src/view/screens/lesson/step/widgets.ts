@@ -1,6 +1,6 @@
 /** How each action is drawn. docs/how-to/add-a-step-action.md says how to add one. */
-import type { AnswerTo } from '#content/actions.ts';
-import type { ActionKind, Ask, AskOf } from '#content/step.ts';
+import type { AnswerTo } from '#content/actions/actions.ts';
+import type { ActionKind, Ask, AskOf } from '#content/lessons/step.ts';
 import { chooseWidget } from './choose-step.tsx';
 import { dialWidget } from './dial-step.tsx';
 import { moveWidget } from './move-step.tsx';

@@ -1,0 +1,25 @@
+import * as z from 'zod';
+import { slug } from '../ids.ts';
+import { shared } from '../shared-keys.ts';
+
+/**
+ * A question that readers answer in their own words. They compare their answer with the points of a good one, and how
+ * many points they had grades the card.
+ */
+export const ownWords = z.strictObject({
+  kind: z.literal('own-words'),
+  id: shared.id,
+  prompt: shared.prompt,
+  points: z
+    .array(z.strictObject({ id: shared.id, text: shared.text }))
+    .min(2)
+    .max(5)
+    .describe(
+      'The points that a good answer contains. Covering all of them grades the card Good, at least half grades it Hard, and fewer grades it Again.',
+    ),
+  card: slug.describe(
+    'The id of the card that the answer grades. The same section teaches it, but does not also ask it at its end.',
+  ),
+});
+
+export type OwnWords = z.infer<typeof ownWords>;

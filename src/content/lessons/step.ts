@@ -1,0 +1,186 @@
+/** A step of the core has one picture, a few sentences and at most one thing to do. */
+import * as z from 'zod';
+import { run } from '../figures/figure.ts';
+import { markup, recordIds, slug } from '../ids.ts';
+import { ownWords } from './own-words.ts';
+import { pictureChange, stepPicture } from '../figures/picture.ts';
+import { condition, moveNames, puzzleSystem } from '../puzzles/puzzle-system.ts';
+import { shared } from '../shared-keys.ts';
+import { decidedBy, decidedKeys } from '../simulations/simulation.ts';
+import { runTimeline } from '../simulations/run-timeline.ts';
+
+const answer = {
+  id: shared.id,
+  isRight: shared.isRight,
+  ...decidedKeys,
+  claims: z
+    .array(z.string())
+    .min(1)
+    .optional()
+    .describe(
+      'The queue results that must hold for this to be right, as in “storm/goodput > 250”. npm run prove then writes isRight.',
+    ),
+  why: markup
+    .optional()
+    .describe(
+      'What would happen with this wrong answer, and why. On one of several right answers, it’s shown to a learner who misses that answer.',
+    ),
+  picture: pictureChange.optional().describe('How this mistake plays out in the picture.'),
+};
+
+const options = z
+  .array(z.strictObject({ ...answer, text: shared.text }))
+  .min(2)
+  .max(4)
+  .describe('The answers to choose from.');
+
+const isOrdered = z
+  .literal(true)
+  .optional()
+  .describe('Keeps the options in their order, which you should do for amounts.');
+const isSeveral = z
+  .literal(true)
+  .optional()
+  .describe('Lets the learner select any number of answers and then submit them.');
+const point = z.tuple([z.number().min(0).max(320), z.number().min(0).max(240)]);
+
+const target = z.strictObject({
+  ...answer,
+  name: z.string().describe('What it is, for screen readers and for the answer in the text.'),
+  part: z
+    .string()
+    .optional()
+    .describe('The part of the picture, such as the cell b.2. By default it has the target’s id.'),
+  at: point
+    .optional()
+    .describe('In a pixel-based picture, the position of the target’s centre, if the target isn’t a node.'),
+  size: point.optional().describe('In a pixel-based picture, the width and height of its outline.'),
+  label: z.string().optional().describe('In a pixel-based picture, makes the target a pill with this label.'),
+});
+
+const position = z.strictObject({
+  ...answer,
+  label: z.string().describe('The value that the dial shows here, with its unit.'),
+  value: z
+    .union([z.number(), z.string()])
+    .optional()
+    .describe('The value that the dial assigns to the key that it varies.'),
+  picture: pictureChange.optional().describe('How the picture of the step looks here.'),
+  values: z.array(z.string()).optional().describe('What each of the readings shows here.'),
+});
+
+/** docs/how-to/add-a-step-action.md says how to add an action. */
+const ask = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('choose'), prompt: shared.prompt, options, isOrdered, isSeveral, decidedBy }),
+  z.strictObject({
+    kind: z.literal('point'),
+    prompt: shared.prompt,
+    targets: z.array(target).min(2).max(8).describe('The things in the picture that can be tapped.'),
+    isSeveral,
+    decidedBy,
+  }),
+  z.strictObject({
+    kind: z.literal('dial'),
+    prompt: shared.prompt,
+    name: z.string().describe('What the dial sets, such as Timeout.'),
+    varies: z
+      .string()
+      .optional()
+      .describe('The key of the picture that takes the value of each position, as in timeout.value.'),
+    tooLow: markup.optional().describe('Why a position before the right ones is too low, unless it has its own why.'),
+    tooHigh: markup.optional().describe('Why a position after the right ones is too high, unless it has its own why.'),
+    wanted: z
+      .enum(['first', 'last'])
+      .optional()
+      .describe('Of the positions whose claims hold, makes only the first or the last one right.'),
+    readings: z
+      .array(z.string())
+      .max(2)
+      .optional()
+      .describe(
+        'The names of one or two numbers that change with the dial. Without them, each position needs a picture with its meaning.',
+      ),
+    positions: z.array(position).min(3).max(9).describe('From left to right. The dial starts at the first.'),
+  }),
+  z.strictObject({
+    kind: z.literal('predict'),
+    prompt: shared.prompt,
+    options,
+    isOrdered,
+    title: shared.title,
+    run,
+    shownBefore: z.int().min(0).describe('How many events learners see before the question.'),
+  }),
+  z.strictObject({
+    kind: z.literal('move'),
+    prompt: shared.prompt,
+    system: puzzleSystem.describe('The cluster on the stage, and the kinds of move available to the learner.'),
+    start: z.array(z.string()).optional().describe('The moves that are already made, as sentences of the game.'),
+    goal: condition.describe('What the learner has to achieve.'),
+    moves: z
+      .int()
+      .min(1)
+      .max(5)
+      .describe('How many moves the learner has. Allow one more than the shortest solution needs.'),
+    shows: z
+      .array(z.string())
+      .optional()
+      .describe(
+        'The names of the facts in the strip below the lanes, where “role” stands for the roles of servers. By default, these are the main facts that the solution changes.',
+      ),
+    hides: z.array(z.string()).optional().describe('Instead of shows: the strip has all facts except for these.'),
+    timeline: runTimeline.optional().describe('The lanes, facts and labels used to draw the run so far.'),
+    missed: markup.describe('A hint for a learner who hasn’t reached the goal and is trying again.'),
+    mistakes: z
+      .array(
+        z.strictObject({
+          moves: moveNames.describe('The moves that this applies to, named as in the moves of the system.'),
+          why: markup.describe('What such a move does, and why the goal is then out of reach.'),
+        }),
+      )
+      .optional()
+      .describe('Feedback on moves that put the goal out of reach. The first match is shown instead of missed.'),
+    solution: z
+      .array(
+        z.strictObject({
+          index: z.int().describe('The number of the move among all that are possible.'),
+          sentence: z.string().describe('The move in words.'),
+        }),
+      )
+      .optional()
+      .describe('A shortest solution. The build writes it.'),
+  }),
+  ownWords.omit({ id: true }),
+]);
+
+export const step = z.strictObject({
+  id: shared.id,
+  screen: z
+    .int()
+    .min(0)
+    .optional()
+    .describe(
+      'The number under which older versions save this place. Without it, a step uses its neighbour’s number, or its index if no step has one.',
+    ),
+  replaces: z
+    .array(slug)
+    .optional()
+    .describe('The ids of released blocks that this step replaces. Their links, cards and notes lead here.'),
+  question: slug
+    .optional()
+    .describe('The id of a question in questions.json, which appears above the step that uses it.'),
+  picture: stepPicture.optional().describe('The picture above the text. A run or a stage replaces it.'),
+  text: markup
+    .optional()
+    .describe('The facts, in about 40 words. Omit it only for a question that learners answer in their own words.'),
+  ask: ask.optional().describe('The one thing that the learner does.'),
+  why: markup.optional().describe('What every learner learns from the right answer, whether it was found or shown.'),
+  after: pictureChange.optional().describe('How the right answer changes the picture.'),
+  records: recordIds,
+});
+
+export type Step = z.infer<typeof step>;
+export type Ask = z.infer<typeof ask>;
+export type ActionKind = Ask['kind'];
+export type AskOf<Kind extends ActionKind> = Extract<Ask, { readonly kind: Kind }>;
+export type Target = z.infer<typeof target>;

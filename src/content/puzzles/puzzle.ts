@@ -1,0 +1,328 @@
+import * as z from 'zod';
+import { drawing } from '../figures/drawing.ts';
+import { prediction } from '../figures/figure.ts';
+import { markup, revised, schemaKey, slug } from '../ids.ts';
+import { claim, reasons } from './puzzle-claim.ts';
+import { guide, guideProof } from './puzzle-guide.ts';
+import { condition, moveNames, puzzleSystem, refusal } from './puzzle-system.ts';
+import { truth } from './puzzle-truth.ts';
+import { shared } from '../shared-keys.ts';
+import { runTimeline } from '../simulations/run-timeline.ts';
+
+/**
+ * A strategy that looks promising but fails. It only makes certain moves, or avoids certain states. A search proves
+ * that it never reaches the goal.
+ */
+const trap = z
+  .strictObject({
+    id: shared.id,
+    text: markup.describe('An explanation of why the strategy fails.'),
+    moves: moveNames.optional().describe('The strategy only makes these moves.'),
+    without: condition.optional().describe('The strategy never enters a state that meets this condition.'),
+  })
+  .refine(({ moves, without }) => moves !== undefined || without !== undefined, 'a trap limits moves or states');
+
+const pieces = z.array(z.string().min(1)).min(1);
+
+/** A part of the goal, which gets a tick as soon as it is reached. */
+const goalPart = z.strictObject({
+  text: z
+    .string()
+    .min(1)
+    .describe(
+      'A few words, such as “first leader”. They can include a current value, either as {charges} or with a word that depends on it, as in {charges: charge|charges}. The first form is used for 1 and for true.',
+    ),
+  when: condition.describe('The condition under which this part is ticked off.'),
+});
+
+export const round = z.strictObject({
+  id: shared.id,
+  rules: markup
+    .optional()
+    .describe(
+      'The rules that hold in this round, but not in all rounds. If you omit this key, change has to state all of them.',
+    ),
+  change: markup
+    .optional()
+    .describe(
+      'What has changed since the previous round. Omit it in the first round. It’s shown only in the round’s opening and its story, so that it doesn’t appear above the move that uses it.',
+    ),
+  rule: z
+    .string()
+    .min(1)
+    .max(80)
+    .optional()
+    .describe('The change in a few words, which the board repeats until the first move.'),
+  ask: markup.describe('The goal in one short sentence. It must not say whether the goal can be reached.'),
+  parts: z
+    .array(goalPart)
+    .max(3)
+    .describe(
+      'The parts of the goal, each of which is ticked off when it’s reached. Omit this for a goal with only one part.',
+    ),
+  system: puzzleSystem.describe('The cluster to play with, and how it differs from its protocol’s example.'),
+  goal: condition.describe(
+    'The condition that solves the round. It must not ask for more than the sentence in ask says.',
+  ),
+  start: z
+    .array(z.string().min(1))
+    .min(1)
+    .optional()
+    .describe(
+      'The moves already made when the round opens, each identified by its sentence. The player can undo them unless the round has a guide. Links, attempts and proofs count them like any other move, so you can change them in a released round. They must be part of a shortest solution and leave the player at least two moves. All later rounds need the same number of starting moves, so that the count doesn’t reveal which rounds are solvable.',
+    ),
+  isExtra: z
+    .literal(true)
+    .optional()
+    .describe(
+      'Whether the puzzle counts as solved without this round. Only its links and the list of rounds lead to it.',
+    ),
+  isOptional: z
+    .literal(true)
+    .optional()
+    .describe(
+      'Whether the puzzle leads through this round, but counts as solved without it. Set it on a round that is added after a release, or whose solution repeats the previous round’s.',
+    ),
+  isInLesson: z
+    .literal(true)
+    .optional()
+    .describe(
+      'Whether a step of the puzzle’s section plays this round too, so that learners who have read the section start with the next round. Make it optional as well.',
+    ),
+  replaces: slug
+    .optional()
+    .describe('The id of a released round, now an extra one, that this round replaces. Solving either solves both.'),
+  prediction: prediction.describe(
+    'The question that learners answer before they see the result. The player may answer it before the first move, so no option may mention a move from the solution. A prompt of more than 72 characters opens with a tap.',
+  ),
+  refusals: z
+    .array(refusal)
+    .optional()
+    .describe(
+      'Why the board rejects moves. The first matching entry is shown beside the move. Write one for each limit in within, and for each message whose delivery isn’t allowed by moves.',
+    ),
+  guide: guide
+    .optional()
+    .describe(
+      'The named actions and explained mistakes of this round. Its mistakes come before those of the puzzle’s guide, and its other keys replace the puzzle’s.',
+    ),
+  timeline: runTimeline.optional().describe('Each key replaces the same key of the puzzle’s timeline in this round.'),
+  traps: z.array(trap).describe('Strategies that look promising. The solver proves that they fail.'),
+  hints: z
+    .array(markup)
+    .length(2)
+    .describe(
+      'First a nudge, and then the idea. All rounds have two, so that their number says nothing about the answer. Neither hint mentions individual moves. If the round cannot be solved, the second suggests the most promising attack.',
+    ),
+  outcome: z
+    .string()
+    .min(1)
+    .max(36)
+    .optional()
+    .describe('What the player has caused, such as “Two leaders in one term”. Only a round that can be solved has it.'),
+  nearMiss: z
+    .array(z.string().min(1))
+    .min(1)
+    .optional()
+    .describe(
+      'The moves after start in an example attempt that fails. A claim asks its question at that position, and an unsolvable round ends there.',
+    ),
+  claim: claim
+    .optional()
+    .describe('The question for a player who claims that the round is impossible, whether it is or not.'),
+  marks: pieces
+    .optional()
+    .describe(
+      'Text fragments. The ending marks each phrase that contains one, unless a claim specifies the facts. A fragment such as “B: voted for A” marks that fact only on B.',
+    ),
+  evidence: z
+    .array(z.string().min(1))
+    .min(1)
+    .max(2)
+    .optional()
+    .describe(
+      'Text fragments. For each, the final board draws the latest message that contains it, or the forbidden move.',
+    ),
+  causes: pieces.optional().describe('Like marks, but only on the machines that sent the evidence.'),
+  lesson: markup
+    .optional()
+    .describe(
+      'One or two sentences above the finished run. If absent, the first paragraph of explanation appears there.',
+    ),
+  explanation: z
+    .array(markup)
+    .min(1)
+    .describe('The paragraphs that explain the round in full. They are collapsed below the lesson.'),
+  reasons: reasons
+    .optional()
+    .describe(
+      'The predecessor of claim in earlier releases. A player who claims that the round is impossible chooses one of these reasons.',
+    ),
+  why: z
+    .array(
+      z.strictObject({
+        of: z.string().min(1).describe('The simulator’s own sentence for the step.'),
+        text: shared.text,
+      }),
+    )
+    .optional()
+    .describe('Explains why moves of the shortest solution were needed. Each move is named by its sentence.'),
+  truth: truth.optional().describe('The solver’s result. npm run prove writes it, so never edit it by hand.'),
+  guideProof: guideProof
+    .optional()
+    .describe('The result of checking the guide. npm run prove writes it, so never edit it by hand.'),
+});
+
+/** A repair that a colleague might propose. */
+const repairChoice = z.strictObject({
+  id: shared.id,
+  text: shared.text,
+  system: puzzleSystem
+    .partial()
+    .describe('What the fix changes. Each key replaces the same key in the repair round’s system.'),
+  explanation: markup.describe('Why the fix fails or works.'),
+  price: markup.optional().describe('What it costs. Only a fix that works has a price.'),
+  truth: truth.optional().describe('The solver’s result for the harm. npm run prove writes it.'),
+  goodTruth: truth.optional().describe('The solver’s result for the good outcome. npm run prove writes it.'),
+});
+
+/** One part of a repair, which the player switches on or off independently of the others. */
+const repairSwitch = z.strictObject({
+  id: shared.id,
+  text: shared.text,
+  cost: z.int().min(1).describe('Its share of the budget.'),
+  price: markup.describe('What a real system pays for it, in a sentence.'),
+  system: puzzleSystem
+    .partial()
+    .describe('What the switch changes. Its options are added to the others, unless it names another protocol.'),
+});
+
+/** Why some combinations of switches fail or hold. */
+const repairExplanation = z.strictObject({
+  on: z
+    .array(slug)
+    .optional()
+    .describe('The ids of the switches that are on. A switch that isn’t listed in on or off can be in either state.'),
+  off: z.array(slug).optional().describe('The ids of the switches that are off.'),
+  verdict: z
+    .enum(['breaks', 'stalls', 'holds'])
+    .describe('The verdict that the text explains. The build fails if the solver reaches a different verdict.'),
+  text: shared.text,
+});
+
+/** The switches from which a repair is built. */
+const repairKit = z.strictObject({
+  budget: z.int().min(1).describe('The maximum total cost of the enabled switches.'),
+  switches: z
+    .array(repairSwitch)
+    .min(3)
+    .max(4)
+    .describe('Three or four parts of a fix, which can be enabled independently.'),
+  explanations: z
+    .array(repairExplanation)
+    .min(1)
+    .describe('Why combinations of switches fail or work. The first match is shown.'),
+  proofs: z
+    .record(z.string(), repairChoice.pick({ truth: true, goodTruth: true }))
+    .optional()
+    .describe('The solver’s results for each combination within the budget. npm run prove writes them.'),
+});
+
+const outcome = z.strictObject({
+  text: markup.describe('The outcome in words, as a clause that can follow “that”.'),
+  when: condition.describe('The outcome as a condition.'),
+});
+
+/** The last round of a puzzle, in which the player builds or chooses a repair and the search attacks it. */
+const repair = z
+  .strictObject({
+    isOptional: z
+      .literal(true)
+      .optional()
+      .describe(
+        'Whether the puzzle counts as solved without its fix. This must be true if the fix is added after a release.',
+      ),
+    problem: markup.describe('What has gone wrong, and which faults the fix has to withstand.'),
+    system: puzzleSystem.describe('What all the fixes have in common, especially the solver’s limits.'),
+    harm: outcome.describe('What must never happen. The text continues “Fix it so this can never happen:”.'),
+    marks: pieces.optional().describe('What to mark on the board once the harm is done, as in a round.'),
+    hides: z.array(z.string().min(1)).optional().describe('Replaces the puzzle’s hides while the solver tests a fix.'),
+    timeline: runTimeline.optional().describe('Replaces the puzzle’s timeline while the solver tests a fix.'),
+    good: outcome.describe(
+      'What must still be possible, so that doing nothing doesn’t count as a fix. It continues “This must still be possible:”.',
+    ),
+    choices: z
+      .array(repairChoice)
+      .min(3)
+      .max(4)
+      .optional()
+      .describe('Three or four fixes, of which at least one works and one fails.'),
+    kit: repairKit.optional().describe('The switches that the player builds a fix from. Set either kit or choices.'),
+  })
+  .refine(
+    ({ choices, kit }) => (choices === undefined) !== (kit === undefined),
+    'a repair has either choices or a kit',
+  );
+
+export const puzzle = z.strictObject({
+  ...schemaKey,
+  id: shared.id,
+  ...revised,
+  number: z.int().min(1).describe('Orders the puzzles within a section. Give a new puzzle the next unused number.'),
+  title: shared.title,
+  drawing: drawing.optional().describe('The thumbnail. It shows only how the first round begins.'),
+  isEasy: z
+    .literal(true)
+    .optional()
+    .describe('Whether the list of puzzles offers it first, until the learner has solved one.'),
+  isExtra: z.literal(true).optional().describe('Whether the app never suggests it. It keeps its place in the list.'),
+  module: shared.module,
+  concept: shared.concept,
+  section: slug.describe('The id of the section that teaches what the puzzle is about.'),
+  story: z
+    .array(markup)
+    .min(1)
+    .max(2)
+    .describe('Who the player is, and what they can do. It must be true in every round.'),
+  intro: markup
+    .optional()
+    .describe('The situation, rules and terms that the player reads before the first round. The default is the story.'),
+  hides: z
+    .array(z.string().min(1))
+    .min(1)
+    .optional()
+    .describe(
+      'The names of facts that don’t decide any round, which the board leaves out. “role” stands for the roles of servers, and “clock” for the clocks.',
+    ),
+  timeline: runTimeline.optional().describe('The lanes, facts and labels used to draw a run of a protocol.'),
+  guide: guide.optional().describe('The named actions and explained mistakes that all rounds share.'),
+  cards: z
+    .array(slug)
+    .describe('The ids of the cards that are added to the learner’s reviews when the puzzle is solved.'),
+  rounds: z
+    .array(
+      round.refine(
+        (each) => (each.claim === undefined) !== (each.reasons === undefined),
+        'a round has either a claim or reasons',
+      ),
+    )
+    .min(1)
+    .refine(
+      (all) => all.filter(({ replaces }) => !replaces).length <= 4,
+      'a puzzle has up to four rounds, and their stand-ins',
+    )
+    .describe('First the question, and then cases in which one rule is broken or fixed.'),
+  repair: repair
+    .optional()
+    .describe('The last round, in which the player builds or chooses a fix and the solver tests it.'),
+});
+
+export type { Claim, Reason } from './puzzle-claim.ts';
+export type Trap = z.infer<typeof trap>;
+export type { Truth } from './puzzle-truth.ts';
+export type Round = z.infer<typeof round>;
+export type Repair = z.infer<typeof repair>;
+export type RepairChoice = z.infer<typeof repairChoice>;
+export type RepairKit = z.infer<typeof repairKit>;
+export type RepairSwitch = z.infer<typeof repairSwitch>;
+export type Puzzle = z.infer<typeof puzzle>;

@@ -1,0 +1,50 @@
+import * as z from 'zod';
+import { drawing } from '../figures/drawing.ts';
+import { markup, paragraphRef, recordIds, revised, schemaKey, slug } from '../ids.ts';
+import { logs, sequence, table } from '../figures/picture.ts';
+import { shared } from '../shared-keys.ts';
+
+export const cardFigure = z.discriminatedUnion('kind', [
+  sequence,
+  table,
+  logs,
+  z.strictObject({ kind: z.literal('drawing'), drawing }),
+]);
+
+/** One fact to remember. The prompt of a cloze card contains the answer once, as {{hidden words}}. */
+export const card = z.strictObject({
+  id: shared.id,
+  ...revised,
+  concept: shared.concept,
+  paragraph: paragraphRef.describe(
+    'The paragraph that teaches the card, as section-id#block-id, concept/concept-id#paragraph-id or outage/outage-id#lesson. A card is never shown before its paragraph.',
+  ),
+  sources: z
+    .array(slug)
+    .default([])
+    .describe(
+      'The ids of the sources that support the fact. Leave it empty only for common knowledge, in which case the card can’t have a measured number and its paragraph can’t cite a source.',
+    ),
+  records: recordIds,
+  angle: z
+    .enum(['definition', 'case', 'contrast', 'why'])
+    .default('definition')
+    .describe('The angle from which the card tests its idea.'),
+  prompt: markup.describe('The front of the card. A cloze contains its answer once, as {{hidden words}}.'),
+  answer: markup.optional().describe('The back of the card, in at most 20 words. A cloze has none.'),
+  note: markup.optional().describe('A sentence that is shown below the answer.'),
+  figure: cardFigure
+    .optional()
+    .describe(
+      'A small picture that shows this exact answer, using the names from the lesson. It never appears with the question.',
+    ),
+});
+
+export const cardsFile = z.strictObject({
+  ...schemaKey,
+  module: shared.module,
+  cards: z.array(card).describe('The flashcards in this file. Each asks for one fact.'),
+});
+
+export type Card = z.infer<typeof card>;
+export type AnswerFigure = z.infer<typeof cardFigure>;

@@ -1,0 +1,95 @@
+/** Questions as authors write them. The build turns each of them into one item, or into two if it has a twin. */
+import * as z from 'zod';
+import { markup, revised, schemaKey, slug } from '../ids.ts';
+import { item, kindsWithTwins } from './item.ts';
+import { picture, pictureChange } from '../figures/picture.ts';
+import { shared } from '../shared-keys.ts';
+import { decidedBy, decidedKeys } from '../simulations/simulation.ts';
+
+const { single, numeric } = kindsWithTwins;
+
+const pictureOrChange = z.discriminatedUnion('kind', [
+  ...picture.options,
+  pictureChange.extend({ kind: z.literal('change').optional().describe('Optional.') }),
+]);
+
+const solution = single.shape.solution
+  .unwrap()
+  .extend({
+    picture: pictureOrChange
+      .optional()
+      .describe(
+        'A complete picture, or a change to the question’s picture. A change’s meaning is appended to that picture’s meaning.',
+      ),
+  })
+  .optional()
+  .describe('How to work out the answer, which is shown afterwards.');
+
+const changedFact = {
+  id: shared.id,
+  ...revised,
+  fact: markup
+    .optional()
+    .describe(
+      'The phrase in the text or prompt that changes. It must appear there exactly once and make sense on its own.',
+    ),
+  instead: markup.optional().describe('The phrase that replaces it in the twin.'),
+  picture: pictureOrChange
+    .optional()
+    .describe(
+      'A change to the question’s picture, or a complete picture. If you set this, you can omit fact and instead.',
+    ),
+  idea: shared.idea,
+  teaches: single.shape.teaches
+    .optional()
+    .describe('The block that teaches the twin’s answer, if it differs from the question’s.'),
+  card: slug.optional().describe('The id of the card with the twin’s fact, if it differs from the question’s.'),
+  solution,
+};
+const TWIN_MEANING = 'The same question with one changed fact and another answer. A check asks one of the two.';
+
+const writtenSingle = single.extend({
+  options: z
+    .array(single.shape.options.element.extend(decidedKeys))
+    .min(2)
+    .max(4)
+    .describe('The answers to choose from.'),
+  decidedBy,
+  solution,
+  twin: z
+    .strictObject({
+      ...changedFact,
+      right: slug.optional().describe('The id of the option that is right in the twin, unless a run decides that.'),
+      decidedBy,
+      whys: z.record(slug, markup).describe('For the id of each option, why it is right or wrong in the twin.'),
+    })
+    .optional()
+    .describe(TWIN_MEANING),
+});
+
+const writtenNumeric = numeric.extend({
+  solution,
+  twin: z
+    .strictObject({ ...changedFact, answer: numeric.shape.answer, why: shared.why, traps: numeric.shape.traps })
+    .optional()
+    .describe(TWIN_MEANING),
+});
+
+type OtherKind = Exclude<(typeof item.options)[number], typeof single | typeof numeric>;
+
+/** These are written just as the app gets them. */
+const otherKinds = item.options.filter((kind): kind is OtherKind => kind !== single && kind !== numeric);
+
+const writtenItem = z.discriminatedUnion('kind', [writtenSingle, writtenNumeric, ...otherKinds]);
+
+export const checkFile = z.strictObject({
+  ...schemaKey,
+  module: shared.module,
+  items: z
+    .array(writtenItem)
+    .describe('The questions in this file, for the module’s check or for the end of a deeper section.'),
+});
+
+export type WrittenSingle = z.infer<typeof writtenSingle>;
+export type WrittenNumeric = z.infer<typeof writtenNumeric>;
+export type WrittenItem = z.infer<typeof writtenItem>;

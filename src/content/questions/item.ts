@@ -1,0 +1,216 @@
+import * as z from 'zod';
+import { run } from '../figures/figure.ts';
+import { markup, paragraphRef, recordIds, revised, slug } from '../ids.ts';
+import { picture, type Picture } from '../figures/picture.ts';
+import { shared } from '../shared-keys.ts';
+
+const option = z.strictObject({
+  id: shared.id,
+  text: shared.text,
+  isRight: shared.isRight,
+  why: shared.why,
+});
+
+/** What some servers hold, with a row for each of them: their logs, their counters, or their distances. */
+export const grid = z.strictObject({
+  caption: z.string().describe('Says what the cells are, such as “The term of each log entry”.'),
+  columns: z.array(z.string()).optional().describe('A heading above each cell, such as the index of a log entry.'),
+  rows: z
+    .array(
+      z.strictObject({
+        name: shared.name,
+        note: z.string().optional().describe('A few words beside the name, such as “leader”.'),
+        cells: z
+          .array(
+            z.strictObject({
+              text: z.string().describe('What the cell shows, without markup.'),
+              mark: z.enum(['committed', 'removed', 'current']).optional().describe('Highlights the cell.'),
+            }),
+          )
+          .describe('What the server holds.'),
+      }),
+    )
+    .describe('A row for each server.'),
+});
+
+/** The objective of a question that names none, because every stored answer has one. */
+export const WHOLE_MODULE = 'whole-module';
+
+const base = {
+  id: shared.id,
+  ...revised,
+  objective: slug.default(WHOLE_MODULE).describe('The id of the objective in module.json that this tests.'),
+  concept: shared.concept,
+  card: slug.describe('The id of the card with the same fact. It comes back the next day after a wrong answer.'),
+  teaches: paragraphRef.describe(
+    'The block that teaches the answer, as section-id#block-id or concept/concept-id#paragraph-id.',
+  ),
+  style: z
+    .enum(['recall', 'scenario', 'prediction', 'decision'])
+    .default('recall')
+    .describe(
+      'Whether the question asks the learner to recall a fact, to apply it to a scenario, to predict a run, or to decide what to do.',
+    ),
+  idea: shared.idea,
+  picture: picture.optional().describe('The picture above the text. It shows the facts but never the answer.'),
+  text: markup.optional().describe('The facts, which appear between the picture and the question.'),
+  prompt: shared.prompt,
+  grid: grid
+    .optional()
+    .describe('A table of what some servers hold, with a row for each of them. The build turns it into the picture.'),
+  solution: z
+    .strictObject({
+      text: markup.optional().describe('How to reach the answer. It appears below the verdict.'),
+      picture: picture.optional().describe('Replaces the question’s picture.'),
+      grid: grid.optional().describe('A table of what some servers hold, with a row for each of them.'),
+    })
+    .optional()
+    .describe('How to work out the answer, which is shown afterwards.'),
+  records: recordIds,
+};
+
+const single = z.strictObject({
+  kind: z.literal('single'),
+  ...base,
+  options: z.array(option).min(2).max(4).describe('The answers to choose from.'),
+});
+
+/** More than one option is right, and the screen says how many. */
+const multiple = z.strictObject({
+  kind: z.literal('multiple'),
+  ...base,
+  options: z.array(option).min(4).max(6).describe('The answers to choose from.'),
+});
+
+/** The steps are written in the right order, and the screen shuffles them. */
+const ordering = z.strictObject({
+  kind: z.literal('ordering'),
+  ...base,
+  steps: z
+    .array(z.strictObject({ id: shared.id, text: shared.text, why: shared.why }))
+    .min(3)
+    .max(6)
+    .describe('The steps in the right order. The screen shuffles them.'),
+});
+
+const matching = z.strictObject({
+  kind: z.literal('matching'),
+  ...base,
+  pairs: z
+    .array(
+      z.strictObject({
+        id: shared.id,
+        left: markup.describe('The left side of the pair.'),
+        right: markup.describe('The right side.'),
+        why: shared.why,
+      }),
+    )
+    .min(3)
+    .max(5)
+    .describe('The matching pairs.'),
+  spares: z
+    .array(z.strictObject({ id: shared.id, right: markup.describe('The right side.'), why: shared.why }))
+    .min(1)
+    .max(2)
+    .optional()
+    .describe('Extra right sides that don’t match anything, so that learners can’t find the last pair by elimination.'),
+});
+
+const numeric = z.strictObject({
+  kind: z.literal('numeric'),
+  ...base,
+  answer: z.number().describe('The right number.'),
+  tolerance: z
+    .number()
+    .min(0)
+    .default(0)
+    .describe('The largest difference from answer that still counts as right, as an absolute number.'),
+  unit: z.string().describe('The unit that is shown beside the field.'),
+  why: shared.why,
+  traps: z
+    .array(z.strictObject({ value: z.number().describe('The wrong number.'), why: shared.why }))
+    .default([])
+    .describe('Likely wrong numbers outside the tolerance, each with an explanation of the mistake.'),
+});
+
+/** `prompt` contains each blank as {{blank-id}}. For every blank, learners choose from a short list. */
+const cloze = z.strictObject({
+  kind: z.literal('cloze'),
+  ...base,
+  blanks: z
+    .array(
+      z.strictObject({ id: shared.id, options: z.array(option).min(2).max(4).describe('The answers to choose from.') }),
+    )
+    .min(1)
+    .max(3)
+    .describe('The blanks, each of which appears in the prompt as {{blank-id}}.'),
+});
+
+/** A run on which learners point at the right place. The same places are also listed as text. */
+const hotSpot = z.strictObject({
+  kind: z.literal('hot-spot'),
+  ...base,
+  run,
+  spots: z
+    .array(
+      z.strictObject({
+        ...option.shape,
+        node: slug.describe('The id of the lane that the spot is on.'),
+        at: z.int().min(0).describe('The time of the spot.'),
+      }),
+    )
+    .min(3)
+    .max(6)
+    .describe('The places in the run that learners can select. Something has to happen at each.'),
+});
+
+/** A run that stops after `shownBefore` events. Learners say what happens next, and then see the rest. */
+const predict = z.strictObject({
+  kind: z.literal('predict'),
+  ...base,
+  run,
+  shownBefore: z.int().min(1).describe('How many events or steps learners see before the question.'),
+  options: z.array(option).min(3).max(4).describe('The answers to choose from.'),
+});
+
+export const kindsWithTwins = { single, numeric };
+
+export const item = z.discriminatedUnion('kind', [
+  single,
+  multiple,
+  ordering,
+  matching,
+  numeric,
+  cloze,
+  hotSpot,
+  predict,
+]);
+
+export type Grid = z.infer<typeof grid>;
+export type Option = z.infer<typeof option>;
+export type Item = z.infer<typeof item> & { readonly twin?: Twin };
+/** Where an item belongs in the course. That is enough to choose a drill, before its question has been made. */
+export type ItemHead = Pick<Item, 'id' | 'objective' | 'concept' | 'card' | 'teaches' | 'idea' | 'twin'>;
+export type ItemOf<Kind extends Item['kind']> = Extract<Item, { kind: Kind }>;
+
+/** What an item knows of its twin. The build adds it, and the texts are markup. */
+export interface Twin {
+  readonly id: string;
+  /** The words of this item that the twin changes, unless it changes only the picture. */
+  readonly fact?: string | undefined;
+  readonly instead?: string | undefined;
+  /** The twin's picture, if it differs. */
+  readonly picture?: Picture | undefined;
+  readonly difference?: PictureDifference | undefined;
+  /** The right answer of the twin. */
+  readonly answer: string;
+}
+
+/** How the picture of a twin differs from that of the question. */
+export interface PictureDifference {
+  /** The parts of the twin's picture that are new or changed, named as in a target. */
+  readonly parts: readonly string[];
+  /** What the question's picture shows there, and what the twin's shows instead, without markup. */
+  readonly fact: string;
+  readonly instead: string;
+}

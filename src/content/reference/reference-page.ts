@@ -1,0 +1,78 @@
+/** A page to look up a protocol: what each node keeps, what the messages contain, and what a node does when. */
+import * as z from 'zod';
+import { markup, schemaKey, slug } from '../ids.ts';
+import { shared } from '../shared-keys.ts';
+
+/** What goes wrong without a rule, or if a node forgets something. */
+const harm = z.strictObject({
+  text: shared.text,
+  broken: z.string().min(1).optional().describe('The rule to disable, by its name in the protocol’s catalog entry.'),
+});
+
+const kept = z.strictObject({
+  name: z.string().describe('The name in the paper, such as currentTerm.'),
+  isOnDisk: z
+    .boolean()
+    .describe('Whether it has to be on disk before the node responds. Everything else may be in memory only.'),
+  text: shared.text,
+  ifLost: harm.describe('What goes wrong if the node forgets it.'),
+});
+
+const message = z.strictObject({
+  name: shared.name,
+  text: shared.text,
+  fields: z
+    .array(z.strictObject({ name: shared.name, text: shared.text }))
+    .min(1)
+    .describe('What the message contains.'),
+});
+
+const rule = z.strictObject({
+  id: shared.id,
+  text: markup.describe('A whole sentence that says when the node does what.'),
+  from: z
+    .strictObject({
+      source: shared.source,
+      place: z.string().optional().describe('The place in the source, such as §5.2.'),
+    })
+    .describe('Where the rule is written, such as “§5.2” of a paper.'),
+  without: harm.optional().describe('What goes wrong without the rule.'),
+});
+
+export const referencePage = z.strictObject({
+  ...schemaKey,
+  protocol: slug.describe('The id of the protocol in the catalog. It’s part of the page’s URL.'),
+  name: shared.name,
+  summary: markup.describe('What the protocol achieves, and whose names the page uses.'),
+  sections: z.array(slug).min(1).describe('The ids of the sections that teach the protocol.'),
+  concepts: shared.concepts,
+  state: z
+    .array(
+      z.strictObject({
+        role: z.string().describe('The role of the nodes, such as “Leaders”.'),
+        keeps: z.array(kept).min(1).describe('The state that these nodes keep, using the names from the paper.'),
+      }),
+    )
+    .min(1)
+    .describe('The state that the nodes in each role keep.'),
+  messages: z.array(message).min(1).describe('The messages of the protocol.'),
+  rules: z
+    .array(
+      z.strictObject({
+        role: z.string().describe('The role of the nodes, such as “Leaders”.'),
+        rules: z
+          .array(rule)
+          .min(1)
+          .describe('The rules for these nodes, each a sentence that says when a node does what.'),
+      }),
+    )
+    .min(1)
+    .describe(
+      'What the nodes of each role do. The page has to mention every rule of the protocol that can be disabled.',
+    ),
+  inLab: markup.describe('What the lab leaves out or does differently.'),
+});
+
+export type ReferencePage = z.infer<typeof referencePage>;
+export type ReferenceRule = z.infer<typeof rule>;
+export type RuleHarm = z.infer<typeof harm>;

@@ -1,0 +1,177 @@
+/** The prose of a design model. Its settings, its questions and its behaviour are code, in `src/simulation/design/models`. */
+import * as z from 'zod';
+import { drawing } from '../figures/drawing.ts';
+import { markup, schemaKey, slug } from '../ids.ts';
+import { shared } from '../shared-keys.ts';
+
+/** The values of a model's settings, by their ids. */
+const settings = z.record(z.string().min(1), z.string().min(1));
+
+/** An outage as a set-up of the model, as earlier releases told it. The build converts it into the form of `outage.ts`. */
+const incident = z.strictObject({
+  id: slug.describe('The last segment of the incident page’s URL.'),
+  title: shared.title,
+  drawing: drawing.optional().describe('How the incident began. Like the story, it does not give away the ending.'),
+  summary: markup.describe('How the incident began, in one sentence.'),
+  words: z
+    .array(z.string().min(1))
+    .min(1)
+    .describe('Search terms that someone might type, such as the company’s name.'),
+  story: z
+    .array(markup)
+    .min(1)
+    .describe('The paragraphs before the guess. They cite the report and do not give away the ending.'),
+  question: z.string().min(1).describe('The id of the model’s question about the harm that was done.'),
+  faults: z
+    .array(z.string().min(1))
+    .min(1)
+    .describe(
+      'The kind of each fault that occurred. The solver tries only these kinds. A change counts as helping if it then takes more faults than these to cause the harm.',
+    ),
+  reported: settings.describe('The settings that follow from the report.'),
+  assumed: settings.describe('The settings that we chose. All others have their defaults.'),
+  standIn: markup.describe('How the parts of the model correspond to those in the report.'),
+  ending: z.array(markup).min(1).describe('The paragraphs after the run, which say what really happened.'),
+  changes: z
+    .array(
+      z.strictObject({
+        change: markup.describe('The change, as an instruction.'),
+        settings: settings.describe('The settings that differ from those of the incident.'),
+        why: markup.describe('The explanation that follows the solver’s verdict.'),
+      }),
+    )
+    .min(1)
+    .describe('The proposed changes. The learner guesses whether each would have helped.'),
+  leavesOut: z.array(markup).min(1).describe('The aspects of this incident that the model leaves out.'),
+});
+
+export type Incident = z.infer<typeof incident>;
+
+/** Holds if each setting that it names has one of the listed values. An empty text stands for a setting that does not apply. */
+const condition = z.record(z.string().min(1), z.array(z.string()).min(1));
+
+/** A page of a product's documentation, or the part of it that has this heading and this anchor. */
+const procedureLink = z.strictObject({
+  source: slug.describe('The id of the source, which is a page of the vendor’s documentation.'),
+  heading: z.string().min(1).optional().describe('The heading of the part of that page that describes the change.'),
+  anchor: z.string().min(1).optional().describe('The URL fragment (after the #) for that part of the page.'),
+});
+
+/** What could lower the count of a question. */
+const assumption = z.strictObject({
+  when: condition
+    .optional()
+    .describe('The values that each named setting may have. An empty string means that the setting doesn’t apply.'),
+  text: shared.text,
+  fewestFaults: z
+    .literal([0, 1])
+    .optional()
+    .describe(
+      'Set it if the text describes a scenario with one fault or none. The headline and the count then say so too.',
+    ),
+  asLongAs: markup
+    .optional()
+    .describe(
+      'The same assumption, written as a clause that follows “As long as”. The verdict and its comparisons use it to qualify good news.',
+    ),
+});
+
+export type Assumption = z.infer<typeof assumption>;
+
+/** Another setting or placement. The search works out how the verdict of a set-up differs with it. */
+const change = z.strictObject({
+  id: shared.id,
+  title: z.string().min(1).describe('What the other configuration has, such as “The append-only file”.'),
+  against: z
+    .array(z.string().min(1))
+    .min(1)
+    .describe('The ids of the questions whose risks this change is compared against.'),
+  cases: z
+    .array(
+      z.strictObject({
+        when: condition.describe(
+          'The values that each named setting may have. An empty string means that the setting doesn’t apply.',
+        ),
+        set: settings.describe(
+          'The settings that the change makes. A case that says how a team operates is never shown.',
+        ),
+      }),
+    )
+    .min(1)
+    .describe('The first case whose condition holds gives the new settings. If none holds, the change does not apply.'),
+  why: markup.describe('What the setting or placement does, with a citation.'),
+  price: markup.describe('What the change makes worse, beginning with any new way to lose data.'),
+  trap: markup
+    .optional()
+    .describe('The most harmful mistake that someone can make when applying the change to a system that holds data.'),
+  procedure: z
+    .array(procedureLink)
+    .min(1)
+    .optional()
+    .describe('Where the product’s vendor documents how to make the change.'),
+  requires: markup.optional().describe('The conditions under which a change to the learner’s own code works.'),
+  steps: z
+    .array(z.strictObject({ text: shared.text, command: z.string().min(1).optional().describe('What was typed.') }))
+    .optional()
+    .describe('Accepted from courses for earlier releases, and never shown. Link to the procedure instead.'),
+  untriedWhen: condition.optional().describe('Accepted from courses for earlier releases, and ignored.'),
+});
+
+export type Change = z.infer<typeof change>;
+
+export const designText = z.strictObject({
+  ...schemaKey,
+  id: slug.describe('The id of the model in src/simulation/design/catalog.ts. It’s part of the page’s URL.'),
+  title: shared.title,
+  question: z.string().optional().describe('Accepted for older courses, and not shown.'),
+  summary: markup.describe('What the model is about, in one sentence.'),
+  drawing: drawing.optional(),
+  version: z
+    .string()
+    .describe(
+      'The product whose behaviour and defaults the model follows, such as “PostgreSQL 15 to 18”. It completes “This model follows the documentation for …”, or “It represents …” if the model is based on protocols.',
+    ),
+  restsOn: z
+    .enum(['documentation', 'protocols'])
+    .optional()
+    .describe(
+      'Whether the rules come from a product’s documentation, which is the default, or from the course’s protocols.',
+    ),
+  words: z
+    .array(z.string().min(1))
+    .min(1)
+    .describe('Search terms that operators might type, such as the names of settings.'),
+  rules: z.array(markup).min(1).describe('What the model assumes. Each rule cites its source.'),
+  leavesOut: z.array(markup).min(1).describe('What the model leaves out, with one sentence for each omission.'),
+  assumes: z
+    .record(z.string().min(1), z.array(assumption).min(1))
+    .optional()
+    .describe(
+      'For each question, the sentence that says what could lower its count. The first match is shown. A sentence that describes a scenario with fewer faults begins with “Outside the model”.',
+    ),
+  lookUp: z
+    .record(z.string().min(1), markup)
+    .optional()
+    .describe('For each setting, how to read its value from a live system.'),
+  advice: z
+    .array(change)
+    .optional()
+    .describe(
+      'The other settings and placements with which a configuration is compared, in the order in which they are shown.',
+    ),
+  removedRecords: z
+    .array(slug)
+    .optional()
+    .describe('The ids of released records that have been removed. Their URLs lead to this model.'),
+  lessons: z
+    .record(z.string().min(1), slug)
+    .describe(
+      'For each question of the model, the id of the section that explains its answer. That section links back.',
+    ),
+  incidents: z
+    .array(incident)
+    .optional()
+    .describe('Accepted from courses for earlier releases. Write a file in outages/ instead.'),
+});
+
+export type DesignText = z.infer<typeof designText>;

@@ -1,0 +1,36 @@
+import type { ModuleSummary } from '#content/compiled.ts';
+import { moduleProgress, type ModuleProgress } from './module-progress.ts';
+import { stepInModule, type CourseStep } from '../planning/next-step.ts';
+import type { CheckRow } from '../projections/rows.ts';
+import type { Standing } from './standing.ts';
+
+export interface ModuleState extends ModuleProgress {
+  readonly module: ModuleSummary;
+  readonly state: 'outline' | 'new' | 'started' | 'read' | 'passed';
+  readonly isPassed: boolean;
+  /** `null` once nothing is left to do in the module. */
+  readonly next: CourseStep | null;
+  /** The result of the best finished check. Once the module is passed, only passes count. */
+  readonly best: { readonly right: number; readonly of: number } | null;
+}
+
+export function moduleState(module: ModuleSummary, standing: Standing): ModuleState {
+  const { sections, checks, known } = standing;
+  const isPassed = standing.passed.has(module.id);
+  const rows = new Map(sections.map((row) => [row.section, row]));
+  const progress = moduleProgress(module, known);
+  const isBegun = module.sections.some(({ id }) => rows.has(id));
+  const best = checks
+    .filter((check) => check.module === module.id && check.result !== null)
+    .map((check) => check.result as NonNullable<CheckRow['result']>)
+    .filter(({ passed }) => passed || !isPassed)
+    .reduce<ModuleState['best']>((top, result) => (top === null || result.right > top.right ? result : top), null);
+  const state = () => {
+    if (isPassed) return 'passed';
+    if (module.status === 'outline') return 'outline';
+    if (progress.done === module.sections.length) return 'read';
+    return isBegun ? 'started' : 'new';
+  };
+  const next = stepInModule(module, standing);
+  return { module, next, state: state(), ...progress, isPassed, best };
+}

@@ -1,0 +1,36 @@
+import type { CardHistory, PastGrade } from '#scheduling/card-history.ts';
+import type { Grade, Memory } from '#scheduling/memory.ts';
+import type { LogEvent, ProgressEvent } from '../log/event.ts';
+import type { Correction } from '../log/order.ts';
+import { advance } from '../projections/projections.ts';
+import { effectiveEvents } from '../projections/replay.ts';
+import type { CardRow } from '../projections/rows.ts';
+
+/** A card is rarely graded this often, and a longer table or curve would be hard to read. */
+const MOST_GRADES = 24;
+
+/** Like `replaySubject` for a card, but returns what each grade did to its memory. */
+export function replayHistory(
+  card: string,
+  events: readonly LogEvent[],
+  corrections: readonly Correction[],
+  memory: Memory,
+): CardHistory {
+  const history: PastGrade[] = [];
+  let row: CardRow | undefined;
+  for (const event of effectiveEvents(events, corrections)) {
+    const before = row;
+    row = advance('card', card, before, event, memory);
+    const grade = gradeIn(event);
+    // A grade for an earlier major revision leaves the row as it is.
+    if (grade && row !== before && row.memory && row.lastDay !== null)
+      history.push({ day: row.lastDay, grade, stability: row.memory.stability });
+  }
+  // `reps` counts only the grades since the last reset or major revision.
+  return history.slice(history.length - Math.min(row?.reps ?? 0, MOST_GRADES));
+}
+
+function gradeIn(event: ProgressEvent): Grade | undefined {
+  if (event.kind === 'cardGraded') return event.grade;
+  return event.kind === 'checkAnswered' || event.kind === 'puzzlePredicted' ? event.outcome?.grade : undefined;
+}

@@ -1,0 +1,53 @@
+import { memoryDigest } from '#scheduling/card-schedule.ts';
+import { countedMs } from '#scheduling/review-time.ts';
+import type { EventHead, GradeOutcome } from '../log/event.ts';
+import type { Projection } from './projection.ts';
+import type { DayRow } from './rows.ts';
+
+/** A grade with this `memoryBefore` was the card's first. */
+const newCard = memoryDigest({ card: '', memory: null, lastDay: null, latestDay: null, reps: 0 });
+
+/** What was done on one study day. The key is the day's number. */
+export const dayProjection: Projection<'day'> = {
+  initial: (day) => ({
+    day: Number(day),
+    graded: 0,
+    introduced: 0,
+    sectionsRead: 0,
+    checksFinished: 0,
+    puzzlesSolved: 0,
+    questions: 0,
+    reviewMs: 0,
+  }),
+  on: {
+    cardGraded: (row, event) => withGrade(row, event, event.tick, countedMs(event.elapsedMs)),
+    checkAnswered: (row, { outcome, tick }) => (outcome === null ? row : withGrade(row, outcome, tick, 0)),
+    puzzlePredicted: (row, { outcome, tick }) => (outcome === null ? row : withGrade(row, outcome, tick, 0)),
+    puzzleSolved: counting('puzzlesSolved'),
+    questionAnswered: counting('questions'),
+    drillAnswered: counting('questions'),
+    sectionRead: counting('sectionsRead'),
+    checkFinished: counting('checksFinished'),
+  },
+};
+
+type Count = 'puzzlesSolved' | 'questions' | 'sectionsRead' | 'checksFinished';
+
+function counting(count: Count): (row: DayRow, event: EventHead) => DayRow {
+  return (row, { tick }) => ({ ...row, firstTick: row.firstTick ?? tick, [count]: row[count] + 1 });
+}
+
+/** Every field is written out for speed, because a replay makes such a row for each grade. */
+function withGrade(row: DayRow, { memoryBefore }: GradeOutcome, tick: number, spentMs: number): DayRow {
+  return {
+    day: row.day,
+    firstTick: row.firstTick ?? tick,
+    graded: row.graded + 1,
+    introduced: row.introduced + (memoryBefore === newCard ? 1 : 0),
+    sectionsRead: row.sectionsRead,
+    checksFinished: row.checksFinished,
+    puzzlesSolved: row.puzzlesSolved,
+    questions: row.questions,
+    reviewMs: row.reviewMs + spentMs,
+  };
+}

@@ -1,0 +1,31 @@
+import { studyDayOf } from '#scheduling/study-day.ts';
+import type { EventOf } from '../log/event.ts';
+import type { Projection } from './projection.ts';
+import type { PracticeRow } from './rows.ts';
+
+/** Ten checks without one right answer. The limit keeps the row small, however long the log grows. */
+const MOST_MISSED = 100;
+/** The next level of a drill depends on this many answers. */
+const DRILL_ANSWERS_KEPT = 2;
+
+/** The questions that the learner has missed, and the last answers in each family of drills. */
+export const practiceProjection: Projection<'practice'> = {
+  initial: () => ({ missed: [], drills: [] }),
+  on: {
+    checkAnswered: withAnswer,
+    questionAnswered: withAnswer,
+    drillAnswered: (row, { family, level, isRight }) => {
+      const own = [...row.drills.filter((answer) => answer.family === family), { family, level, isRight }];
+      const others = row.drills.filter((answer) => answer.family !== family);
+      return { ...row, drills: [...others, ...own.slice(-DRILL_ANSWERS_KEPT)] };
+    },
+  },
+};
+
+/** A right answer on the day of the miss settles nothing, because the learner has only just read the solution. */
+function withAnswer(row: PracticeRow, event: EventOf<'checkAnswered' | 'questionAnswered'>): PracticeRow {
+  const { item, module, card, isRight } = event;
+  const day = studyDayOf(event);
+  const kept = row.missed.filter((missed) => missed.item !== item || (isRight && missed.day === day));
+  return { ...row, missed: isRight ? kept : [...kept, { item, module, card, day }].slice(-MOST_MISSED) };
+}

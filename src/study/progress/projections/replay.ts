@@ -1,0 +1,88 @@
+/**
+ * Computes rows from the log: either all rows in one pass, or the row of one subject from its own events. Both give the
+ * same rows as appending the events one by one. Events that this version does not know are skipped.
+ */
+import type { Memory } from '#scheduling/memory.ts';
+import { studyDayOf } from '#scheduling/study-day.ts';
+import type { LogEvent, ProgressEvent } from '../log/event.ts';
+import { type Correction, correctionsIn, inOrder } from '../log/order.ts';
+import { advance } from './projections.ts';
+import type { Rows, Subject, SubjectKind } from './rows.ts';
+import { isKnown, partsOf, subjectsOf } from './subjects.ts';
+
+/** All rows that a log gives, by subject. */
+export type Replayed = ReadonlyMap<Subject, Rows[SubjectKind]>;
+
+/**
+ * Computes the row of one subject from all events that touch it, in any order, and all clock corrections of the log.
+ * Returns `undefined` if no event is left after undoing.
+ */
+export function replaySubject<Kind extends SubjectKind>(
+  kind: Kind,
+  key: string,
+  events: readonly LogEvent[],
+  corrections: readonly Correction[],
+  memory: Memory,
+): Rows[Kind] | undefined {
+  let row: Rows[Kind] | undefined;
+  for (const event of effectiveEvents(events, corrections)) row = advance(kind, key, row, event, memory);
+  return row;
+}
+
+/** Computes every row of a log, which may be in any order. */
+export function replay(events: readonly LogEvent[], memory: Memory): Replayed {
+  const replaying = replayInSlices(events, memory, Number.POSITIVE_INFINITY);
+  for (;;) {
+    const step = replaying.next();
+    if (step.done) return step.value;
+  }
+}
+
+/**
+ * Like `replay`, but pauses after every `eventsPerSlice` events and yields how many are done, so that the page can
+ * respond in between.
+ */
+export function* replayInSlices(
+  events: readonly LogEvent[],
+  memory: Memory,
+  eventsPerSlice: number,
+): Generator<number, Replayed> {
+  const rows = new Map<Subject, Growing>();
+  let done = 0;
+  for (const event of effectiveEvents(events, correctionsIn(events))) {
+    for (const subject of subjectsOf(event)) {
+      const growing = rows.get(subject) ?? { ...partsOf(subject), row: undefined };
+      if (growing.row === undefined) rows.set(subject, growing);
+      growing.row = advance(growing.kind, growing.key, growing.row, event, memory);
+    }
+    if (++done % eventsPerSlice === 0) yield done;
+  }
+  return new Map(Array.from(rows, ([subject, { row }]) => [subject, row as Rows[SubjectKind]]));
+}
+
+/** A row while events are being applied to it. `row` is undefined only until the first event has been applied. */
+interface Growing {
+  readonly kind: SubjectKind;
+  readonly key: string;
+  row: Rows[SubjectKind] | undefined;
+}
+
+/**
+ * The events that this version knows, in total order, without undos and without the grades that they undo, even if an
+ * undo sorts before its grade. An undo only counts if it also names the card and the day of the grade, so that the
+ * card's row and the day's row always agree on it.
+ */
+export function effectiveEvents(
+  events: readonly LogEvent[],
+  corrections: readonly Correction[],
+): readonly ProgressEvent[] {
+  const known = events.filter(isKnown);
+  const undone = new Set<string>();
+  for (const event of known) if (event.kind === 'gradeUndone') undone.add(`${event.target} ${event.day} ${event.card}`);
+  const isKept = (event: ProgressEvent): boolean => {
+    if (event.kind === 'gradeUndone') return false;
+    if (event.kind !== 'cardGraded' || undone.size === 0) return true;
+    return !undone.has(`${event.id} ${studyDayOf(event)} ${event.card}`);
+  };
+  return inOrder(known.filter(isKept), corrections);
+}

@@ -1,0 +1,25 @@
+import { studyDayOf } from '#scheduling/study-day.ts';
+import type { Projection } from './projection.ts';
+import type { SettingsRow } from './rows.ts';
+import { defaultSettings, type SettingName, settingRules } from '../log/settings.ts';
+
+export const settingsProjection: Projection<'settings'> = {
+  initial: () => defaultSettings,
+  on: {
+    // If a newer version has chosen a value that this one does not support, the setting stays as it was.
+    settingChanged: (row, { name, value, at, offset }): SettingsRow => {
+      if (!Object.hasOwn(settingRules, name) || !accepts(name, value)) return row;
+      const [next, day] = [{ ...row, [name]: value }, studyDayOf({ at, offset })];
+      const isPostponed = row.readyBy >= day && next.readyBy >= row.readyBy;
+      const isNewDeadline = name === 'readyByModule' || (name === 'readyBy' && !isPostponed);
+      return isNewDeadline ? { ...next, deadlineSetOn: day } : next;
+    },
+  },
+};
+
+function accepts(name: SettingName, value: unknown): boolean {
+  const rule = settingRules[name];
+  if ('options' in rule) return rule.options.some((option) => option === value);
+  if ('longest' in rule) return typeof value === 'string' && value.length <= rule.longest;
+  return typeof value === 'number' && value >= rule.least && value <= rule.most;
+}

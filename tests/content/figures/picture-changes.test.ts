@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import { positionsAsOptions } from '#content/actions/dial.ts';
+import { changedPicture } from '#content/figures/picture-changes.ts';
+import type { Picture, PictureChange } from '#content/figures/picture.ts';
+
+const table: Picture = {
+  kind: 'table',
+  meaning: 'Before',
+  caption: 'Open',
+  columns: [
+    { id: 'a', label: 'A', hasCrown: true },
+    { id: 'b', label: 'B' },
+  ],
+  rows: [{ id: 'term', label: 'term', cells: [{ label: '1', tone: 'bad' }] }],
+};
+
+const after = (change: Omit<PictureChange, 'meaning'>, picture: Picture = table) =>
+  changedPicture(picture, { meaning: 'After', ...change });
+
+test('a change leaves alone what it does not name, and the picture that it starts from', () => {
+  const untouched = structuredClone(table);
+  expect(after({ set: { 'b.state': 'down' } })).toEqual({
+    ...table,
+    meaning: 'After',
+    columns: [table.columns[0], { id: 'b', label: 'B', state: 'down' }],
+  });
+  expect(table).toEqual(untouched);
+});
+
+test.each([
+  [{ a: { label: 'S1', hasCrown: null } }, 'columns.0', { id: 'a', label: 'S1' }],
+  [{ term: 'ballot' }, 'rows.0.label', 'ballot'],
+  [{ 'term.a': '3' }, 'rows.0.cells', ['3']],
+  [{ 'term.1': { tone: 'good' } }, 'rows.0.cells', [{ label: '1', tone: 'good' }]],
+  [{ 'term.b': { tone: 'faint' } }, 'rows.0.cells.1', { label: '', tone: 'faint' }],
+  [{ 'term.cells': ['4', '5'] }, 'rows.0.cells', ['4', '5']],
+])('setting %j changes %s', (set, path, value) => {
+  expect(after({ set })).toHaveProperty(path, value);
+});
+
+test('a part can be added and set in one change, and the caption stays until it is replaced', () => {
+  const change = {
+    add: { rows: [{ id: 'vote', label: 'vote', cells: [] }] },
+    set: { 'vote.b': 'A' },
+    without: ['term'],
+  };
+  expect(after(change)).toMatchObject({ caption: 'Open', rows: [{ id: 'vote', cells: ['', 'A'] }] });
+  expect(after({ caption: '' })).toHaveProperty('caption', '');
+});
+
+test('a wire is named after its ends, and goes with its node', () => {
+  const nodes = ['a', 'b', 'c'].map((id) => ({ id, label: id }));
+  const wires = ['b', 'c'].map((to) => ({ from: 'a', to }));
+  const network: Picture = { kind: 'network', meaning: '', places: ['a', 'b c'], nodes, wires };
+  expect(after({ set: { 'a-b.state': 'cut' }, without: ['c'] }, network)).toMatchObject({
+    places: ['a', 'b c'],
+    wires: [{ to: 'b', state: 'cut' }],
+  });
+});
+
+test('a dial gives its value to the key that it varies, and each wrong side its reason', () => {
+  const positions = [1, 2, 3].map((value) => ({
+    id: `at-${value}`,
+    label: `${value}`,
+    value: `${value}`,
+    isRight: value === 2,
+  }));
+  const dial = { kind: 'dial', prompt: '?', name: 'Term', varies: 'term.a', tooLow: 'Low', tooHigh: 'High' } as const;
+  const [low, , high] = positionsAsOptions({ ...dial, positions });
+  expect([low?.why, high?.why]).toEqual(['Low', 'High']);
+  expect(changedPicture(table, high?.picture)).toMatchObject({ meaning: 'Term: 3.', rows: [{ cells: ['3'] }] });
+});

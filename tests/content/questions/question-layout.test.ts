@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import { BEFORE_QUESTION } from '#authoring/compile/question-boundary.ts';
+import type { Grid } from '#content/questions/item.ts';
+import { factsAndQuestion } from '#content/questions/question-words.ts';
+import { addTwin } from '#tests/authoring/fixture.ts';
+import { fixtureContent } from '#tests/support/fixture-content.ts';
+
+test.each([
+  ['A waits 1.5 s. B is down.', 'Who leads?'],
+  ['B is down.', 'Who leads? Count in terms.'],
+  ['B is down.', 'Put the steps in order.'],
+  ['She asks: “Is it up? Is it fast?”', 'What do you say?'],
+  ['It runs `a ? b : c`.', '**Which** is read?'],
+  [undefined, 'In which year did John F. Kennedy promise a Moon landing?'],
+  [undefined, 'Which U.S. President spoke to Apollo 11?'],
+  [undefined, 'What does Fig. 8 of the Raft paper show?'],
+  [undefined, 'Raft vs. Paxos: which has a strong leader?'],
+  [undefined, 'When did Dr. Who first land?'],
+  [undefined, 'Was geschah am 20. Juli 1969?'],
+  ['A writes to B.', 'Where did John F. Kennedy speak?'],
+  [undefined, 'Who says “Stop. Go” first?'],
+  [undefined, '**B is down. Who** leads?'],
+])('the facts “%s” are set apart from “%s”', (text, prompt) => {
+  expect(factsAndQuestion(`${text ?? ''} ${prompt}`.trim(), BEFORE_QUESTION)).toEqual({ text, prompt });
+});
+
+test('the app gets twins that were written as one paragraph and a grid with a picture, facts and a prompt', async () => {
+  const grid: Grid = {
+    caption: 'Boats',
+    columns: ['Speed'],
+    rows: [{ name: 'Ferry', cells: [{ text: '7', mark: 'removed' }] }],
+  };
+  const old = { prompt: 'The day is clear. Who sails?', grid, solution: { text: 'See.', grid } };
+  const bank = await fixtureContent((fixture) => void Object.assign(addTwin(fixture), old)).check('9.1');
+  const picture = {
+    kind: 'table',
+    caption: 'Boats',
+    rows: [{ label: 'Ferry', cells: [{ label: '7', tone: 'struck' }] }],
+  };
+  expect(bank?.items.filter(({ twin }) => twin)).toMatchObject([
+    { picture, text: 'The day is clear.', prompt: 'Who sails?', solution: { picture } },
+    { picture, text: 'There is fog.', prompt: 'Who sails?' },
+  ]);
+  expect(JSON.stringify(bank)).not.toContain('"grid"');
+});

@@ -1,0 +1,129 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { markupErrors } from '#authoring/lint/wording.ts';
+import { citationsIn, countWords, markupNodes, parseMarkup, plainText, type MarkupNode } from '#content/text/markup.ts';
+
+const text = (words: string): MarkupNode => ({ kind: 'text', text: words });
+
+describe('the markup that the app understands:', () => {
+  const cases: readonly (readonly [string, readonly MarkupNode[]])[] = [
+    ['plain words', [text('plain words')]],
+    ['a **bold** word', [text('a '), { kind: 'strong', children: [text('bold')] }, text(' word')]],
+    ['*all of it*', [{ kind: 'emphasis', children: [text('all of it')] }]],
+    [
+      '**bold with *italic* inside**',
+      [
+        {
+          kind: 'strong',
+          children: [text('bold with '), { kind: 'emphasis', children: [text('italic')] }, text(' inside')],
+        },
+      ],
+    ],
+    ['run `a * b * c`', [text('run '), { kind: 'code', text: 'a * b * c' }]],
+    ['[locks](section:5.2/locks)', [{ kind: 'section', section: '5.2/locks', children: [text('locks')] }]],
+    ['[a lease](concept:lease)', [{ kind: 'concept', concept: 'lease', children: [text('a lease')] }]],
+    [
+      '[`raft`](https://raft.github.io)',
+      [{ kind: 'link', url: 'https://raft.github.io', children: [{ kind: 'code', text: 'raft' }] }],
+    ],
+    [
+      'said so [@flp-1985][@dwork-1988].',
+      [
+        text('said so '),
+        { kind: 'citation', source: 'flp-1985' },
+        { kind: 'citation', source: 'dwork-1988' },
+        text('.'),
+      ],
+    ],
+    ['it is {{hidden here}}', [text('it is '), { kind: 'blank', text: 'hidden here' }]],
+  ];
+  test.each(cases)('%s', (written, nodes) => expect(parseMarkup(written)).toEqual(nodes));
+});
+
+describe('anything else stays plain text, and is reported:', () => {
+  test.each([
+    ['2 * 3 is six', 'a * is not closed'],
+    ['**half bold', 'a * is not closed'],
+    ['half `code', 'a ` is not closed'],
+    [
+      '[words](http://insecure.example)',
+      'a link is written [words](concept:id), [words](section:module/id) or [words](https://…)',
+    ],
+    [
+      '[words](javascript:alert)',
+      'a link is written [words](concept:id), [words](section:module/id) or [words](https://…)',
+    ],
+    ['[@one, @two]', 'a citation is written [@source-id], one id in each'],
+    ['{{never closed', 'a gap is written {{words}}'],
+    ['<b>bold</b>', 'HTML is not understood'],
+    ['# A heading', 'headings, dashes and line breaks are not understood'],
+  ])('%s', (written, reason) => {
+    expect(parseMarkup(written)).toEqual([text(written)]);
+    expect(markupErrors(written)).toEqual([reason]);
+  });
+
+  test('brackets, arrows and asterisks are allowed in code', () => {
+    expect(markupErrors('Keep [a, b] where a < b, and `x **` as it is.')).toEqual([]);
+  });
+});
+
+test('the parser accepts any text, and never loses a word', () => {
+  const pieces = fc.array(
+    fc.constantFrom(
+      '**',
+      '*',
+      '`',
+      '[',
+      ']',
+      '(',
+      ')',
+      '[@a]',
+      '{{',
+      '}}',
+      'concept:',
+      'https://',
+      'word',
+      ' ',
+      '\n',
+      '\\',
+    ),
+    { maxLength: 40 },
+  );
+  fc.assert(
+    fc.property(
+      fc.oneof(
+        fc.string(),
+        pieces.map((each) => each.join('')),
+      ),
+      (written) => {
+        for (const word of written.match(/word/g) ?? []) expect(JSON.stringify(markupNodes(written))).toContain(word);
+      },
+    ),
+  );
+});
+
+test.each(['**a ', '**', '*a ', '{{', '[', '[@a', '[a](https://x', '[a](concept:a', '`'])(
+  'a text of nothing but %j is read as quickly as any other, because readers can write anything on their cards',
+  (piece) => {
+    // If each opening marker searched the rest of the text for its end, this would take hours.
+    const written = piece.repeat(400_000 / piece.length);
+    const length = markupNodes(written).reduce((sum, node) => sum + ('text' in node ? node.text.length : 0), 0);
+    expect(length).toBeLessThanOrEqual(written.length);
+  },
+);
+
+test('deeply nested markers can be parsed too', () => {
+  const written = `${'**'.repeat(50_000)}x${'**'.repeat(50_000)}`;
+  expect(plainText(written)).toContain('x');
+});
+
+test('plain text has no markers or citations, and no space where a citation was', () => {
+  expect(plainText('A **round trip** takes [long](concept:latency) [@dean-2009], or `t` units [@dean-2009].')).toBe(
+    'A round trip takes long, or t units.',
+  );
+});
+
+test('citations do not count as words', () => expect(countWords('Half a millisecond [@dean-2009] – no more.')).toBe(5));
+
+test('each cited source is listed once', () =>
+  expect(citationsIn('One [@a-1]. **Two [@b-2]**. Three [@a-1].')).toEqual(['a-1', 'b-2']));

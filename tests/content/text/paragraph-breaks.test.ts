@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { plainText } from '#content/text/markup.ts';
+import { parseParagraphs } from '#content/text/paragraph-breaks.ts';
+
+test.each([
+  ['One.\nStill one.', [['text']]],
+  [
+    'One [@raft].\n\nTwo, in `code`.',
+    [
+      ['text', 'citation', 'text'],
+      ['text', 'code', 'text'],
+    ],
+  ],
+  ['\n\nOne.\r\n \r\n\r\nTwo.\n\n', [['text'], ['text']]],
+  ['**One.\n\nStill one.**', [['strong']]],
+])('only a blank line outside other markup starts a paragraph: %j', (text, kinds) => {
+  expect(parseParagraphs(text).map((nodes) => nodes.map(({ kind }) => kind))).toEqual(kinds);
+});
+
+test('a paragraph break leaves a quotation of the text unchanged', () => {
+  expect(plainText('One [@raft].\n\nTwo.')).toBe(plainText('One [@raft]. Two.'));
+});

@@ -1,0 +1,229 @@
+/** Each kind of control answers by keyboard, and by a click followed by Enter, wherever it appears. */
+import type { Locator, Page } from '@playwright/test';
+import type { Item } from '#content/questions/item.ts';
+import { optionsOfAsk } from '#tests/support/step-options.ts';
+import { expect, open, test } from '../support/app-test.ts';
+import { action } from '../support/board.ts';
+import { putTogether } from '../support/check-taker.ts';
+import { checkBank } from '../support/course.ts';
+import { LAPTOP } from '../support/frame.ts';
+import { tabTo } from '../support/keyboard.ts';
+import { counter, openReview, readAnswer, showAnswer } from '../support/learner.ts';
+import { askOnly } from '../support/one-question.ts';
+import { hasThreeOptions, openStep } from '../support/open-step.ts';
+import { button } from '../support/own-cards.ts';
+import { expectMoves, openPuzzle } from '../support/puzzle-player.ts';
+import { verdictOf } from '../support/steps.ts';
+import { storeStudiedWeeks } from '../support/studied-weeks.ts';
+
+test.use({
+  viewport: LAPTOP,
+  isMobile: false,
+  hasTouch: false,
+  deviceScaleFactor: 1,
+  reducedMotion: 'reduce',
+  serviceWorkers: 'block',
+});
+
+interface Control {
+  readonly open: (page: Page) => Promise<unknown>;
+  readonly keys: readonly string[];
+  /** What to click for the same answer. */
+  readonly clicks: (page: Page) => readonly Locator[];
+  readonly answered: (page: Page) => Promise<void>;
+  /** If the click already answers: what the following Enter leads to. */
+  readonly afterEnter?: (page: Page) => Promise<void>;
+}
+
+const row = (page: Page, number: number) => page.locator('[data-option]').nth(number - 1);
+const primary = (page: Page) => page.locator('[data-frame] [data-primary]');
+const hasVerdict = (page: Page) => expect(verdictOf(page)).toBeFocused();
+const isJudged = (page: Page) => expect(page.locator('[data-answered=true]')).toBeVisible();
+
+async function ask(page: Page, kind: Item['kind']): Promise<Item> {
+  const bank = checkBank('5.1');
+  const item = bank.items.find((each) => each.kind === kind)!;
+  await askOnly(page, bank, item);
+  return item;
+}
+
+async function asksHowSure(page: Page): Promise<void> {
+  await expect(page.locator('#how-sure')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.locator('[data-answered=false]')).toBeVisible();
+  await page.keyboard.press('t');
+  await isJudged(page);
+}
+
+async function hasOneMiss(page: Page): Promise<void> {
+  await expect(row(page, 2).locator('[data-verdict=false]')).toBeFocused();
+  await expect(page.locator('[data-option][data-right]')).toHaveCount(1);
+}
+
+const isGuessSaved = (page: Page) => expect(page.getByRole('dialog').or(button(page, /^Guess first/))).toHaveCount(0);
+
+const controls: Record<string, Control> = {
+  'a lesson’s option': {
+    open: (page) => openStep(page, (step) => hasThreeOptions(step) && !optionsOfAsk(step.ask!)[1]?.isRight),
+    // Neither Enter nor Space gives up the open question.
+    keys: ['Enter', 'Space', '2'],
+    clicks: (page) => [row(page, 2)],
+    answered: hasOneMiss,
+    afterEnter: hasOneMiss,
+  },
+  'a lesson’s checkboxes': {
+    open: (page) =>
+      openStep(page, ({ ask }) => ask?.kind === 'choose' && ask.options.filter((each) => each.isRight).length > 2),
+    keys: ['1', '3', 'Space', 'Enter'],
+    clicks: (page) => [row(page, 1), row(page, 3)],
+    answered: async (page) => {
+      await hasVerdict(page);
+      await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(2);
+    },
+  },
+  'several parts of a diagram': {
+    open: (page) => openStep(page, ({ ask }) => ask?.kind === 'point' && ask.isSeveral === true),
+    keys: ['1', 'Enter'],
+    clicks: (page) => [page.locator('[data-scene] button').first()],
+    answered: hasVerdict,
+  },
+  'a dial': {
+    open: (page) => openStep(page, ({ ask }, _, { id }) => ask?.kind === 'dial' && id === 'slow-or-dead'),
+    keys: ['5', 'Enter'],
+    clicks: (page) => [page.getByRole('radio').nth(4)],
+    answered: (page) => expect(page.locator('[data-position]').nth(4)).toHaveAttribute('data-right'),
+  },
+  'the points of a model answer': {
+    open: async (page) => {
+      await openStep(page, 'own-words');
+      await button(page, 'Show a model answer').waitFor();
+      for (const key of ['Enter', 'Space']) await page.keyboard.press(key);
+      await button(page, 'Show a model answer').click();
+    },
+    keys: ['2', 'Enter'],
+    clicks: (page) => [row(page, 2)],
+    answered: async (page) => {
+      await expect(page.getByText(/^You covered 1 of/)).toBeVisible();
+      await expect(primary(page)).toHaveAccessibleName('Next');
+    },
+  },
+  'a check’s option': {
+    open: (page) => ask(page, 'single'),
+    keys: ['2', 'Enter'],
+    clicks: (page) => [row(page, 2)],
+    answered: asksHowSure,
+  },
+  'an unscored question': {
+    open: async (page) => {
+      await putTogether(page, await ask(page, 'single'), false);
+      await button(page, 'Guess').click();
+      await button(page, 'See results').click();
+      await page.getByRole('link', { name: 'Retry this one' }).click();
+      await button(page, 'Submit').waitFor();
+    },
+    keys: ['2', 'Enter'],
+    clicks: (page) => [row(page, 2)],
+    answered: isJudged,
+  },
+  'an outage’s option': {
+    open: async (page) => {
+      await open(page, 'outages/zalando-2019/');
+      await button(page, 'Look around').click();
+    },
+    keys: ['Space', '2'],
+    clicks: (page) => [row(page, 2)],
+    answered: hasVerdict,
+    afterEnter: (page) => expect(page.locator('[data-answered=false]')).toBeVisible(),
+  },
+  'a puzzle’s guess': {
+    open: async (page) => {
+      await open(page, 'puzzles/charged-or-not/');
+      await button(page, /^Guess first/).click();
+    },
+    keys: ['2'],
+    clicks: (page) => [row(page, 2)],
+    answered: isGuessSaved,
+    afterEnter: (page) => expectMoves(page, 0),
+  },
+  'a board': {
+    open: (page) => openPuzzle(page, 'puzzles/one-vote-each/'),
+    keys: ['1'],
+    clicks: (page) => [action(page, 'B times out')],
+    answered: (page) => expectMoves(page, 1),
+    afterEnter: (page) => expectMoves(page, 1),
+  },
+  'a claim': {
+    open: async (page) => {
+      await openPuzzle(page, 'puzzles/charged-twice/');
+      await button(page, 'Impossible').click();
+      await page.getByRole('group', { name: 'The rules' }).waitFor();
+    },
+    keys: ['2'],
+    clicks: (page) => [page.locator('[data-target]').nth(1)],
+    answered: (page) => expect(page.locator('[data-target]').nth(1)).toHaveAttribute('data-missed', 'true'),
+    afterEnter: (page) => expectMoves(page, 0),
+  },
+  'a question in the lab': {
+    open: async (page) => {
+      await page.emulateMedia({ reducedMotion: 'no-preference' });
+      await open(page, 'lab/');
+      await page.locator('section', { hasText: 'What if?' }).last().getByRole('button').first().click();
+      await row(page, 2).waitFor();
+      await page.keyboard.press('Space');
+      await expect(primary(page)).toHaveCount(0);
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+    },
+    keys: ['Enter', '2'],
+    clicks: (page) => [row(page, 2)],
+    answered: (page) => expect(page.locator('p[data-right]')).toBeFocused(),
+    afterEnter: (page) => expect(page.locator('p[data-right], [data-option]')).toHaveCount(0),
+  },
+  'a two-button card': {
+    open: async (page) => {
+      await open(page, 'cards/cram/?module=5.1');
+      await showAnswer(page);
+    },
+    keys: ['3'],
+    clicks: (page) => [button(page, 'Got it')],
+    answered: (page) => expect(page.getByText(/^1 of \d+ known$/)).toBeVisible(),
+    afterEnter: (page) => expect(primary(page)).toHaveAccessibleName('Got it'),
+  },
+};
+
+for (const [name, control] of Object.entries(controls)) {
+  test(`${name}: by keyboard`, async ({ page }) => {
+    await control.open(page);
+    for (const key of control.keys) await page.keyboard.press(key);
+    await control.answered(page);
+  });
+
+  test(`${name}: by clicking and then pressing Enter`, async ({ page }) => {
+    await control.open(page);
+    for (const target of control.clicks(page)) await target.click();
+    if (control.afterEnter) await control.answered(page);
+    await page.keyboard.press('Enter');
+    await (control.afterEnter ?? control.answered)(page);
+  });
+}
+
+test('a held Enter makes one move', async ({ page }) => {
+  await openPuzzle(page, 'puzzles/one-vote-each/');
+  await tabTo(page, page.locator('[data-moves] button').first());
+  for (let repeats = 0; repeats < 4; repeats++) await page.keyboard.down('Enter');
+  await page.keyboard.up('Enter');
+  await expectMoves(page, 1);
+});
+
+test('a menu that was only clicked doesn’t keep Space when its dialog closes', async ({ page, site }) => {
+  await storeStudiedWeeks(page, site.url);
+  await openReview(page);
+  await showAnswer(page);
+  await button(page, 'Card options').click();
+  await button(page, 'Edit').click();
+  await page.getByRole('dialog').getByLabel('Question').pressSequentially('So: ');
+  await button(page, 'Save').click();
+  await expect(button(page, 'Card options')).toBeFocused();
+  await readAnswer(page);
+  await page.keyboard.press('Space');
+  await expect(counter(page)).toHaveText(/^2 of /);
+});

@@ -1,0 +1,289 @@
+/** Everything works with the keyboard alone, and the focus is where it belongs. No test in this file uses a pointer. */
+import type { Page } from '@playwright/test';
+import { plainText } from '#content/text/markup.ts';
+import type { Step } from '#content/lessons/step.ts';
+import { responseTo } from '#tests/support/responses.ts';
+import { expect, open, test } from '../support/app-test.ts';
+import { openItem } from '../support/check-taker.ts';
+import { fixDraws } from '../support/fixed-draw.ts';
+import { expectFocusOn } from '../support/heard.ts';
+import { isFocusCovered, press, tabTo } from '../support/keyboard.ts';
+import { atStep, counter, gradeButton, openCard, openReview, readAnswer, savedEnding } from '../support/learner.ts';
+import { storedRow } from '../support/stored.ts';
+import { storeStudiedWeeks } from '../support/studied-weeks.ts';
+import { firstAnswer } from '../support/first-question.ts';
+import { trackFront } from '../support/course.ts';
+import { coreSection, findStep, openStep, usedActions } from '../support/open-step.ts';
+import { type Keys, missThenSolve } from '../support/steps-by-keys.ts';
+import { stepIsReady } from '../support/steps.ts';
+
+const heading = (page: Page) => page.locator('main h1');
+/** A question in the reader’s own words has no story, so its heading opens the step. */
+const opening = (page: Page) => page.locator('main :is(h2, [data-opens-step]):focus');
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name });
+
+test('a learner can answer the first question, read a section and get to its cards', async ({ page }) => {
+  await open(page, '');
+  await press(page, firstAnswer(page, false));
+  await expectFocusOn(page, /^Not quite\./);
+  await press(page, firstAnswer(page, true));
+  await expectFocusOn(page, /^Correct\./);
+  await tabTo(page, button(page, 'Next step'));
+  await page.keyboard.press('Enter');
+  await expect(button(page, 'Next step')).toBeFocused();
+  await page.keyboard.press('Shift+Tab');
+  await page.keyboard.press('Shift+Tab');
+  await page.keyboard.press('Shift+Tab');
+  await expect(page.getByRole('slider', { name: 'Step' })).toBeFocused();
+  await page.keyboard.press('End');
+  await expect(page.getByRole('slider', { name: 'Step' })).toBeFocused();
+  await press(page, link(page, 'Start the first lesson'));
+
+  const { steps, mainSteps } = coreSection(trackFront().track.hook!.startsAt);
+  await readByKeys(page, steps.slice(0, mainSteps));
+  await expect(savedEnding(page)).toBeVisible();
+  await expect(heading(page)).toBeFocused();
+  await press(page, link(page, 'Done for today'));
+  await expect(page.getByRole('heading', { level: 1, name: 'Today' })).toBeFocused();
+  await press(page, link(page, 'Study more'));
+  await expect(openCard(page).and(page.locator(':focus-within'))).toBeVisible();
+});
+
+const keysOf = (page: Page): Keys => ({
+  press: (control) => press(page, control),
+  toggle: async (checkbox) => {
+    await tabTo(page, checkbox);
+    await page.keyboard.press('Space');
+  },
+  turn: async (radios, from, to) => {
+    await tabTo(page, radios);
+    for (let turn = 0; turn < Math.abs(to - from); turn++)
+      await page.keyboard.press(to > from ? 'ArrowRight' : 'ArrowLeft');
+  },
+});
+
+/** Misses a step and then solves it. Each verdict has its reason, and is in view. */
+const missAndSolve = (page: Page, step: Step): Promise<void> =>
+  missThenSolve(page, step, keysOf(page), async (reason) => {
+    await expectFocusOn(page, /\p{L}+/u.exec(plainText(reason))?.[0] ?? 'Not quite.');
+    await expect(page.locator(':focus')).toBeInViewport();
+  });
+
+/** Works through a section: each verdict takes the focus, and Space goes on to the next words. */
+async function readByKeys(page: Page, worked: readonly Step[]): Promise<void> {
+  for (const [index, step] of worked.entries()) {
+    await atStep(page, index + 1);
+    await stepIsReady(page, step);
+    await expect(opening(page)).toBeFocused();
+    await missAndSolve(page, step);
+    await page.keyboard.press('Space');
+  }
+  await expect(openCard(page)).toBeVisible();
+  await page.keyboard.press('ArrowLeft');
+  await atStep(page, worked.length);
+  await expect(opening(page)).toBeFocused();
+  await page.keyboard.press('ArrowRight');
+  await expect(openCard(page)).toBeVisible();
+  while ((await page.getByText(/^From memory/).count()) > 0) {
+    const words = (await page.getByText(/^From memory/).textContent()) ?? '';
+    await expect(openCard(page).and(page.locator(':focus-within'))).toBeVisible();
+    await page.keyboard.press('Space');
+    await expect(button(page, 'Got it')).toBeVisible();
+    await readAnswer(page);
+    await page.keyboard.press('3');
+    await expect(page.getByText(words, { exact: true })).toBeHidden();
+  }
+}
+
+for (const kind of usedActions().filter((each) => each !== 'own-words'))
+  test(`a step of the kind “${kind}” can be missed and tried again`, async ({ page }) => {
+    await missAndSolve(page, await openStep(page, kind));
+  });
+
+test('several things in a picture can be marked, missed and marked again', async ({ page }) => {
+  await missAndSolve(page, await openStep(page, ({ ask }) => ask?.kind === 'point' && ask.isSeveral === true));
+});
+
+test('a dial turns with the arrow keys, and once it is checked says what its figures show', async ({ page }) => {
+  const { ask } = await openStep(page, (step) => step.ask?.kind === 'dial' && step.ask.readings !== undefined);
+  const [reading] = (ask?.kind === 'dial' && ask.readings) || [];
+  const radios = page.getByRole('radiogroup').getByRole('radio');
+  await press(page, button(page, 'Submit'));
+  await keysOf(page).turn(radios, 0, 1);
+  await expect(radios.nth(1).and(page.getByRole('radio', { name: reading!, checked: true }))).toBeFocused();
+});
+
+test('Space operates the control that has the focus, and the focus returns to its place when a dialog is closed', async ({
+  page,
+  site,
+}) => {
+  await storeStudiedWeeks(page, site.url);
+  await openReview(page);
+  const more = button(page, 'Card options');
+  await tabTo(page, more);
+  await page.keyboard.press('Space');
+  await expect(button(page, 'Edit')).toBeVisible();
+  await expect(button(page, 'Show answer')).toBeVisible();
+  await press(page, button(page, 'Edit'));
+  const dialog = page.getByRole('dialog', { name: 'In your words' });
+  await expect(dialog).toBeVisible();
+  await expect(dialog.locator(':focus')).toHaveCount(1);
+  await page.keyboard.press('Escape');
+  await expect(dialog).toBeHidden();
+  await expect(more).toBeFocused();
+
+  await page.keyboard.press('Enter');
+  await press(page, button(page, 'Edit'));
+  await tabTo(page, dialog.getByLabel('Question'));
+  await page.keyboard.press('ControlOrMeta+a');
+  // In a text field, the keys of the shortcuts are ordinary letters.
+  await page.keyboard.type('Can u say it in 4 words?');
+  await press(page, dialog.getByRole('button', { name: 'Save' }));
+  await expect(dialog).toBeHidden();
+  await expect(openCard(page)).toContainText('Can u say it in 4 words?');
+  await expect(counter(page)).toHaveText(/^1 of /);
+});
+
+test('a dialog can be opened again right after Escape, and its Close button returns the focus too', async ({
+  page,
+  site,
+}) => {
+  await storeStudiedWeeks(page, site.url);
+  await openReview(page);
+  await press(page, button(page, 'Card options'));
+  const dialog = page.getByRole('dialog', { name: 'Card options' });
+  const first = await dialog.elementHandle();
+  // A busy browser handles the next key before the `close` event, so the test holds that event back.
+  await page.evaluate(() =>
+    document.addEventListener('close', (event) => event.isTrusted && event.stopPropagation(), { capture: true }),
+  );
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Enter');
+  await expect(dialog).toBeVisible();
+  await first?.dispatchEvent('close');
+  await press(page, dialog.getByRole('button', { name: 'Close' }));
+  await expect(dialog).toBeHidden();
+  await expect(button(page, 'Card options')).toBeFocused();
+});
+
+test('in a check, digits choose an option, a letter says how sure the learner is, and Space continues', async ({
+  page,
+  context,
+}) => {
+  await fixDraws(context);
+  await open(page, 'check/5.1/');
+  await press(page, button(page, 'Start'));
+  for (let number = 1; number <= 10; number++) {
+    await expect(page.getByRole('img', { name: `Question ${number} of 10, ${number - 1} answered` })).toBeVisible();
+    await expect(heading(page)).toBeFocused();
+    await answerByKeys(page);
+    await expect(page.locator(':focus')).toContainText(/^(Correct|Not quite|Partly correct)/);
+    await page.keyboard.press('Space');
+  }
+  await expect(page.getByRole('heading', { name: /of 10$/ })).toBeFocused();
+});
+
+/** Answers the open item in any way. */
+async function answerByKeys(page: Page): Promise<void> {
+  await expect
+    .poll(() =>
+      openItem(page, '5.1').then(
+        () => true,
+        () => false,
+      ),
+    )
+    .toBe(true);
+  const item = await openItem(page, '5.1');
+  const answer = responseTo(item, true);
+  if ('chosen' in answer) {
+    for (const [index] of [answer.chosen].flat().entries()) await page.keyboard.press(String(index + 1));
+  }
+  if ('order' in answer) {
+    await tabTo(page, page.locator('[data-move^="down "]').first());
+    await page.keyboard.press('Enter');
+    await expect(page.locator('[data-move^="down "]').nth(1)).toBeFocused();
+  }
+  if ('value' in answer) {
+    await tabTo(page, page.getByRole('textbox'));
+    await page.keyboard.type('7');
+  }
+  const side = (name: string) => page.getByRole('group', { name }).getByRole('button');
+  for (const [index, thing] of (await side('Items to match').all()).entries()) {
+    await press(page, thing);
+    await press(page, side('Possible matches').nth(index));
+  }
+  // In text fields, letters are not shortcuts.
+  if ('chosen' in answer || 'order' in answer) await page.keyboard.press('s');
+  else await press(page, button(page, /^Sure/));
+}
+
+test('the first Tab offers to skip the navigation, and each tab moves the focus to the heading of its page', async ({
+  page,
+}) => {
+  await open(page, '');
+  await page.keyboard.press('Tab');
+  await expect(link(page, 'Skip to content')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('Tab');
+  await expect(page.locator('main :focus')).toHaveCount(1);
+  for (const name of ['Learn', 'Practise', 'Progress', 'Today']) {
+    await press(page, page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name, exact: true }));
+    await expect(page.getByRole('navigation', { name: 'Main' }).locator('[aria-current=page]')).toHaveText(name);
+    await expect(heading(page)).toBeFocused();
+  }
+  await press(page, link(page, 'Search'));
+  await expect(page).toHaveURL(/\/search\/$/);
+  await expect(page.locator('main :focus')).toHaveCount(1);
+});
+
+test('when Tab moves the focus through a form, the bar at the bottom never covers the field', async ({ page }) => {
+  await open(page, 'questions/review/');
+  await tabTo(page, page.getByLabel('Which system?'));
+  const last = button(page, 'Copy');
+  while (!(await last.evaluate((element) => element === document.activeElement))) {
+    expect(await isFocusCovered(page)).toBe(false);
+    await page.keyboard.press('Tab');
+  }
+});
+
+test('single-key shortcuts can be switched off', async ({ page, site }) => {
+  await storeStudiedWeeks(page, site.url);
+  await open(page, 'you/settings/');
+  const keys = page.getByRole('switch', { name: 'Single-key shortcuts' });
+  await tabTo(page, page.locator('summary', { hasText: 'Keyboard' }));
+  await page.keyboard.press('Enter');
+  await tabTo(page, keys);
+  await page.keyboard.press('Space');
+  await expect(keys).not.toBeChecked();
+  await expect.poll(async () => (await storedRow(page, 'settings', 'all'))?.shortcuts).toBe(false);
+  await openReview(page);
+  // Where shortcuts work, the screen mentions them, so they must not be mentioned even for a moment.
+  await expect(page.locator('main [data-keys], main kbd')).toHaveCount(0);
+  await page.keyboard.press('Space');
+  await expect(button(page, 'Show answer')).toBeVisible();
+  await press(page, button(page, 'Show answer'));
+  await readAnswer(page);
+  await page.keyboard.press('3');
+  await page.keyboard.press('u');
+  await expect(gradeButton(page, 'Good')).toBeVisible();
+  await expect(counter(page)).toHaveText(/^1 of /);
+});
+
+test('the meaning of a term opens below its line, so the full stop stays next to the term', async ({ page }) => {
+  const lastTerm = /\[([\w ]+)\]\(concept:[\w-]+\)\./;
+  const { path, step } = findStep(({ why = '', ask }) => ask?.kind !== 'move' && lastTerm.test(why));
+  await open(page, `${path}#${step.id}`);
+  const term = page.locator('[data-verdict]').getByRole('button', { name: lastTerm.exec(step.why!)![1]!, exact: true });
+  await term.press('Enter');
+  await expect(page.getByRole('note')).toBeVisible();
+  const distancePx = await term.evaluate((button) => {
+    const fullStop = document.createRange();
+    const sentence = button.parentElement?.nextSibling;
+    if (!sentence) throw new Error('The sentence ends with the term.');
+    fullStop.setStart(sentence, 0);
+    fullStop.setEnd(sentence, 1);
+    return fullStop.getBoundingClientRect().top - button.getBoundingClientRect().top;
+  });
+  expect(Math.abs(distancePx)).toBeLessThan(10);
+});

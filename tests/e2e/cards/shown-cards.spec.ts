@@ -1,0 +1,198 @@
+/** A card shows what its author wrote: in any script, in both themes, and next to another version of itself. */
+import type { Locator, Page } from '@playwright/test';
+import { expect, open, test } from '../support/app-test.ts';
+import { openReview, showAnswer } from '../support/learner.ts';
+import { overflow } from '../support/overflow.ts';
+import { askForMarkdown, beginCard, button, choosePicture, openCard, saveCard, side } from '../support/own-cards.ts';
+
+test.use({ viewport: { width: 360, height: 740 }, colorScheme: 'dark' });
+
+const svgFile = (attributes: string, colour: string) => ({
+  name: 'drawing.svg',
+  mimeType: 'image/svg+xml',
+  buffer: Buffer.from(
+    `<svg xmlns="http://www.w3.org/2000/svg" ${attributes}><path d="M20 20h260v40H20z" fill="none" stroke-width="4" style="stroke:${colour}"/></svg>`,
+  ),
+});
+
+async function previewRows(page: Page, rows: string): Promise<void> {
+  await open(page, 'cards/import/');
+  await page.getByText('Paste text instead').click();
+  await page.getByLabel('paste rows').fill(rows);
+  await button(page, 'Preview rows').tap();
+}
+
+async function importRows(page: Page, rows: string): Promise<void> {
+  await previewRows(page, rows);
+  await page.getByRole('button', { name: /^Import \d/ }).tap();
+  await button(page, 'Undo import').waitFor();
+}
+
+/** How far the lightest and the darkest pixel inside an element lie apart on the screen, as a contrast ratio. */
+async function contrastIn(element: Locator): Promise<number> {
+  const bytes = [...(await element.screenshot())];
+  return element.evaluate(async (_, png) => {
+    const image = await createImageBitmap(new Blob([new Uint8Array(png)]));
+    const context = new OffscreenCanvas(image.width, image.height).getContext('2d')!;
+    context.drawImage(image, 0, 0);
+    const { data } = context.getImageData(4, 4, image.width - 8, image.height - 8);
+    const linear = (at: number) => ((data[at]! / 255 + 0.055) / 1.055) ** 2.4;
+    let [least, most] = [1, 0];
+    for (let at = 0; at < data.length; at += 4) {
+      const luminance = 0.2126 * linear(at) + 0.7152 * linear(at + 1) + 0.0722 * linear(at + 2);
+      [least, most] = [Math.min(least, luminance), Math.max(most, luminance)];
+    }
+    return (most + 0.05) / (least + 0.05);
+  }, bytes);
+}
+
+test('a new card loses no sign, even with a picture, and a screen reader is given the picture', async ({ page }) => {
+  const typed = '3*5*7, __init__ or $99.9% uptime$ at http://example.com?';
+  await beginCard(page, typed, '# of nodes');
+  await choosePicture(page, svgFile('viewBox="0 0 300 80"', 'black'));
+  await expect(side(page, 'Answer')).toHaveValue(/\(image:/);
+  await side(page, 'Answer').fill((await side(page, 'Answer').inputValue()).replace('![]', '![Two servers]'));
+  await saveCard(page);
+  await openReview(page);
+  await expect(page.locator(':focus')).toHaveText(typed);
+  await showAnswer(page);
+  await expect(page.locator(':focus')).toHaveText('# of nodes Image: Two servers.');
+  await expect.poll(async () => (await page.locator('main img').boundingBox())?.width).toBeGreaterThan(250);
+  expect(await overflow(page)).toEqual([]);
+});
+
+test('a plain card keeps the indents of its lines', async ({ page }) => {
+  const typed = 'spec:\n    replicas: 3';
+  await beginCard(page, typed, 'Three pods.');
+  await saveCard(page);
+  await openReview(page);
+  await expect(page.locator(':focus')).toHaveText(typed);
+  expect(await page.locator(':focus').innerText()).toBe(typed);
+});
+
+test('pictures and formulas are legible in both themes', async ({ page }) => {
+  await beginCard(
+    page,
+    'Colours?',
+    ['black', 'white', 'blue', 'yellow'].map((colour) => `$\\color{${colour}}{\\blacksquare\\blacksquare}$`).join(' '),
+  );
+  await askForMarkdown(page);
+  for (const [index, colour] of ['black', 'white', 'light-dark(#000,#fff)'].entries()) {
+    await choosePicture(page, svgFile('width="300" height="80"', colour));
+    await expect(page.getByRole('list', { name: 'Preview' }).locator('img')).toHaveCount(index + 1);
+  }
+  await saveCard(page);
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme });
+    const parts = (await openCard(page, 'Colours?')).locator('math, [data-backdrop] img');
+    await expect(parts).toHaveCount(7);
+    for (const part of await parts.all()) expect(await contrastIn(part)).toBeGreaterThanOrEqual(4.5);
+  }
+});
+
+test('a long screenshot keeps its width, and is shown as wide as its card', async ({ page }) => {
+  await beginCard(page, 'Which page?', '');
+  const encoded = await page.evaluate(
+    () =>
+      Object.assign(document.createElement('canvas'), { width: 1080, height: 12_000 })
+        .toDataURL('image/jpeg')
+        .split(',')[1] ?? '',
+  );
+  const jpeg = Buffer.from(encoded, 'base64');
+  const exif = Buffer.from('ffe100224578696600004d4d002a00000008000101120003000000010001000000000000', 'hex');
+  await choosePicture(page, {
+    name: 'page.jpg',
+    mimeType: 'image/jpeg',
+    buffer: Buffer.concat([jpeg.subarray(0, 2), exif, jpeg.subarray(2)]),
+  });
+  const picture = page.getByRole('list', { name: 'Preview' }).locator('img');
+  await expect(picture).toHaveJSProperty('naturalWidth', 1080);
+  await expect.poll(async () => (await picture.boundingBox())?.width).toBeGreaterThan(250);
+});
+
+test('Hebrew runs from the right, and the search finds words inside Chinese, Japanese and Hebrew ones', async ({
+  page,
+}) => {
+  await importRows(
+    page,
+    '为什么Raft多数派可以避免脑裂问题？\t一\nリーダーはハートビートを送るか？\t二\nמהו הָאַלְגּוֹרִיתְם?\tשלוש',
+  );
+  for (const [word, found] of [
+    ['脑裂', '为什么'],
+    ['Raft 脑裂', '为什么'],
+    ['ハートビート', 'リーダー'],
+    ['אלגוריתם', 'מהו'],
+  ] as const) {
+    await open(page, `search/?q=${word}`);
+    await expect(page.getByRole('list', { name: 'Results' }).getByRole('link').first()).toContainText(found);
+    await open(page, `cards/?q=${word}`);
+    await expect(page.getByRole('list', { name: 'Cards' })).toContainText(found);
+  }
+  await beginCard(page, 'Paxos הוא אלגוריתם הסכמה', '| שם | ערך |\n|-|-|\n| Raft | שלוש |');
+  await askForMarkdown(page);
+  await saveCard(page);
+  const card = await openCard(page, 'Paxos');
+  await expect(card.getByText('Paxos הוא')).toHaveCSS('direction', 'rtl');
+  const leftOf = async (name: string) => (await card.getByText(name, { exact: true }).boundingBox())?.x ?? NaN;
+  expect(await leftOf('שם')).toBeGreaterThan(await leftOf('ערך'));
+});
+
+test('a conflict shows both versions formatted, with the difference marked', async ({ page }) => {
+  const file = (answer: string) => `#separator:tab\n#html:true\nQuorum?\tA <b>majority</b> of ${answer}`;
+  await importRows(page, file('nodes'));
+  await openCard(page, 'Quorum?');
+  await button(page, 'Edit').tap();
+  await side(page, 'Answer').fill('A **majority** of the voters');
+  await saveCard(page);
+  await previewRows(page, file('the servers'));
+  await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
+  const choice = page.getByRole('group', { name: 'Quorum?' });
+  await expect(choice.locator('strong', { hasText: 'majority' })).toHaveCount(2);
+  await expect(choice.locator('mark')).toHaveText(['voters', 'servers']);
+  expect(await overflow(page)).toEqual([]);
+});
+
+/** The lines that are drawn below, above or around the marks of gaps and differences, or around what they hold. */
+const linesAtMarks = (page: Page): Promise<readonly string[]> =>
+  page.locator('main :is([data-formula], [data-differs], b), main [data-formula] *').evaluateAll((parts) =>
+    parts.flatMap((part) => {
+      const { textDecorationLine, borderStyle } = getComputedStyle(part);
+      return [textDecorationLine, borderStyle].filter((line) => line !== 'none');
+    }),
+  );
+
+test('the mark of a gap draws no line that could be read as a part of a symbol', async ({ page }) => {
+  await importRows(
+    page,
+    '#html:true\n{{c1::\\(R + W &gt; N\\)}}, \\(a {{c1::+}} b^{{c1::2}}\\), {{c1::x &lt; y}}, <code>{{c1::&gt;}}</code>\t',
+  );
+  await openReview(page);
+  await showAnswer(page);
+  await expect(page.locator('main math [data-gap]')).toHaveText(['+', '2']);
+  expect(await linesAtMarks(page)).toEqual([]);
+});
+
+test('code that is not marked is set as code, breaks between its names, and keeps clear of Edit', async ({ page }) => {
+  const name = 'config/environments/development.rb';
+  await importRows(page, `Which of config/environments/production.rb and its siblings is read at home?\tvi ${name}`);
+  await open(page, 'cards/cram/?from=mine');
+  await button(page, 'Show answer').tap();
+  const answer = page.getByText(`vi ${name}`);
+  await expect(answer).toBeVisible();
+  const brokenWords = await page.getByRole('group', { name: 'Card' }).evaluate((card) => {
+    const texts = document.createTreeWalker(card, NodeFilter.SHOW_TEXT);
+    const broken: string[] = [];
+    for (let text = texts.nextNode(); text; text = texts.nextNode())
+      for (const { 0: word, index } of text.textContent!.matchAll(/\w+/g)) {
+        const range = new Range();
+        range.setStart(text, index);
+        range.setEnd(text, index + word.length);
+        if (new Set(Array.from(range.getClientRects(), ({ top }) => top)).size > 1) broken.push(word);
+      }
+    return broken;
+  });
+  expect(brokenWords).toEqual([]);
+  await expect(answer).toHaveCSS('font-family', /mono/);
+  const [words, edit] = [await answer.boundingBox(), await button(page, 'Edit').boundingBox()];
+  expect(edit!.y - words!.y - words!.height).toBeGreaterThan(12);
+});

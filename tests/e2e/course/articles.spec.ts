@@ -1,0 +1,91 @@
+/** A prose section is one page, on which nothing moves under the reader. */
+import type { Locator, Page } from '@playwright/test';
+import { expect, open, started, test } from '../support/app-test.ts';
+import { nextFrame, openArticle, optionsIn, scrollToId } from '../support/article.ts';
+import { stored, storedRow, storedRows } from '../support/stored.ts';
+
+const SECTION = 'kafka-acknowledgements';
+const PATH = `learn/5.3/${SECTION}/`;
+const FIGURE = 'all-means-one';
+
+const topOf = async (locator: Locator) => (await locator.boundingBox())!.y;
+const expectTop = (locator: Locator, top: number) =>
+  expect.poll(async () => Math.abs((await topOf(locator)) - top)).toBeLessThan(2);
+const savedHeading = (page: Page) => expect.poll(async () => (await storedRow(page, 'section', SECTION))?.step);
+
+test('scrolling saves the heading, a link doesn’t, and Back returns to the same line', async ({ page }) => {
+  await openArticle(page, `${PATH}#unclean-election`);
+  await page.getByRole('navigation', { name: 'Contents' }).getByRole('link').last().tap();
+  await expect(page.locator('#check-your-cluster')).toBeFocused();
+  await nextFrame(page);
+  for (const id of ['who-is-all', 'demand-two']) await scrollToId(page, id);
+  await savedHeading(page).toBe('demand-two');
+  expect((await stored(page)).events).toHaveLength(1);
+  await page.reload();
+  await expect(page.locator('[data-article=loaded] #demand-two')).toBeInViewport();
+
+  await open(page, 'learn/');
+  await openArticle(page, PATH);
+  const heading = page.locator('#demand-two');
+  await expect(heading).toBeFocused();
+  await expect(heading).toBeInViewport();
+  await scrollToId(page, 'create-the-topic');
+  const top = await topOf(heading);
+  await page.getByRole('link', { name: 'Search' }).tap();
+  await expect(page.getByRole('searchbox')).toBeVisible();
+  await page.goBack();
+  await expect(page.locator('[data-article=loaded]')).toBeAttached();
+  await nextFrame(page);
+  await expectTop(heading, top);
+});
+
+test('completing a figure, opening a source and adding a bookmark all keep the reader’s place', async ({ page }) => {
+  await openArticle(page, `${PATH}#${FIGURE}`);
+  const figure = page.locator(`#${FIGURE}`);
+  const questionTop = await topOf(figure.locator('.ask'));
+  await figure.getByRole('button', { name: 'Show answer' }).tap();
+  await expect(figure.getByRole('img')).toHaveAccessibleName(/all \d+ steps/);
+  await expectTop(figure.locator('.ask'), questionTop);
+
+  await scrollToId(page, 'minimum-is-no-quorum');
+  const paragraph = page.locator('#minimum-is-no-quorum');
+  const top = await topOf(paragraph);
+  await paragraph
+    .getByRole('link', { name: /^Source/ })
+    .first()
+    .tap();
+  await expect(page.getByRole('dialog').getByRole('link')).toHaveAttribute('href', /^https:.*kafka/);
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Bookmark a paragraph' }).press('Enter');
+  await expect(page.locator('button:focus')).toHaveAttribute('aria-describedby', 'minimum-is-no-quorum');
+  await page.keyboard.press('Enter');
+  await expect(page.getByLabel('Your note')).toBeFocused();
+  await expectTop(paragraph, top);
+});
+
+test('digits answer only the focused question, Space scrolls, and Enter skips nothing', async ({ page }) => {
+  await openArticle(page, PATH);
+  for (const key of ['1', 'Enter', 'ArrowRight', ' ']) await page.keyboard.press(key);
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+  await optionsIn(page, FIGURE).first().focus();
+  await page.keyboard.press('2');
+  await expect(page.locator('[data-verdict]')).toBeFocused();
+  await expect.poll(() => storedRows(page, 'prompt')).toMatchObject([{ prompt: `${SECTION}#${FIGURE}` }]);
+});
+
+for (const [kind, path] of Object.entries({
+  'recorded run': '5.2/changing-the-members',
+  'hash ring': '5.3/splitting-the-data',
+  'map of models': '5.3/orders-a-reader-may-see',
+}))
+  test(`an article with a ${kind} is prerendered at its final height`, async ({ page }) => {
+    const height = () => page.locator('[data-article]').evaluate(({ clientHeight }) => clientHeight);
+    await page.route('**/boot.js', (route) => route.abort(), { times: 1 });
+    await page.goto(`learn/${path}/`);
+    const prerendered = await height();
+    await page.reload();
+    await started(page);
+    await expect(page.locator('[data-article=loaded]')).toBeAttached();
+    await nextFrame(page);
+    expect(await height()).toBe(prerendered);
+  });

@@ -1,0 +1,207 @@
+/** Two learners who leave the guided path: one skips what they know, and one fails a check and works through it. */
+import type { Page } from '@playwright/test';
+import type { Item } from '#content/questions/item.ts';
+import { plainText } from '#content/text/markup.ts';
+import { stepNamed } from '#content/lessons/step-answers.ts';
+import { expect, installed, morningAfter, open, test } from '../support/app-test.ts';
+import { answerItem, canBeMissed, itemsLeft, putTogether } from '../support/check-taker.ts';
+import { moduleContent, trackFront } from '../support/course.ts';
+import { fixDraws } from '../support/fixed-draw.ts';
+import { expectAnnounced, expectFocusOn } from '../support/heard.ts';
+import { openCard, sectionIsOpen } from '../support/learner.ts';
+
+test.use({ viewport: { width: 360, height: 740 } });
+
+test.beforeEach(async ({ context, page }) => {
+  await fixDraws(context);
+  await open(page, '');
+});
+
+const tap = (page: Page, name: string | RegExp) =>
+  page
+    .getByRole('link', { name, exact: true })
+    .or(page.getByRole('button', { name, exact: true }))
+    .tap();
+const heading = (page: Page, name: string | RegExp) => page.getByRole('heading', { name });
+const misses = (page: Page) => page.getByRole('list', { name: 'What to remember' }).getByRole('link');
+
+/** Takes a check from its first page to its result, and returns the questions that were missed on purpose. */
+async function takeCheck(page: Page, module: string, mistakes = 0, isLast = false): Promise<readonly Item[]> {
+  // The clock stands still, but the order of two checks matters.
+  await page.context().clock.setFixedTime((await page.evaluate(() => Date.now())) + 60_000);
+  await tap(page, /^(Start|Take it again)$/);
+  await expect.poll(async () => (await itemsLeft(page, module)).length).toBe(10);
+  const items = await itemsLeft(page, module);
+  const missed = items
+    .filter(canBeMissed)
+    .toSorted((one, other) => Number(!one.twin) - Number(!other.twin))
+    .slice(0, mistakes);
+  for (const item of items) {
+    await answerItem(page, item, !missed.includes(item), 'Think so');
+    const changedFact = page.getByText('With one fact changed').locator('..');
+    if (item.twin && missed.includes(item)) {
+      await expect(changedFact).toContainText(plainText(item.twin.answer));
+      await expectFocusOn(page, /Your answer: .+ The correct answer is: /);
+    } else await expect(changedFact).toBeHidden();
+    await expect(page.getByRole('img', { name: `${items.indexOf(item) + 1} answered` })).toBeVisible();
+    await tap(page, /^(Next|See results)$/);
+  }
+  if (isLast) await expectAnnounced(page, 'You’ve finished the course');
+  else await expect(heading(page, `: ${10 - mistakes} of 10`)).toBeFocused();
+  return items.filter((item) => missed.includes(item));
+}
+
+const lettersOf = (text: string) => text.replaceAll(/\P{L}/gu, '');
+/** Enough of a question to recognize it on the screen. */
+const beginningOf = ({ prompt, text = prompt }: Item) => lettersOf(plainText(text)).slice(0, 20);
+
+/** Also looks the answer up, which must neither lose it nor ask the question again. */
+async function answerRight(page: Page, item: Item): Promise<void> {
+  await putTogether(page, item, true);
+  await tap(page, 'Submit');
+  await tap(page, 'See the lesson');
+  await tap(page, /^Back to the (check|review)$/);
+  await expect(page.getByText('Correct.', { exact: true })).toBeVisible();
+  await tap(page, 'Next');
+}
+
+test('a senior tests out of two modules, skips a section, takes a note, finishes the course and prints the record', async ({
+  page,
+}) => {
+  await installed(page);
+  await page.context().setOffline(true);
+  await tap(page, 'Take the check first');
+  await takeCheck(page, '5.1');
+  await expect(page.getByText(/^Module 5.1 counts as done/)).toBeVisible();
+  await tap(page, 'Take check 5.2');
+  await expect(heading(page, 'Check 5.2')).toBeVisible();
+  await takeCheck(page, '5.2');
+
+  await open(page, 'learn/5.2/');
+  await expect(page.getByText(/^You passed this module with 10 of 10/)).toBeVisible();
+  await tap(page, 'See what’s next');
+  await expect(page.getByRole('link', { name: /^Check 5.1 Passed · 10 of 10 · also did 1 check/ })).toBeVisible();
+  await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', /learn\/5\.3\//);
+  await tap(page, /new cards/);
+  await expect(openCard(page)).toBeVisible();
+
+  await open(page, '');
+  await tap(page, /^Next section/);
+  await sectionIsOpen(page);
+  await tap(page, 'Skip section');
+  await page.locator('[data-summary] summary', { hasText: 'Go deeper' }).tap();
+  await page.getByRole('textbox', { name: /Your answer/ }).fill('Our price cache lives for a minute.');
+  await tap(page, /^Next: /);
+  await expect(page).toHaveURL(/leaders-and-their-followers\/$/);
+  await tap(page, /^Go to step 2/);
+  await tap(page, 'Bookmark this step');
+  await expect(page.getByRole('textbox', { name: 'Your note' })).toBeFocused();
+  await page.keyboard.type('Ask Ingrid about this');
+  await open(page, 'you/');
+  await tap(page, /^Your notes and bookmarks/);
+  await expect(page.getByText('2 notes')).toBeVisible();
+  await open(page, 'search/?q=ingrid');
+  await expect(page.getByText('Ask Ingrid about this')).toBeVisible();
+
+  await open(page, 'check/5.3/');
+  await takeCheck(page, '5.3', 1, true);
+  await expect(
+    page.getByRole('main').getByText('You’ve passed every check, so the sections are optional for you.'),
+  ).toBeInViewport();
+  await expect(page.getByRole('list', { name: 'Key concepts' }).getByRole('link')).toHaveCount(10);
+  const { hook, quote, leadsTo } = trackFront().track;
+  const offers = heading(page, 'New to you').locator('..');
+  const added = await offers.getByText('Added since you finished').count();
+  await expect(offers.locator('a[href*="/learn/"]')).toHaveCount(Math.max(3, added));
+  await expect(offers.locator(`a[href*="/${hook!.startsAt}/"], a[href*="/${hook!.goesDeeperIn}/"]`)).toHaveCount(0);
+  for (const words of [quote!.text, ...leadsTo.map(({ name }) => name)])
+    await expect(page.getByText(words)).toBeVisible();
+  await tap(page, '9 of 10 in check 5.3: see your answers');
+  await expect(heading(page, 'Passed: 9 of 10')).toBeVisible();
+  await open(page, '');
+  await expect(heading(page, 'Done for today')).toBeVisible();
+  await expect(page.locator(`main a[href*="/${hook!.goesDeeperIn}/"]`)).toHaveCount(0);
+  await tap(page, 'See where you stand');
+  await page.getByLabel(/^Name on the record/).fill('Ada Example');
+  await expect(page.getByText('Ada Example')).toBeVisible();
+  await expect(page.getByText(/^This record is self-assessed/)).toBeVisible();
+});
+
+test('somebody fails a check, works through the mistakes, meets them again next day and passes', async ({
+  context,
+  page,
+}) => {
+  await open(page, 'learn/5.1/');
+  await expect(page.getByText(/^Know this already/)).toBeVisible();
+  await tap(page, 'Take the check first');
+  const missed = await takeCheck(page, '5.1', 3);
+  await expect(page.getByText('Your reading list')).toBeVisible();
+  await tap(page, /^Read \d sections?$/);
+  await sectionIsOpen(page);
+  await open(page, 'learn/5.1/');
+  await expect(page.getByText(/^known\b/).first()).toBeVisible();
+
+  await open(page, 'you/');
+  await tap(page, 'Course record');
+  await page.locator('summary', { hasText: 'Checks' }).click();
+  await tap(page, /not passed yet/);
+  await misses(page).first().tap();
+  for (const next of ['Next mistake', 'Next mistake', 'Retry missed questions']) {
+    await expect(page.locator('main h1')).toBeFocused();
+    await expect(page.getByText('Not quite.', { exact: true })).toBeVisible();
+    await expect(page.getByRole('link', { name: 'See the lesson' })).toBeInViewport();
+    const number = await page.getByText(/^Question \d+ of 10$/).innerText();
+    await tap(page, next);
+    await expect(page.getByText(number)).toBeHidden();
+  }
+  for (const item of missed) await answerRight(page, item);
+  await expect(heading(page, '3 of 3 right this time')).toBeFocused();
+  await tap(page, 'Done for today');
+  await expect(heading(page, 'Today').first()).toBeVisible();
+
+  await context.clock.setFixedTime(morningAfter(1));
+  await open(page, '');
+  await tap(page, /^Review \d+ cards/);
+  const left = new Map(missed.map((item) => [beginningOf(item), item]));
+  while (left.size > 0) {
+    await expect(page.getByText('A question you missed')).toBeVisible();
+    const shown = lettersOf(await page.locator('main article').innerText());
+    const [beginning, item] = [...left].find(([letters]) => shown.includes(letters)) ?? [];
+    if (beginning === undefined || item === undefined) throw new Error(`This question was not missed: ${shown}`);
+    left.delete(beginning);
+    await answerRight(page, item);
+  }
+  await open(page, 'check/5.1/');
+  await takeCheck(page, '5.1');
+  await open(page, '');
+  await expect(page.getByRole('link', { name: /^Check 5.1 Passed · 10 of 10 \(done/ })).toBeVisible();
+  await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', /learn\/5\.2\//);
+});
+
+test('the result names the idea of a missed twin, and leads to the step that teaches it', async ({ page }) => {
+  await open(page, 'check/5.2/');
+  const [missed] = await takeCheck(page, '5.2', 1);
+  const { idea, teaches, twin } = missed!;
+  expect(twin).toBeDefined();
+  await expect(page.getByText(`${idea}.`)).toBeVisible();
+  await misses(page).tap();
+  await tap(page, 'See the lesson');
+  const [section, id] = teaches.split('#');
+  const step = stepNamed(moduleContent('5.2').sections.find((each) => each.id === section)?.steps, id!);
+  await expect(page.locator(`[data-step][data-state] #${step?.id}`)).toBeVisible();
+  await tap(page, 'Back to the check');
+  await expect(page.getByText('Not quite.')).toBeVisible();
+  await page.goBack();
+  await expect(heading(page, 'Passed: 9 of 10')).toBeVisible();
+});
+
+test('after looking up a miss, the learner is back at that place in the list of misses', async ({ page }) => {
+  await open(page, 'check/5.1/');
+  await takeCheck(page, '5.1', 8);
+  const link = misses(page).last();
+  await expect(link).not.toBeInViewport();
+  await link.tap();
+  await tap(page, 'Back to results');
+  await expect(link).toBeFocused();
+  await expect(link).toBeInViewport();
+});

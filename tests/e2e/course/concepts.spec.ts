@@ -1,0 +1,110 @@
+/** The cards of the key concepts and the questions to ask, on a small phone. */
+import type { Page } from '@playwright/test';
+import { passedAll } from '#tools/screenshots/tab-scenes.ts';
+import { expect, open, test } from '../support/app-test.ts';
+import { conceptPages } from '../support/course.ts';
+import { gradeCard } from '../support/learner.ts';
+import { restoreFinished } from '../support/studied-weeks.ts';
+
+test.use({ viewport: { width: 360, height: 740 } });
+
+const title = (page: Page) => page.getByRole('heading', { level: 1 });
+const mainButton = (page: Page) =>
+  page
+    .locator('[data-foot] a')
+    .filter({ hasNotText: /Stop here|Done for today/ })
+    .last();
+const question = (page: Page) => page.getByRole('link', { name: /^A question to ask/ });
+
+async function expectQuestionInView(page: Page) {
+  const [foot, box] = [await mainButton(page).boundingBox(), await question(page).boundingBox()];
+  expect(box!.y + box!.height, page.url()).toBeLessThanOrEqual(foot!.y);
+}
+
+async function swipe(page: Page, across: number, down = 0) {
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: 180, y: 300 }] });
+  await devTools.send('Input.dispatchTouchEvent', {
+    type: 'touchMove',
+    touchPoints: [{ x: 180 + across, y: 300 + down }],
+  });
+  await devTools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+}
+
+test('each card fits the first screen, and the arrow key turns to the next', async ({ page }) => {
+  await open(page, 'concepts/');
+  await page.getByRole('link', { name: /Latency/ }).tap();
+  for (const { name, drawing } of conceptPages().concepts.filter(({ isKey }) => isKey)) {
+    await expect(title(page)).toHaveText(name);
+    await expect(title(page)).toBeFocused();
+    await expect(page.getByRole('img', { name: drawing!.meaning })).toBeInViewport({ ratio: 1 });
+    await expectQuestionInView(page);
+    await page.keyboard.press('ArrowRight');
+  }
+});
+
+test('a button and a swipe turn the card, which keeps its way back to the check', async ({ page }) => {
+  await open(page, 'check/5.1/');
+  await page.getByRole('link', { name: /^Latency/ }).tap();
+  await page.getByRole('button', { name: 'Next: Partial Failure' }).tap();
+  await expect(title(page)).toHaveText('Partial Failure');
+  await swipe(page, -60, 150);
+  await swipe(page, 100);
+  await expect(title(page)).toHaveText('Latency');
+  await page.getByRole('button', { name: 'Back to the check' }).tap();
+  await expect(title(page)).toHaveText('Check 5.1');
+});
+
+test('a section, a review and a cram that the main button opens all lead back to the card', async ({ page }) => {
+  await open(page, 'concepts/latency/');
+  await mainButton(page).tap();
+  await page.getByRole('button', { name: 'Skip section' }).tap();
+  await expect(page.getByRole('button', { name: 'Undo and read it' })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('heading', { level: 1, name: 'Latency' })).toBeFocused();
+  await page.getByRole('button', { name: 'Back to the concept' }).click();
+  await page.getByRole('link', { name: /^Review 5 cards/ }).click();
+  for (let card = 0; card < 5; card++) await gradeCard(page, 'Good');
+  await expect(page.getByText('Done with these cards')).toBeVisible();
+  await mainButton(page).click();
+  await page.getByRole('link', { name: 'Cram 5 cards' }).click();
+  await page.getByRole('link', { name: 'The concept' }).click();
+  await expect(title(page)).toHaveText('Latency');
+});
+
+test('each question is in view at the ending of its section, and leads to its row', async ({ page }) => {
+  for (const { id, text } of conceptPages().questions.filter(({ section }) => section)) {
+    await open(page, `questions/#${id}`);
+    await page
+      .locator('details', { hasText: text })
+      .getByRole('link', { name: /^Read “/ })
+      .click();
+    await page.getByRole('button', { name: 'Skip section' }).click();
+    await expectQuestionInView(page);
+    await question(page).click();
+    await expect(page.getByRole('heading', { name: text })).toBeFocused();
+    await expect(page.locator('details[open]')).toHaveCount(1);
+  }
+});
+
+test('released addresses open what is now folded or has moved', async ({ page }) => {
+  await open(page, 'concepts/raft/#what-commits');
+  await expect(page.locator('#what-commits')).toBeInViewport();
+  await open(page, 'questions/#models');
+  await expect(title(page)).toHaveText('Test your design');
+});
+
+test('after the last check, the main button leads once to the closing section, which ends with the table', async ({
+  page,
+  site,
+}) => {
+  await restoreFinished(page, site.url, passedAll);
+  await open(page, 'you/finished/');
+  await expect(mainButton(page)).toContainText('Questions for a checkout');
+  await mainButton(page).tap();
+  await expect(question(page)).toContainText('What if this call fails?');
+  await page.getByRole('button', { name: 'Skip section' }).click();
+  await expect(page.getByRole('rowheader', { name: /\?$/ })).toHaveCount(conceptPages().questions.length);
+  await open(page, 'you/finished/');
+  await expect(page.getByRole('heading', { name: 'You’ve finished the course' })).toBeVisible();
+  await expect(mainButton(page)).toHaveText('Done');
+});

@@ -1,0 +1,33 @@
+/** The question of the first visit behaves like a step. */
+import { plainText } from '#content/text/markup.ts';
+import { expect, open, test } from '../support/app-test.ts';
+import { trackFront } from '../support/course.ts';
+import { firstAnswer } from '../support/first-question.ts';
+import { expectFocusOn } from '../support/heard.ts';
+import { stored } from '../support/stored.ts';
+
+test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
+
+test('each wrong answer plays out beside its reason, and only the first try is logged', async ({ page }) => {
+  const { options } = trackFront().track.hook!;
+  const files: string[] = [];
+  page.on('request', (request) => files.push(request.url()));
+  await open(page, '');
+  for (const [index, { isRight, why, drawing }] of options.entries()) {
+    if (isRight) continue;
+    await page.locator('[data-option] > button').nth(index).click();
+    await expectFocusOn(page, plainText(why));
+    await expect(page.locator('[data-verdict]')).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('img', { name: drawing!.meaning })).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('button', { name: 'Show answer' })).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('[data-right=true], figure')).toHaveCount(0);
+  }
+  expect(files.filter((file) => /assets\/(lesson|pictures)/.test(file))).toEqual([]);
+  await firstAnswer(page, true).click();
+  await expectFocusOn(page, `Correct. ${plainText(options.find(({ isRight }) => isRight)!.why)}`);
+  await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
+  await expect(page.locator('[data-verdict]')).toBeInViewport();
+  await expect
+    .poll(async () => (await stored(page)).events)
+    .toMatchObject([{ prompt: 'hook', choice: options.find(({ isRight }) => !isRight)?.id, isRight: false }]);
+});

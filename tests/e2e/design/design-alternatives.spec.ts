@@ -1,0 +1,77 @@
+/** The design tool compares set-ups, and never says how to operate a server. */
+import { readFile } from 'node:fs/promises';
+import type { Page } from '@playwright/test';
+import { press } from '#tools/screenshots/scene.ts';
+import { expect, open, test } from '../support/app-test.ts';
+
+test.use({ viewport: { width: 360, height: 740 } });
+
+const PRESCRIPTION =
+  /would help first|do not recommend|only after the failover|Promote the standby|before every promotion/i;
+
+async function exportedReview(page: Page): Promise<string> {
+  await press(page, 'Add to a review');
+  await press(page, 'A new review');
+  await page.getByRole('link', { name: 'Open the review' }).tap();
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Export as Markdown')]);
+  return readFile(await download.path(), 'utf8');
+}
+
+test('Redis is compared with another placement, with what differs, its price, its trap and the link', async ({
+  page,
+}) => {
+  await open(page, 'design/redis/');
+  await press(page, 'Show the answers');
+  const zones = page.getByRole('group', { name: /^Every server in [^+]*$/ });
+  await expect(zones).toBeVisible();
+  await press(page, 'Compare');
+  await expect(page.getByRole('heading', { name: 'Compare' })).toBeFocused();
+  await expect(zones.getByRole('list', { name: 'What changes' })).toHaveText(/All in one zone →.*three zones/);
+  await expect(zones).toContainText(/Before you change this.*as long as .*Cost/);
+  await expect(zones.getByRole('link').first()).toHaveAttribute('href', /^https:\/\/redis\.io\/.*#/);
+  await expect(zones.locator('ol, pre')).toHaveCount(0);
+  await zones.getByRole('button', { name: 'Test this configuration' }).tap();
+  await expect(page).toHaveURL(/zones=1%2B1%2B1.*restart=automatic/);
+  await press(page, 'Undo the change');
+  await expect(page).toHaveURL(/zones=3&/);
+});
+
+for (const setUp of ['redis/#v=1', 'postgresql/#standbys=2&names=any-1-BC&v=1'])
+  test(`neither the verdict of ${setUp} nor its export says how to operate a server`, async ({ page }) => {
+    await open(page, `design/${setUp}`);
+    expect(await exportedReview(page)).not.toMatch(PRESCRIPTION);
+    await page.goBack();
+    await expect(page.locator('main [role=group]').first()).toBeAttached();
+    expect((await page.locator('main [role=group]').allTextContents()).join()).not.toMatch(PRESCRIPTION);
+  });
+
+for (const [setUp, loss] of [
+  ['redis/#restart=held&v=1', /A planned shutdown can lose writes without any fault/],
+  ['postgresql/#standbys=2&v=1', /Two primaries can then accept writes/],
+  ['redis/#wait=wait-1&count=ignored&v=1', /no safer than without/],
+  [
+    'postgresql/#standbys=2&failover=patroni&mode=on&strict=true&v=1',
+    /One partition and the resulting failover then lose commits/,
+  ],
+  ['postgresql/#standbys=2&failover=compared&names=any-1-BC&v=1', /falls back to the start of a WAL segment/],
+] as const)
+  test(`the verdict of ${setUp}, its review and its export name the losses that the model does not see`, async ({
+    page,
+  }) => {
+    await open(page, `design/${setUp}`);
+    await expect(page.locator('[data-verdict]')).toContainText(/Outside the model|the model can’t see/);
+    await expect(page.getByText(loss)).toBeVisible();
+    expect(await exportedReview(page)).toMatch(loss);
+    await expect(page.getByRole('region', { name: 'Risks' })).toContainText(loss);
+  });
+
+test('CloudNativePG in two zones is compared with its safe settings, and is told where the standby goes', async ({
+  page,
+}) => {
+  const settings = 'standbys=1&zones=1%2B1&failover=cnpg&synchronous=any-1&durability=preferred&failoverQuorum=true';
+  await open(page, `design/postgresql/#${settings}&v=1`);
+  await expect(page.locator('[role=group]').filter({ hasText: 'failover quorum' })).toContainText(
+    /1 \+ 1 \+ 1 in three zones.*Two crashes can no longer lose an acknowledged write/,
+  );
+  await expect(page.locator('main')).not.toContainText('recommend');
+});

@@ -1,0 +1,129 @@
+/** A design review passes between this version and the real builds of earlier releases. */
+import { readFile } from 'node:fs/promises';
+import type { Browser, Page } from '@playwright/test';
+import { restoreBackup } from '#tests/support/browser.ts';
+import { press } from '#tools/screenshots/scene.ts';
+import { lacksHistory, LAST_RELEASE, STEPS_RELEASE } from '#tests/support/other-commits.ts';
+import { expect, firstMorning, open, test } from '../support/app-test.ts';
+import { lastRelease, stepsRelease, thisVersion } from '../support/builds.ts';
+import { serveReplaceable } from '../support/replaceable-site.ts';
+import { stored } from '../support/stored.ts';
+import { olderReleases } from '../support/release-tags.ts';
+
+test.skip(lacksHistory(LAST_RELEASE, STEPS_RELEASE), 'The history has no earlier release to build.');
+test.use({ serviceWorkers: 'block' });
+
+const WITHDRAWN = 'Restart a crashed master only after the failover';
+const TYPED = `Our runbook says “${WITHDRAWN}”.`;
+
+async function addToReview(page: Page, setUp: string, review: string): Promise<void> {
+  await open(page, setUp);
+  await press(page, 'Add to a review');
+  await press(page, review);
+  await page.getByRole('link', { name: 'Open the review' }).click();
+}
+
+/** Accepts a risk in an earlier release, and returns the link to its run. */
+async function acceptFirstRisk(page: Page): Promise<string> {
+  await page.getByLabel('We accept this risk').first().check();
+  return (await page.getByRole('link', { name: 'Watch it' }).first().getAttribute('href')) ?? '';
+}
+
+async function exported(page: Page): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Export as Markdown')]);
+  return readFile(await download.path(), 'utf8');
+}
+
+/** An old release may reject a database that this version has upgraded, so it gets the open review from a backup. */
+async function onAnotherDevice(page: Page, browser: Browser, siteUrl: string): Promise<Page> {
+  const { events } = await stored(page);
+  const header = {
+    format: 'quorum-backup',
+    version: 1,
+    exportedAt: firstMorning,
+    device: 'laptop',
+    events: events.length,
+  };
+  const other = await (await browser.newContext({ serviceWorkers: 'block' })).newPage();
+  await restoreBackup(other, siteUrl, [header, ...events].map((line) => JSON.stringify(line)).join('\n'));
+  await open(other, page.url());
+  return other;
+}
+
+test('a review keeps its answers, ticks and accepted risks, from the last release and back', async ({
+  page,
+  browser,
+}) => {
+  const site = await serveReplaceable(lastRelease);
+  await addToReview(page, `${site.url}design/retry/#v=1`, 'A new review');
+  await page.getByLabel('Which system?').fill('Checkout');
+  await page.locator('textarea').first().fill(TYPED);
+  await page.getByText('Traps: 3 to check').first().click();
+  await page.getByLabel('It applies to us').first().check();
+  await page.getByLabel('Ruled out').nth(1).check();
+  const accepted = await acceptFirstRisk(page);
+  await expect(page.getByText(/^2 open risks.*saved on this device/)).toBeVisible();
+
+  await site.replace(thisVersion);
+  await page.reload();
+  await expect(page.getByRole('heading', { name: '2 open risks, 1 accepted' })).toBeVisible();
+  await expect(page.getByText('Answered · 1 trap applies · 1 trap to check')).toBeVisible();
+  await expect(page.locator('textarea').first()).toHaveValue(TYPED);
+  await expect(page.locator('li:has(:checked) a[href*="/run/"]')).toHaveAttribute('href', accepted);
+  await expect(page.locator('#risk-1').getByRole('link', { name: 'option A' })).toBeVisible();
+
+  await addToReview(page, `${site.url}design/etcd/#v=1`, 'Checkout');
+  const added = page.locator('[id^=risk-]:has(a[href*="etcd/run/"])');
+  await added.first().getByLabel('Accept').check();
+  await expect(page.getByText('Saved on this device')).toBeVisible();
+  const headlines = await added.getByRole('heading').allInnerTexts();
+  const caveat = await added.last().locator('[id$=caveat]').innerText();
+
+  await site.replace(lastRelease);
+  const old = await onAnotherDevice(page, browser, site.url);
+  await expect(old.locator('textarea').first()).toHaveValue(TYPED);
+  await expect(old.locator('main input:checked')).toHaveCount(4);
+  const [openRisks, rest] = (await exported(old)).replaceAll('`', '').split('## Accepted risks');
+  for (const headline of headlines.slice(1)) expect(openRisks).toContain(`etcd: ${headline}`);
+  expect(openRisks).toContain(`| ${caveat} |`);
+  expect(openRisks).not.toMatch(/out of date|no longer shown/);
+  expect(rest).toContain(`etcd: ${headlines[0]}`);
+  expect(rest).toMatch(/## Configuration: etcd.*### Compared with/s);
+  await old.context().close();
+  await site.close();
+});
+
+test(
+  'a saved review loses only its withdrawn advice, and the old release reads what this one adds',
+  olderReleases,
+  async ({ page, browser }) => {
+    const site = await serveReplaceable(stepsRelease);
+    await addToReview(page, `${site.url}design/redis/#v=1`, 'A new review');
+    await page.getByLabel('Which system?').fill('Sessions');
+    await page.getByRole('textbox', { name: /^1\./ }).fill(TYPED);
+    const accepted = await acceptFirstRisk(page);
+    await expect(page.getByText(`What helps: “${WITHDRAWN}”`).first()).toBeVisible();
+    await expect.poll(async () => JSON.stringify(await stored(page))).toMatch(/^(?=.*Our runbook)(?=.*"Accepted")/);
+
+    await site.replace(thisVersion);
+    await page.reload();
+    await expect(page.getByText(/no longer shown, because following it could lose data/)).toHaveCount(1);
+    await expect(page.locator('textarea').first()).toHaveValue(TYPED);
+    await expect(page.locator('li:has(:checked) a[href*="/run/"]')).toHaveAttribute('href', accepted);
+    await expect(page.locator('main')).not.toContainText(/Restart a crashed master only|out of date/);
+    const text = await exported(page);
+    expect(text).toContain(TYPED);
+    expect(text.replace(TYPED, '')).not.toMatch(/Restart a crashed master only|hold it back only/);
+    expect(text).toMatch(/could lose data.*Give every server a zone of its own/s);
+    expect(JSON.stringify(await stored(page))).toContain('hold it back only if that file is missing');
+
+    await addToReview(page, `${site.url}design/etcd/#v=1`, 'Sessions');
+    await expect(page.getByRole('region', { name: 'Risks' })).toContainText('etcd · Loss');
+    await site.replace(stepsRelease);
+    const old = await onAnotherDevice(page, browser, site.url);
+    await expect(old.getByRole('region', { name: 'Open risks' })).toContainText('etcd: A lost zone can lose');
+    await expect(old.locator('main')).not.toContainText(/out of date/);
+    await old.context().close();
+    await site.close();
+  },
+);

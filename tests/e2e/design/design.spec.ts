@@ -1,0 +1,272 @@
+/** An engineer enters a set-up, watches it go wrong, repairs it and shares it. */
+import { readFile } from 'node:fs/promises';
+import type { Page } from '@playwright/test';
+import { siteBytes } from '#build/site-bytes.ts';
+import { watchToEnd } from '#tools/screenshots/design-scenes.ts';
+import { press } from '#tools/screenshots/scene.ts';
+import { expect, installed, open, started, test } from '../support/app-test.ts';
+import { thisVersion } from '../support/builds.ts';
+import { expectAnnounced, expectFocusOn } from '../support/heard.ts';
+import { readSection } from '../support/learner.ts';
+import { walk } from '../support/walk.ts';
+
+const twice = (page: Page) => page.locator('#risk-doneTwice');
+const DONE_TWICE = 'One lost message can cause the work to be done twice.';
+const verdict = (page: Page) => page.getByRole('heading', { level: 2 }).first();
+const withoutKey = 'design/retry/#work=own&retries=3&key=none&v=1';
+const isDesignCode = (path: string): boolean => /design-(engine|search|patterns|databases)|designs-/.test(path);
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+test('offline, an engineer gets from Practise to the run, tries the change and takes it back', async ({
+  page,
+  context,
+}) => {
+  await open(page, 'practise/');
+  await installed(page);
+  const optional = siteBytes(thisVersion.outDir).optional.filter(({ file }) => isDesignCode(file));
+  expect(optional.length).toBeGreaterThan(2);
+  for (const { file } of optional)
+    await expect.poll(() => page.evaluate(async (path) => (await caches.match(`/${path}`))?.ok, file)).toBe(true);
+  await context.setOffline(true);
+  await open(page, 'practise/');
+  await page.getByRole('link', { name: 'Test your design' }).click();
+  const worker = page.waitForEvent('worker');
+  await page.getByRole('link', { name: 'A retried call' }).click();
+  expect((await worker).url()).toContain('design-search');
+  await press(page, 'Show the answers');
+  await expect(verdict(page)).toHaveText(DONE_TWICE);
+  await expect(verdict(page)).toBeFocused();
+  await twice(page).click();
+  await press(page, 'Next step');
+  await expectAnnounced(page, /^Step 1 of \d+: Customer pays/);
+  await watchToEnd(page);
+  await expectAnnounced(page, /has paid twice.*The main button is now “Compare”/);
+
+  await press(page, 'Compare');
+  const alternative = page.getByRole('dialog').getByRole('group', { name: /^An idempotency key/ });
+  await expect(alternative).toBeVisible();
+  // What is known when the dialog opens has the focus, and is not announced as well.
+  await page.keyboard.press('Escape');
+  await press(page, 'Compare');
+  await expectFocusOn(page, 'In the model, 1 other configuration does better');
+  await expect(page.getByRole('dialog').getByRole('status')).not.toContainText('better');
+  await alternative.locator('summary').click();
+  await press(page, 'Test this configuration');
+  await expectAnnounced(page, /^With the change.*no single fault.*only as long as.*not every kind of fault/);
+  await expect(twice(page)).toContainText('Not found');
+  await expect(page).toHaveURL(/key=same/);
+  await press(page, 'Undo the change');
+  await expectFocusOn(page, DONE_TWICE);
+  await expect(page).toHaveURL(new RegExp(`${withoutKey}$`));
+});
+
+test('nothing is given away before the guess, which then leads to the verdict', async ({ page }) => {
+  const searched = page.waitForEvent('worker').then((worker) => worker.waitForEvent('close'));
+  await open(page, 'design/retry/');
+  await searched;
+  await expect(page.locator('[data-verdict], [data-severity]')).toHaveCount(0);
+  await press(page, 'Two faults');
+  await expectFocusOn(page, DONE_TWICE);
+  await expectAnnounced(page, 'Wrong: You guessed two faults. In the model, it takes one fault');
+  await expect(page.locator('[data-right=false]')).toContainText('You guessed two faults.');
+  await expect(page.getByRole('button', { name: 'Test this configuration' })).toBeVisible();
+});
+
+test('a new set-up ends the old search, and shows no answer until its own has come', async ({ page }) => {
+  // Every worker gets its request only when the test says so.
+  await page.addInitScript(() => {
+    const waiting: (() => void)[] = [];
+    Object.assign(globalThis, { waiting });
+    globalThis.Worker = class extends Worker {
+      override postMessage(request: unknown): void {
+        waiting.push(() => super.postMessage(request));
+      }
+    };
+  });
+  const release = async (count: number): Promise<void> => {
+    await page.waitForFunction((wanted) => Reflect.get(globalThis, 'waiting').length === wanted, count);
+    await page.evaluate(() => (Reflect.get(globalThis, 'waiting') as (() => void)[]).forEach((send) => send()));
+  };
+  await open(page, withoutKey);
+  await release(1);
+  await expect(twice(page)).toContainText('1 fault');
+  await expect.poll(() => page.workers().length).toBe(0);
+
+  await press(page, 'Change settings');
+  await page.getByLabel('Retries', { exact: true }).selectOption('2');
+  await expect(page.locator('[data-verdict]')).toHaveText('Searching…');
+  await expect.poll(() => page.workers().length).toBe(1);
+  const ended = page.workers()[0]?.waitForEvent('close');
+  await page.getByLabel('Retries', { exact: true }).selectOption('0');
+  await ended;
+  await release(3);
+  await expectAnnounced(page, /^The search found no single fault.*Outside the model, one fault/);
+  await press(page, 'Show the answers');
+  await expectFocusOn(page, 'The search found no single fault');
+  await expectAnnounced(page, /^That holds only as long as/);
+  await expect(twice(page)).toContainText('Not found');
+});
+
+test('without a worker, the page searches by itself', async ({ page }) => {
+  await page.addInitScript(() => Reflect.deleteProperty(globalThis, 'Worker'));
+  await open(page, withoutKey);
+  await expect(page.getByRole('button', { name: 'Test this configuration' })).toBeVisible();
+});
+
+test('a shared link opens the same set-up, also with a fault that was ruled out', async ({ page, context }) => {
+  await open(page, 'design/retry/');
+  await page.getByLabel('Retries', { exact: true }).selectOption('1');
+  await page.getByText(/^Faults: /).click();
+  await page.getByLabel('A long pause').uncheck();
+  await page.getByText('What this model leaves out').click();
+  await page.getByText('Rules and sources').click();
+  await page.locator('a[href^="#source"]').first().click();
+  await page
+    .getByRole('dialog', { name: /^Source/ })
+    .getByRole('button', { name: 'Close' })
+    .click();
+  await expect(page).toHaveURL(/#work=own&retries=1&key=none&without=pause&v=1$/);
+  await press(page, 'Share');
+  const other = await context.newPage();
+  await open(other, await page.getByRole('dialog').getByText(/^http/).innerText());
+  await expect(twice(other)).toContainText('1 fault');
+  await expect(twice(other)).not.toContainText('long pause');
+  await expect(other.getByText('You excluded a long pause from the search.').first()).toBeVisible();
+  await press(other, 'Change settings');
+  await expect(other.getByLabel('Retries', { exact: true })).toHaveValue('1');
+});
+
+test('a link to a run that does not exist is refused aloud, and gets no answers', async ({ page }) => {
+  await open(page, 'design/retry/run/?question=doneTwice#work=own&retries=0&key=none&v=1');
+  await expectAnnounced(page, 'no such run');
+  await expect(page.locator('main')).toContainText('no such run');
+  await expect(page.locator('[data-severity]')).toHaveCount(0);
+});
+
+test('going back keeps the step of the run and the place among the answers', async ({ page }) => {
+  await open(page, 'design/lock/');
+  await press(page, 'Show the answers');
+  const watch = twice(page).getByRole('link');
+  await watch.scrollIntoViewIfNeeded();
+  const top = (await watch.boundingBox())?.y;
+  for (const goBack of [() => page.goBack(), () => page.getByRole('link', { name: 'Back to the verdict' }).click()]) {
+    await watch.click();
+    await press(page, 'Next step');
+    await press(page, 'Next step');
+    await page.getByRole('link', { name: /^Read why/ }).click();
+    await expect(page).toHaveTitle(/^Locks that expire/);
+    await page.goBack();
+    await expect(page.locator('main').getByText(/^Step 2 of/)).toBeVisible();
+    await goBack();
+    await expect(page).toHaveTitle(/^A lock/);
+    await expect(watch).toBeFocused();
+    await expect.poll(async () => (await watch.boundingBox())?.y).toBe(top);
+  }
+});
+
+const kafka = 'replicas=3&acks=all&minInSync=2&controllers=separate';
+
+test('changes that only help together are named on the page and in the export, and cure the finding', async ({
+  page,
+}) => {
+  await open(page, `design/kafka/run/?question=writesStop&with=zone#${kafka}&zones=3&v=1`);
+  await watchToEnd(page);
+  await press(page, 'Compare');
+  const together = page.getByRole('dialog').getByRole('group', { name: /zones \+ Three controllers/ });
+  await together.locator('summary').click();
+  await expect(together).toContainText('not even a lost zone, that can stop writes');
+  await together.getByRole('button', { name: 'Test this configuration' }).click();
+  await expect(page.locator('#risk-writesStop')).toContainText('2 faults');
+
+  await press(page, 'Undo the change');
+  await press(page, 'Add to a review');
+  await press(page, 'A new review');
+  await page.getByRole('link', { name: 'Open the review' }).click();
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Export as Markdown')]);
+  const text = await readFile(await download.path(), 'utf8');
+  expect(text).toMatch(/question=writesStop&with=zone.* \| ([A-Z])\b[A-Z, ]*\| \*\*Open[^]*### Option \1: .* \+ /);
+});
+
+test('a textbook Kafka cluster gets good news with a warning, which leads to its explanation', async ({ page }) => {
+  await open(page, `design/kafka/#${kafka}&zones=1%2B1%2B1&controllerZones=spread&offsets=3&v=1`);
+  await expect(page.locator('[data-verdict=amber]')).toHaveText(
+    /^The search found no single fault.*only as long as.*one fault can be enough.*One network partition can stop writes/,
+  );
+  const url = page.url();
+  await page.getByRole('link', { name: 'See how' }).click();
+  await expect(page.locator('#risk-lostWrite')).toBeFocused();
+  await expect(page.locator('#risk-lostWrite')).toContainText(/Takes 3 faults.*In practice, one fault/);
+  await expect(page).toHaveURL(url);
+});
+
+test('a finding becomes a card that names its set-up', async ({ page }) => {
+  await open(page, 'design/retry/run/?question=doneTwice#work=own&retries=3&key=none&v=1');
+  await watchToEnd(page);
+  await press(page, 'Make a card');
+  await expect(page.getByRole('dialog').getByRole('textbox').nth(1)).toHaveValue(/^Yes, with one fault/);
+  await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click();
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await open(page, 'cards/');
+  await page.getByRole('searchbox').fill('Idempotency key: None');
+  await expect(page.getByText(/A retried call.*Retries: 3 or more/s)).toBeVisible();
+});
+
+test.describe('on a phone of 360 × 740', () => {
+  test.use({ viewport: { width: 360, height: 740 } });
+
+  const models = ['postgresql', 'redis', 'etcd', 'kafka', 'cassandra', 'lock', 'retry', 'outbox'];
+  // The databases and the patterns each come with code of their own.
+  const kindsOf = (model: string) => [['lock', 'retry', 'outbox'].includes(model) ? 'pattern' : 'database'];
+  for (const [model, details] of walk(models, kindsOf))
+    test(
+      `the verdict on the defaults of ${model} starts on screen, and late results don’t move it`,
+      details,
+      async ({ page }) => {
+        await page.addInitScript(() => {
+          const tops = new Set<number>();
+          Object.assign(globalThis, { tops });
+          new MutationObserver(() => {
+            const row = document.querySelector('[id^=risk-]');
+            if (row) tops.add(row.getBoundingClientRect().top);
+          }).observe(document, { childList: true, subtree: true, characterData: true });
+        });
+        await open(page, `design/${model}/#v=1`);
+        await expect(page.locator('#compare')).toBeVisible();
+        await expect(page.getByText('Comparing other configurations…')).toHaveCount(0);
+        expect(await page.evaluate(() => Reflect.get(globalThis, 'tops').size)).toBe(1);
+        const foot = await page.locator('[data-foot]').boundingBox();
+        const row = await page.locator('[id^=risk-]').first().boundingBox();
+        expect((row?.y ?? Infinity) + (row?.height ?? 0)).toBeLessThanOrEqual(foot?.y ?? 0);
+      },
+    );
+});
+
+test.describe('without the service worker', () => {
+  test.use({ serviceWorkers: 'block' });
+
+  test('a setting that is chosen before the app has started is kept', async ({ page }) => {
+    let start = (): void => {};
+    const mayStart = new Promise<void>((resolve) => (start = resolve));
+    await page.route('**/assets/*.js', (route) => mayStart.then(() => route.continue()));
+    await page.goto('design/retry/', { waitUntil: 'domcontentloaded' });
+    await page.getByLabel('Idempotency key').selectOption('same');
+    start();
+    await started(page);
+    await expect(page.getByLabel('Keys are kept for')).toBeVisible();
+  });
+
+  test('a lesson links to its model, and no page loads the models before that link is followed', async ({ page }) => {
+    const asked: string[] = [];
+    page.on('request', (request) => asked.push(request.url()));
+    for (const path of ['', 'practise/', 'lab/', 'questions/', 'questions/review/']) await open(page, path);
+    await readSection(page, 'learn/5.2/locks-that-expire/');
+    await page.locator('[data-summary] summary', { hasText: 'Go deeper' }).click();
+    const link = page.getByRole('link', { name: /^Try it: A lock / });
+    await expect(link).toBeVisible();
+    expect(asked.filter(isDesignCode)).toEqual([]);
+    await link.click();
+    await expect(page.getByLabel('The lock is kept in')).toBeVisible();
+    expect(asked.filter((url) => url.includes('design-databases'))).toEqual([]);
+  });
+});

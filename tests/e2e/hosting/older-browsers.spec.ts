@@ -1,0 +1,121 @@
+/** Imitates Safari and older browsers in Chromium, by taking away what they lack. */
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { serve } from '#build/serve.mjs';
+import { expect, installed, open, test } from '../support/app-test.ts';
+import { thisVersion } from '../support/builds.ts';
+import { keptFiles } from '../support/replaceable-site.ts';
+import { firstAnswer } from '../support/first-question.ts';
+
+const likeSafari15 = `for (const name of ['toSorted', 'toReversed', 'toSpliced', 'with']) delete Array.prototype[name];
+delete self.CompressionStream; delete self.DecompressionStream;
+{
+  const compile = (target, given) => {
+    if (/[(][?]<[=!]/.test(given[0])) throw new SyntaxError('Invalid regular expression');
+    return new target(...given);
+  };
+  self.RegExp = new Proxy(RegExp, { construct: compile, apply: (target, _, given) => compile(target, given) });
+}`;
+
+test('a current browser never downloads the fallbacks', async ({ page }) => {
+  await open(page, '');
+  await installed(page);
+  await expect.poll(async () => (await keptFiles(page)).join()).toContain('content/optional/');
+  expect(await keptFiles(page)).not.toContain('/fallbacks.js');
+  expect(
+    await page.evaluate(() =>
+      performance
+        .getEntriesByType('resource')
+        .map(({ name }) => name)
+        .join(),
+    ),
+  ).not.toContain('fallbacks');
+});
+
+test('with the built-ins of Safari 15.4, the app starts offline and has gzip', async ({ page }, testInfo) => {
+  const root = testInfo.outputPath('old');
+  cpSync(thisVersion.outDir, root, { recursive: true });
+  writeFileSync(join(root, 'sw.js'), likeSafari15 + readFileSync(join(root, 'sw.js'), 'utf8'));
+  await page.addInitScript(likeSafari15);
+  const site = await serve({ root, noStore: true });
+  try {
+    await open(page, site.url);
+    await installed(page);
+  } finally {
+    await site.close();
+  }
+  await open(page, `${site.url}concepts/`);
+  await expect(page.getByRole('link', { name: /CAP Theorem/ })).toBeVisible();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Concepts');
+  const text = await page.evaluate(() => {
+    const packed = new Blob(['lease '.repeat(50_000)]).stream().pipeThrough(new CompressionStream('gzip'));
+    return new Response(packed.pipeThrough(new DecompressionStream('gzip'))).text();
+  });
+  expect(text).toBe('lease '.repeat(50_000));
+});
+
+test.describe('without a service worker', () => {
+  test.use({ serviceWorkers: 'block' });
+
+  test('with the built-ins of Safari 15.4, a worker gets the fallbacks too, and restores a backup', async ({
+    page,
+  }) => {
+    await page.addInitScript(likeSafari15);
+    // Each worker begins with this file, so this is where it loses its built-ins.
+    await page.context().route('**/fallbacks.js', async (route) => {
+      await route.fulfill({
+        contentType: 'text/javascript',
+        body: likeSafari15 + (await (await route.fetch()).text()),
+      });
+    });
+    await open(page, '');
+    await firstAnswer(page, true).click();
+    await open(page, 'you/settings/');
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Save a backup' }).click();
+    const worker = page.waitForEvent('worker');
+    await page.locator('#backup input[type=file]').setInputFiles(await (await download).path());
+    await page.getByRole('dialog').getByRole('button', { name: 'Restore progress' }).click();
+    await expect(page.getByRole('main')).toContainText(/already/i);
+    expect((await worker).url()).toContain('fallbacks.js');
+  });
+
+  test('with the built-ins of Safari 15.4, checks, progress and the quiz open', async ({ page }) => {
+    await page.addInitScript(likeSafari15);
+    await open(page, 'check/5.1/');
+    await page.getByRole('button', { name: 'Start', exact: true }).click();
+    await expect(page.getByRole('button', { name: 'Think so' })).toBeVisible();
+    for (const [address, title] of [
+      ['you/', /^Progress/],
+      ['practise/mixed/', /quiz/i],
+    ] as const) {
+      await open(page, address);
+      await expect(page).toHaveTitle(title);
+    }
+  });
+
+  test('a browser that is too old gets one sentence, and the app is not started', async ({ page }) => {
+    await page.addInitScript('CSS.supports = () => false; delete self.CSSLayerBlockRule;');
+    for (const address of ['', 'learn/']) {
+      await page.goto(address);
+      await expect(page.getByRole('alert')).toHaveText(/^This browser is too old for Quorum, which needs .* 15\.4/);
+    }
+    // Unlike the front page, this one leaves it to `boot.js` to ask for the app.
+    await expect(page.locator('link[rel=modulepreload]')).toHaveCount(0);
+  });
+
+  test.describe('on an iPhone', () => {
+    test.use({ userAgent: 'Mozilla/5.0 (iPhone; CPU iPhone OS 17_0 like Mac OS X) Version/17.0 Mobile Safari/604.1' });
+
+    test('the installed app asks for the progress from the browser, and its reminder has no link', async ({ page }) => {
+      await page.addInitScript('navigator.standalone = true;');
+      await open(page, '');
+      await expect(page.getByText('If you’ve used Quorum in the browser')).toBeVisible();
+      await page.getByRole('link', { name: 'Restore a backup' }).first().click();
+      await page.getByText('Daily reminder').click();
+      const download = page.waitForEvent('download');
+      await page.getByRole('button', { name: 'Create calendar file' }).click();
+      expect(readFileSync(await (await download).path(), 'utf8')).not.toContain('http');
+    });
+  });
+});

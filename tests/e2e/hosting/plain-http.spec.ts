@@ -1,0 +1,69 @@
+/** A phone that reaches `npm start -- --host` gets the app over plain HTTP, where browsers withhold many features. */
+import { openPuzzle } from '../support/puzzle-player.ts';
+import { expect, morningAfter, open, test } from '../support/app-test.ts';
+import { takeCheckMissingOne } from '../support/check-taker.ts';
+import { fixDraws } from '../support/fixed-draw.ts';
+import { answerHook, gradeCard, openReview, readSection } from '../support/learner.ts';
+import { stored } from '../support/stored.ts';
+
+// Browsers trust localhost, so the same server gets another name.
+test.use({
+  launchOptions: [
+    async ({ launchOptions }, use) =>
+      use({
+        ...launchOptions,
+        args: [...(launchOptions.args ?? []), '--host-resolver-rules=MAP laptop.test localhost', '--no-proxy-server'],
+      }),
+    { scope: 'worker' },
+  ],
+  baseURL: async ({ site }, use) => use(site.url.replace('localhost', 'laptop.test')),
+});
+
+test('without HTTPS, a learner reads, reviews and takes a check, and is told what is missing', async ({
+  page,
+  context,
+}) => {
+  const errors: Error[] = [];
+  page.on('pageerror', (error) => errors.push(error));
+  await fixDraws(context);
+  await open(page, '');
+  const features = await page.evaluate(() => [
+    ...['subtle', 'randomUUID'].filter((name) => name in crypto),
+    ...['locks', 'clipboard', 'serviceWorker', 'storage'].filter((name) => name in navigator),
+    ...['caches'].filter((name) => name in globalThis),
+  ]);
+  expect(features).toEqual([]);
+
+  const notice = page.getByText(/^This site doesn’t use HTTPS\..* can’t install the app, use it offline/);
+  await page.getByRole('button', { name: 'See why' }).click();
+  await expect(notice).toBeVisible();
+  await page.getByRole('button', { name: 'Close' }).click();
+  await expect(notice).toBeHidden();
+  await answerHook(page, true);
+  await readSection(page);
+
+  await context.clock.setFixedTime(morningAfter(1));
+  await openReview(page);
+  const before = (await stored(page)).events.length;
+  await gradeCard(page, 'Good');
+  expect((await stored(page)).events.length).toBeGreaterThan(before);
+
+  await open(page, 'check/5.1/');
+  await takeCheckMissingOne(page, '5.1');
+  await expect(page.getByRole('heading', { name: 'Passed: 9 of 10' })).toBeFocused();
+
+  await open(page, 'you/settings/');
+  await page.getByText('Install Quorum').click();
+  await expect(notice).toBeVisible();
+  await expect(page.getByText('Without HTTPS, the browser can’t promise')).toBeVisible();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save a backup', exact: true }).click();
+  expect(await (await download).failure()).toBeNull();
+
+  await openPuzzle(page, 'puzzles/charged-or-not/');
+  await page.getByRole('group', { name: 'Possible moves' }).getByRole('button').first().press('Enter');
+  await page.getByRole('button', { name: 'More', exact: true }).click();
+  await page.getByRole('button', { name: 'Copy a link to this position' }).click();
+  await expect(page.getByText('This browser doesn’t allow copying.')).toBeAttached();
+  expect(errors).toEqual([]);
+});

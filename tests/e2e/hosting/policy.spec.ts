@@ -1,0 +1,132 @@
+/**
+ * Visits every route. Pages respect the security policy, load nothing from other hosts and no code that they do not
+ * need, fit the narrowest phone, and keep still for a learner who prefers reduced motion.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { matchRoute, routes } from '#app/routes.ts';
+import { expect, installed, open, test } from '../support/app-test.ts';
+import { thisVersion } from '../support/builds.ts';
+import { answerHook, gradeCard, openReview, readSection } from '../support/learner.ts';
+import { overflow } from '../support/overflow.ts';
+import { addresses } from '../support/routes.ts';
+import { restoreStudiedWeeks, storeStudiedWeeks } from '../support/studied-weeks.ts';
+import { allowServiceWorker } from '../support/late-worker.ts';
+
+test.beforeEach(({ context }) => allowServiceWorker(context));
+
+/** Collects everything that goes wrong on a page from now on. The list grows while the page is open. */
+async function troubleOn(page: Page, site: string): Promise<readonly string[]> {
+  const trouble: string[] = [];
+  const { origin } = new URL(site);
+  page.on('console', (message) => {
+    if (message.type() === 'error' || message.type() === 'warning') trouble.push(`console: ${message.text()}`);
+  });
+  page.on('pageerror', (error) => trouble.push(`error: ${error.message}`));
+  page.on('request', (request) => {
+    if (!request.url().startsWith(origin)) trouble.push(`asks elsewhere: ${request.url()}`);
+  });
+  await page.exposeFunction('reportViolation', (words: string) => trouble.push(words));
+  await page.addInitScript(() => {
+    document.addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI, sample }) => {
+      Reflect.get(window, 'reportViolation')(`policy: ${violatedDirective} ${blockedURI} ${sample}`);
+    });
+  });
+  return trouble;
+}
+
+/**
+ * Collects the names of all scripts that the page requests from now on, but not those that the service worker requests.
+ */
+function scriptsAskedBy(page: Page): Set<string> {
+  const names = new Set<string>();
+  page.on('request', (request) => {
+    if (request.resourceType() === 'script') names.add(request.url().replace(/.*\//, ''));
+  });
+  return names;
+}
+
+/** The chunks that contain zod. They are recognized by a word that appears nowhere else. */
+function chunksWithZod(): readonly string[] {
+  const folder = join(thisVersion.outDir, 'assets');
+  const chunks = readdirSync(folder).filter((name) => name.endsWith('.js'));
+  return chunks.filter((name) => readFileSync(join(folder, name), 'utf8').includes('unrecognized_keys'));
+}
+
+/** Records every animation and transition that starts, because a look from time to time could miss a short one. */
+async function watchMotion(page: Page): Promise<() => Promise<readonly string[]>> {
+  await page.addInitScript(() => {
+    const moved: Element[] = [];
+    Reflect.set(window, 'moved', moved);
+    for (const kind of ['animationstart', 'transitionrun'])
+      document.addEventListener(kind, ({ target }) => moved.push(target as Element));
+  });
+  return () =>
+    page.evaluate(() => {
+      const moving = document.getAnimations().map(({ effect }) => (effect as KeyframeEffect | null)?.target);
+      return [...Reflect.get(window, 'moved'), ...moving].map((element) => String(element?.outerHTML.slice(0, 80)));
+    });
+}
+
+test('the end-to-end tests visit every route of the app', () => {
+  const walked = addresses.map((address) => matchRoute(`/${address.replace(/\?.*/, '')}`)?.route.path);
+  expect(new Set(walked)).toEqual(new Set([...routes.map(({ path }) => path), undefined]));
+});
+
+async function visitEveryRoute(page: Page, site: string, look?: (address: string) => Promise<void>): Promise<void> {
+  await page.setViewportSize({ width: 320, height: 568 });
+  const trouble = await troubleOn(page, site);
+  const scripts = scriptsAskedBy(page);
+  for (const address of addresses) {
+    await open(page, address);
+    await expect(page.locator('main h1')).toBeVisible();
+    await page.waitForLoadState('networkidle');
+    expect.soft(await overflow(page), address).toEqual([]);
+    await look?.(address);
+  }
+  // The list contains an address that does not exist, and browsers report its status 404 on the console.
+  expect(trouble.filter((words) => !words.includes('status of 404'))).toEqual([]);
+  expect(scripts.size).toBeGreaterThan(addresses.length / 2);
+  expect(chunksWithZod().filter((name) => scripts.has(name))).toEqual([]);
+}
+
+test('on a first visit, no page violates the policy, logs an error, contacts another host or is too wide', ({
+  page,
+  site,
+}) => visitEveryRoute(page, site.url));
+
+test('nor does one after three weeks of study, and nothing moves if the learner prefers that', async ({
+  page,
+  site,
+}) => {
+  await storeStudiedWeeks(page, site.url);
+  const tab = await page.context().newPage();
+  await tab.emulateMedia({ reducedMotion: 'reduce' });
+  const moved = await watchMotion(tab);
+  await visitEveryRoute(tab, site.url, async (address) => expect.soft(await moved(), address).toEqual([]));
+
+  await openReview(tab);
+  await gradeCard(tab, 'Good');
+  await tab.getByRole('button', { name: 'Card options' }).click();
+  await tab.getByRole('button', { name: 'Edit' }).click();
+  await expect(tab.getByRole('dialog')).toBeVisible();
+  expect(await moved()).toEqual([]);
+});
+
+test('reading and reviewing do not violate the policy either', async ({ page, site }) => {
+  const trouble = await troubleOn(page, site.url);
+  await open(page, '');
+  await answerHook(page, false);
+  await readSection(page);
+  await openReview(page);
+  await page.getByRole('button', { name: 'Show answer' }).click();
+  await installed(page);
+  expect(trouble).toEqual([]);
+});
+
+test('the code that checks a backup is loaded when a backup is restored', async ({ page, site }) => {
+  const scripts = scriptsAskedBy(page);
+  await restoreStudiedWeeks(page, site.url);
+  expect(chunksWithZod().some((name) => scripts.has(name))).toBe(true);
+});

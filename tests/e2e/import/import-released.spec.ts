@@ -1,0 +1,154 @@
+/** A phone that runs the real build of a release shares its imports with an updated laptop through sync. */
+import type { Locator, Page } from '@playwright/test';
+import { isPresent, textsOf } from '#progress/writing/writing.ts';
+import {
+  CONCEPT_CARDS_RELEASE,
+  DAY_LIST_RELEASE,
+  EXTRA_STEPS_RELEASE,
+  IMPORTS_RELEASE,
+  LAST_RELEASE,
+} from '#tests/support/other-commits.ts';
+import { expect, firstMorning, open } from '../support/app-test.ts';
+import { test } from '../support/devices-test.ts';
+import { gradeCard } from '../support/learner.ts';
+import { button, openCard, saveCard, side } from '../support/own-cards.ts';
+import { olderReleases } from '../support/release-tags.ts';
+import { storedRows } from '../support/stored.ts';
+import { exchange, join } from '../support/syncing.ts';
+
+test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
+
+const headline = (page: Page) => page.locator('main').getByText(/^Found/);
+const cards = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
+
+/** Each release misreads the first cards of its file. `added` counts those that it takes for a part of another. */
+const files = [
+  {
+    release: LAST_RELEASE,
+    name: 'quiz.json',
+    text: JSON.stringify([
+      { question: 'Lease?', options: ['Lock', 'Log'], answer: 0 },
+      { question: 'Quorum?', options: ['Everyone', 'Majority'], answer: 1 },
+      { question: 'What is a WAL?', answer: 'A log' },
+    ]),
+    answers: ['Lock', 'Majority', 'My log'],
+    hasDecks: true,
+  },
+  {
+    release: DAY_LIST_RELEASE,
+    name: 'folds.md',
+    text: [
+      ['Lease?', 'Lock'],
+      ['Quorum?', 'Majority'],
+      ['What is a WAL?', 'A log'],
+    ]
+      .map(([question, answer]) => `<details>\n<summary>Q: ${question}</summary>\n\nA: ${answer}\n\n</details>`)
+      .join('\n\n'),
+    answers: ['Lock', 'Majority', 'My log'],
+  },
+  {
+    release: CONCEPT_CARDS_RELEASE,
+    name: 'slides.md',
+    text: '---\ntitle: x\n---\n\n# Lease?\n\n. . .\n\nLock\n\n# Quorum?\n\n. . .\n\nMajority\n\n---\n\nWhat is a WAL?\n\n. . .\n\nA log',
+    answers: ['Lock', 'Majority', 'My log'],
+    added: 1,
+  },
+  {
+    release: EXTRA_STEPS_RELEASE,
+    name: 'notes.tsv',
+    text: [
+      'Name a command\tcp <source> <target>\tshell',
+      'Name a command\t"$a" &amp; "$b"\tshell',
+      '"Exactly once" promises what?\tEffects happen "once"\tkafka',
+      'What is a WAL?\tA log\tdisks',
+    ].join('\n'),
+    answers: ['"$a" & "$b"', 'Effects happen "once"', 'My log', 'cp <source> <target>'],
+  },
+  {
+    release: IMPORTS_RELEASE,
+    name: 'notes.md',
+    text: [
+      'Q: Name a test\nA: i==n or left==right',
+      'Q: Name a test\nA: if [[ -f $name ]]; then',
+      'Q: What is ACID?\nA: Atomicity\nC: Consistency',
+      'Q: What is a WAL?\nA: A log',
+    ].join('\n\n'),
+    answers: ['Atomicity\nC: Consistency', 'My log', 'i==n or left==right', 'if [[ -f $name ]]; then'],
+  },
+];
+
+async function importFile(page: Page, name: string, text: string, answer?: RegExp): Promise<void> {
+  await open(page, 'cards/import/');
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Choose a file').tap()]);
+  await chooser.setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+  await headline(page).waitFor();
+  if (answer) await page.getByRole('radio', { name: answer }).check();
+  await button(page, /^Import( \d|$)/).tap();
+  await button(page, /^Undo (the )?(import|update)$/).waitFor();
+}
+
+/** A release without decks lists its imports above the learner's cards. */
+async function openImports(page: Page, hasDecks: boolean): Promise<Locator> {
+  await open(page, hasDecks ? 'cards/' : 'cards/?from=mine');
+  return hasDecks
+    ? page.getByRole('group', { name: 'Decks' }).getByRole('link', { name: /Imported/ })
+    : page.getByRole('list', { name: 'Imports' }).getByRole('listitem');
+}
+
+async function reviewFirstOf(page: Page, name: string, hasDecks: boolean): Promise<void> {
+  await page.getByRole('link', { name: hasDecks ? /^(Review|Study) \d/ : `Review ${name}` }).tap();
+  await page.getByRole('button', { name: 'Show answer' }).waitFor();
+  await gradeCard(page, 'Good');
+}
+
+const textsByKey = async (page: Page) =>
+  new Map((await storedRows(page, 'ownCard')).filter(isPresent).map((row) => [row.key, textsOf(row)]));
+
+for (const { release, name, text, answers, added = 0, hasDecks = false } of files)
+  test(
+    `what ${release} imported is found again, and it syncs two decks with the same guids and questions`,
+    release === LAST_RELEASE ? {} : olderReleases,
+    async ({ page, newDevice, code }) => {
+      const old = await newDevice(release);
+      await old.clock.setFixedTime(firstMorning);
+
+      await test.step('the phone imports a file, reviews one card and edits another', async () => {
+        await importFile(old, name, text);
+        await old.getByRole('link', { name: 'See your cards' }).tap();
+        await reviewFirstOf(old, name, hasDecks);
+        await openCard(old, 'What is a WAL?');
+        await button(old, 'Edit').tap();
+        await side(old, 'Answer').fill('My log');
+        await saveCard(old);
+        for (const device of [old, page]) await join(device, code);
+      });
+
+      await test.step('the same file on the laptop mends the same cards', async () => {
+        const [before, schedules] = [await textsByKey(old), await storedRows(old, 'card')];
+        await importFile(page, name, text, /^Yes/);
+        const after = await textsByKey(page);
+        expect([...after.keys()]).toEqual(expect.arrayContaining([...before.keys()]));
+        expect(after.size).toBe(before.size + added);
+        expect(Array.from(after.values(), ({ answer = '' }) => answer).toSorted()).toEqual(answers);
+        expect(schedules).toMatchObject([{ reps: 1 }]);
+        expect(await storedRows(page, 'card')).toMatchObject(schedules.map(({ card, reps }) => ({ card, reps })));
+      });
+
+      await test.step('the phone gets both decks, and its review of one comes back', async () => {
+        await importFile(page, 'french.csv', 'guid,Question,Answer\n1,dog,le chien');
+        await importFile(page, 'german.csv', 'guid,Question,Answer\n1,dog,der Hund', /^No/);
+        await exchange(page, old);
+        expect(await textsByKey(old)).toEqual(await textsByKey(page));
+        await open(old, 'cards/?from=mine');
+        await expect(cards(old).filter({ hasText: 'dog' })).toHaveCount(2);
+        const imports = await openImports(old, hasDecks);
+        await expect(imports).toHaveCount(3);
+        if (hasDecks) await imports.filter({ hasText: 'German' }).tap();
+        await reviewFirstOf(old, 'german.csv', hasDecks);
+        await exchange(old, page);
+        const texts = await textsByKey(page);
+        const reviewed = (await storedRows(page, 'card')).map(({ card }) => texts.get(card.split('.')[1] ?? ''));
+        expect(reviewed.filter((text) => text?.['prompt'] === 'dog')).toMatchObject([{ answer: 'der Hund' }]);
+      });
+    },
+  );

@@ -1,0 +1,138 @@
+/** An import is a deck, from whose page it is reviewed, updated and removed. */
+import type { Page } from '@playwright/test';
+import { STEPS_RELEASE } from '#tests/support/other-commits.ts';
+import { expect, firstMorning, open } from '../support/app-test.ts';
+import { test } from '../support/devices-test.ts';
+import { gradeCard } from '../support/learner.ts';
+import { overflow } from '../support/overflow.ts';
+import { button } from '../support/own-cards.ts';
+import { exchange, join } from '../support/syncing.ts';
+import { olderReleases } from '../support/release-tags.ts';
+
+test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
+
+const headline = (page: Page) => page.locator('main').getByText(/^Found/);
+const decks = (page: Page) => page.getByRole('group', { name: 'Decks' }).getByRole('link', { name: /Imported/ });
+const cards = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
+
+const locks = (lock: string) =>
+  `# Ops\n## Why does a ${lock} need a token?\nAn old holder may still write.\n## What is a lease?\nA lock that ends.`;
+
+async function choose(page: Page, name: string, text: string): Promise<void> {
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Choose a file').tap()]);
+  await chooser.setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+  await headline(page).waitFor();
+}
+
+async function apply(page: Page): Promise<void> {
+  await button(page, /^Import \d|^Update$/).tap();
+  await button(page, /^Undo (the )?(import|update)$/).waitFor();
+}
+
+async function importFile(page: Page, name: string, text: string): Promise<void> {
+  await open(page, 'cards/import/');
+  await choose(page, name, text);
+  await apply(page);
+}
+
+test('a deck is reviewed, updated with a reworded card that keeps its schedule, and removed', async ({ page }) => {
+  await importFile(page, 'locks.md', locks('lok'));
+  await page.getByRole('link', { name: 'See your cards' }).tap();
+  await expect(page.getByRole('list', { name: 'Counts' }).getByRole('listitem')).toHaveText([
+    '2 today',
+    '0 started',
+    '2 cards',
+  ]);
+  await expect(page).toHaveTitle('Locks · Quorum');
+  await page.getByRole('link', { name: 'Review 2 cards' }).tap();
+  await expect(page.locator('main')).toContainText('Why does a lok');
+  await gradeCard(page, 'Good');
+
+  await open(page, 'cards/');
+  await decks(page).tap();
+  await expect(page.getByRole('heading', { level: 1, name: 'Locks' })).toBeFocused();
+  await page.getByRole('link', { name: /^Update from a file locks.md/ }).tap();
+  await choose(page, 'locks-2.md', locks('lock'));
+  await expect(headline(page)).toHaveText('Found 2 cards: 1 changed and 1 unchanged.');
+  await expect(page.getByText('This updates your deck “Locks”.')).toBeVisible();
+  await expect(page.getByRole('list', { name: 'Reworded cards' }).locator('mark')).toHaveText(['lok', 'lock']);
+  expect(await overflow(page)).toEqual([]);
+  await page.getByLabel('This is the same card').uncheck();
+  await expect(headline(page)).toHaveText('Found 2 cards: 1 new and 1 unchanged.');
+  await page.getByLabel('This is the same card').check();
+  await apply(page);
+
+  await page.getByRole('link', { name: 'See your cards' }).tap();
+  await expect(cards(page)).toHaveCount(2);
+  await expect(cards(page).filter({ hasText: 'Why does a lock' })).toContainText(/tomorrow|in \d/i);
+  await button(page, 'Deck options').tap();
+  await button(page, 'Remove deck').tap();
+  await expect(page.getByRole('dialog')).toContainText('deletes 2 cards, of which you’ve reviewed 1 and edited none');
+  await page.getByRole('dialog').getByRole('button', { name: 'Remove', exact: true }).tap();
+  await expect(page.getByText('Removed “Locks” and 2 cards.')).toBeFocused();
+  await expect(decks(page)).toHaveCount(0);
+  await button(page, 'Undo').tap();
+  await expect(decks(page)).toContainText(['Locks Imported · 2 cards']);
+});
+
+test('Update asks again about another deck with the same questions, which then gets a deck of its own', async ({
+  page,
+}) => {
+  await importFile(page, 'french.csv', 'Question,Answer\ndog,le chien\ncat,le chat');
+  await page.getByRole('link', { name: 'See your cards' }).tap();
+  await page.getByRole('link', { name: 'Update from a file' }).tap();
+  await page.getByText('Choose the newer version').waitFor();
+  await choose(page, 'german.csv', 'Question,Answer\ndog,der Hund\ncat,die Katze');
+  await expect(page.getByRole('group', { name: /No card matches.*“French”/ })).toBeVisible();
+  await expect(button(page, 'Import 2 cards')).toBeDisabled();
+  await page.getByRole('radio', { name: 'No, it’s a different deck' }).check();
+  await apply(page);
+  await page.getByRole('link', { name: 'See your cards' }).tap();
+  await expect(cards(page)).toHaveCount(2);
+  await page.getByRole('link', { name: 'Flashcards' }).tap();
+  await expect(decks(page)).toContainText(['German Imported · 2 cards', 'French Imported · 2 cards']);
+});
+
+test('the preview says that pictures on a website are only linked to', async ({ page }) => {
+  await open(page, 'cards/import/');
+  await choose(page, 'ring.txt', '#html:true\nRing?\t<img src="https://example.org/ring.png">\nWhy?\tSo');
+  await expect(page.locator('main')).toContainText('1 row has images on a website');
+});
+
+test(
+  'ac334263 syncs pairs and rows, and what it imports is found again',
+  olderReleases,
+  async ({ page, newDevice, code }) => {
+    const old = await newDevice(STEPS_RELEASE);
+    await old.clock.setFixedTime(firstMorning);
+    const labelled = '# Raft\n## Terms\n- Q: What is\n  a term?\n  A: An epoch\n- Q: Who votes?\n  A: Every server';
+    await importFile(old, 'locks.md', locks('lok'));
+    await importFile(old, 'raft.md', labelled);
+    for (const device of [old, page]) await join(device, code);
+    await exchange(old, page);
+
+    await open(page, 'cards/import/');
+    await choose(page, 'raft.md', labelled);
+    await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
+    await expect(headline(page)).toHaveText('Found 2 cards: 2 changed.');
+    await apply(page);
+    await open(page, 'cards/import/');
+    await choose(page, 'locks.md', locks('lock'));
+    await expect(headline(page)).toHaveText('Found 2 cards: 1 new or changed and 1 unchanged.');
+    await expect(button(page, 'Import 1 card')).toBeDisabled();
+    await page.getByRole('radio', { name: 'No, it’s a different deck' }).check();
+    await expect(headline(page)).toHaveText('Found 2 cards: 1 new and 1 unchanged.');
+    await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
+    await expect(headline(page)).toHaveText('Found 2 cards: 1 changed and 1 unchanged.');
+    await apply(page);
+
+    await exchange(page, old);
+    for (const device of [old, page]) {
+      await open(device, 'cards/?from=mine');
+      await expect(cards(device)).toHaveCount(4);
+      await expect(cards(device).filter({ hasText: 'Why does a lock' })).toHaveCount(1);
+    }
+    await open(page, 'cards/');
+    await expect(decks(page)).toHaveCount(2);
+  },
+);

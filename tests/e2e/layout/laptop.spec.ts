@@ -1,0 +1,182 @@
+/** Studying on a small laptop, where the keyboard is enough and the primary button stays in one place. */
+import type { Page } from '@playwright/test';
+import { responseTo } from '#tests/support/responses.ts';
+import { optionsOfAsk } from '#tests/support/step-options.ts';
+import { expect, open, test } from '../support/app-test.ts';
+import { openItem } from '../support/check-taker.ts';
+import { fixDraws } from '../support/fixed-draw.ts';
+import { flawsOfFrame, LAPTOP, TABLET } from '../support/frame.ts';
+import { press } from '../support/keyboard.ts';
+import { atStep, counter, gradeButton, openCard, readAnswer } from '../support/learner.ts';
+import { sectionsInSteps } from '../support/open-step.ts';
+import { storeStudiedWeeks } from '../support/studied-weeks.ts';
+import { stepIsReady } from '../support/steps.ts';
+
+test.use({ viewport: LAPTOP, isMobile: false, hasTouch: false, deviceScaleFactor: 1, serviceWorkers: 'block' });
+
+const primary = (page: Page) => page.locator('[data-foot] [data-primary]');
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+
+/** Presses Enter, and notes where the button was that it pressed. */
+function enterKey(page: Page) {
+  const places = new Set<string>();
+  const enter = async (name: string | RegExp): Promise<void> => {
+    await expect(primary(page)).toHaveAccessibleName(name);
+    await expect(primary(page)).toBeEnabled();
+    expect(await flawsOfFrame(page)).toEqual([]);
+    const { x, y, width, height } = (await primary(page).boundingBox())!;
+    places.add([x, width, y + height].map(Math.round).join());
+    await page.keyboard.press('Enter');
+  };
+  return { enter, places };
+}
+
+test('a section takes only the keyboard, and its button never moves', async ({ page }) => {
+  const { enter, places } = enterKey(page);
+  const section = sectionsInSteps().find(({ id }) => id === 'slow-or-dead')!;
+  await open(page, `learn/${section.module}/${section.id}/`);
+  for (const [index, step] of section.steps.slice(0, section.mainSteps).entries()) {
+    await atStep(page, index + 1);
+    await stepIsReady(page, step);
+    const right = step.ask?.kind === 'choose' ? optionsOfAsk(step.ask).findIndex(({ isRight }) => isRight) : -1;
+    if (right >= 0) await page.keyboard.press(String(right + 1));
+    else if (step.ask) await press(page, button(page, 'Show answer'));
+    await enter('Next');
+  }
+  for (const [index] of section.recall.entries()) {
+    await expect(page.getByText(`From memory · ${index + 1} of`)).toBeVisible();
+    await enter('Show answer');
+    await readAnswer(page);
+    await enter('Got it');
+  }
+  await enter(/^Next/);
+  await expect(page).not.toHaveURL(/slow-or-dead/);
+  expect(places.size).toBe(1);
+});
+
+test('the primary button only shows Enter while shortcuts are on', async ({ page }) => {
+  const hint = () => primary(page).evaluate((each) => getComputedStyle(each, '::after').content);
+  await open(page, 'check/5.1/');
+  await expect.poll(hint).toContain('Enter');
+  await open(page, 'you/settings/');
+  await page.locator('summary', { hasText: 'Keyboard' }).click();
+  await page.getByRole('switch', { name: 'Single-key shortcuts' }).uncheck();
+  await expect(page.locator('html')).toHaveAttribute('data-shortcuts', 'false');
+  await open(page, 'check/5.1/');
+  await expect.poll(hint).toBe('none');
+});
+
+test('Enter leads from Today through the whole review, and undo is only offered once it works', async ({
+  page,
+  site,
+}) => {
+  await storeStudiedWeeks(page, site.url);
+  await open(page, '');
+  await expect(page.locator('main a[data-primary]:not([data-remembered] a)')).toHaveText(/^Review \d+ cards$/);
+  await page.keyboard.press('Enter');
+  await expect(counter(page)).toHaveText(/^1 of /);
+  await expect(page.getByText('Z: undo')).toHaveCount(0);
+  const cards = Number(/of (\d+)/.exec((await counter(page).textContent()) ?? '')?.[1]);
+  for (let card = 1; card <= cards; card++) {
+    await expect(counter(page)).toHaveText(new RegExp(`^${card} of `));
+    await expect(openCard(page).or(button(page, 'Show the card instead'))).toBeVisible();
+    if (!(await openCard(page).isVisible())) await press(page, button(page, 'Show the card instead'));
+    await expect(page.locator('[data-diagram]')).toHaveCount(0);
+    await page.keyboard.press('Enter');
+    await expect(gradeButton(page, 'Good')).toBeEnabled();
+    expect(await flawsOfFrame(page)).toEqual([]);
+    if (card > 1) await expect(page.getByText('Z: undo')).toBeVisible();
+    await readAnswer(page);
+    await page.keyboard.press('Enter');
+  }
+  await expect(page.getByRole('heading', { name: /^You knew all/ })).toBeFocused();
+});
+
+test('a check takes only the keyboard, with its confidence buttons right below the answer', async ({
+  page,
+  context,
+}) => {
+  const { enter, places } = enterKey(page);
+  await fixDraws(context);
+  await open(page, 'check/5.1/');
+  await enter('Start');
+  const sure = page.getByRole('group', { name: /how sure/i });
+  for (let number = 1; number <= 10; number++) {
+    await expect(page.getByRole('img', { name: `Question ${number} of 10, ${number - 1} answered` })).toBeVisible();
+    await expect(page.locator('main h1')).toBeFocused();
+    const [question, buttons] = [await page.locator('[data-answered]').boundingBox(), await sure.boundingBox()];
+    expect(buttons!.y - question!.y - question!.height).toBeLessThan(40);
+    await expect(sure.locator('kbd').first()).toBeHidden();
+    await page.keyboard.press('Enter');
+    await expect.poll(() => openItem(page, '5.1').then(Boolean, () => false)).toBe(true);
+    const answer = responseTo(await openItem(page, '5.1'), true);
+    for (const [index] of ('chosen' in answer ? [answer.chosen].flat() : []).entries())
+      await page.keyboard.press(String(index + 1));
+    if ('order' in answer) await press(page, page.getByRole('button', { name: /^Move down/ }).first());
+    if ('value' in answer) {
+      await page.keyboard.type(String(answer.value));
+      await expect(page.getByRole('textbox')).toHaveValue(String(answer.value));
+      await expect(sure.locator('kbd').first()).toBeHidden();
+      await page.keyboard.press('Enter');
+    }
+    await expect(sure.locator('kbd').first()).toBeVisible();
+    await page.keyboard.press('s');
+    await enter(number < 10 ? 'Next' : 'See results');
+  }
+  await expect(page.getByRole('heading', { name: /of 10$/ })).toBeFocused();
+  expect(places.size).toBe(1);
+});
+
+test('the slash opens the search unless the page has its own field', async ({ page }) => {
+  await open(page, 'outages/zalando-2019/');
+  await page.keyboard.press('/');
+  await expect(page).toHaveURL(/\/search\/$/);
+  await open(page, 'cards/');
+  await page.keyboard.press('/');
+  await expect(page.getByLabel('Search cards')).toBeFocused();
+});
+
+for (const [name, size] of Object.entries({ laptop: LAPTOP, tablet: TABLET }))
+  test(`Learn shows every section and check at once on a ${name}`, async ({ page }) => {
+    await page.setViewportSize(size);
+    await open(page, 'learn/');
+    const links = page.locator('main ol').getByRole('link').and(page.locator('[href*="/5."]'));
+    await expect(links).toHaveCount(27);
+    for (const link of await links.all()) await expect(link).toBeInViewport({ ratio: 0.99 });
+  });
+
+test('a module’s card on the first screen opens the module', async ({ page }) => {
+  await open(page, '');
+  const card = page.getByRole('listitem').filter({ hasText: 'Module 5.2' });
+  await card.click({ position: { x: 20, y: 20 } });
+  await expect(page).toHaveURL(/learn\/5\.2\/$/);
+});
+
+test('a puzzle’s goal is already in its place before the app has loaded', async ({ page, context, site }) => {
+  const goalOf = (shown: Page) => shown.getByRole('region', { name: 'Goal' }).boundingBox();
+  const bare = await context.newPage();
+  await bare.route('**/assets/*.js', (route) => route.abort());
+  await bare.goto(`${site.url}puzzles/charged-twice/`);
+  await open(page, 'puzzles/charged-twice/');
+  await expect(page.locator('[data-table]')).toBeVisible();
+  const [before, after] = [await goalOf(bare), await goalOf(page)];
+  expect([before?.x, before?.y, before?.width]).toEqual([after?.x, after?.y, after?.width]);
+});
+
+test('the offer to install doesn’t cover a button in a low window', async ({ page, site }) => {
+  await storeStudiedWeeks(page, site.url);
+  await open(page, '');
+  const [line, review] = [page.locator('[data-install-line]'), page.locator('main a[data-primary]')];
+  await expect(line).toBeAttached();
+  const overlaps = async () => {
+    const [bar, box] = [(await line.boundingBox())!, (await review.boundingBox())!];
+    return bar.y < box.y + box.height && box.y < bar.y + bar.height;
+  };
+  for (const size of [
+    { width: 740, height: 360 },
+    { width: 360, height: 560 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect.poll(overlaps).toBe(false);
+  }
+});

@@ -1,0 +1,135 @@
+/** What a printed page contains. The browser builds it while it prints, so only a real browser can show it. */
+import type { Page } from '@playwright/test';
+import { drawCheck } from '#assessment/check-draw.ts';
+import { plainText } from '#content/text/markup.ts';
+import { textsOfStep } from '#content/lessons/step-answers.ts';
+import { restoreBackup } from '#tests/support/browser.ts';
+import { root } from '#tests/support/built-site.ts';
+import { now, readCourse, studiedFor } from '#tools/screenshots/studied-weeks.ts';
+import { passedAll } from '#tools/screenshots/tab-scenes.ts';
+import { expect, open, test } from '../support/app-test.ts';
+import { moduleContent } from '../support/course.ts';
+
+/** Prints the page, and returns the text that was on paper. */
+async function printed(page: Page): Promise<string> {
+  await expect(async () => {
+    await page.pdf();
+    expect(await onPaper(page)).not.toBe('');
+  }).toPass();
+  return onPaper(page);
+}
+
+const onPaper = (page: Page) => page.evaluate(() => sessionStorage.getItem('on-paper') ?? '');
+
+test.beforeEach(async ({ page }) => {
+  // This listener must run before that of the app, which removes the content for the printer again.
+  await page.addInitScript(() =>
+    addEventListener('afterprint', () => {
+      sessionStorage.setItem(
+        'on-paper',
+        document.querySelector('[data-print="only"], [data-print="also"]')?.textContent ?? '',
+      );
+    }),
+  );
+});
+
+test('a printed section contains all its steps with their answers, although only the first one is open', async ({
+  page,
+}) => {
+  const id = 'two-machines-is-enough';
+  await open(page, `learn/5.1/${id}/`);
+  const text = await printed(page);
+  const steps = moduleContent('5.1').sections.find((section) => section.id === id)?.steps ?? [];
+  expect(steps.length).toBeGreaterThan(1);
+  const letters = (words: string) => words.replaceAll(/\P{L}/gu, '');
+  for (const words of steps.flatMap(textsOfStep)) expect(letters(text)).toContain(letters(plainText(words)));
+  // What is folded on the screen is printed too.
+  expect(text).toMatch(/At work.*sudo ss -tnp state established.*Tested as shown on iproute2/s);
+  await expect(page.locator('[data-print="only"]')).toHaveCount(0);
+});
+
+test('a printed module contains all its sections, and is black on white even if the screen is dark', async ({
+  page,
+}) => {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await open(page, 'learn/5.1/');
+  const text = await printed(page);
+  expect(text).toMatch(/Section 1 of (\d+).*Section \1 of \1/s);
+  await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
+  expect(await page.evaluate(() => getComputedStyle(document.body).color)).toBe('rgb(29, 27, 23)');
+});
+
+test('a fill that says something is printed, although browsers leave out backgrounds', async ({ page }) => {
+  await open(page, 'revise/5.2/');
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.locator('[data-committed]').first()).toHaveCSS('print-color-adjust', 'exact');
+});
+
+test('the list of cards prints its cards without its controls, and says how many it leaves out', async ({ page }) => {
+  await open(page, 'cards/?all');
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.getByRole('list', { name: 'Cards' }).getByRole('button')).toHaveCount(20);
+  await expect(page.getByText(/^These are the first 20 of \d+ cards/)).toBeVisible();
+  await expect(page.getByRole('combobox').or(page.getByRole('link', { name: /^Cram/ }))).toHaveCount(0);
+});
+
+test('a term that opens its meaning is printed as a plain word', async ({ page }) => {
+  await open(page, 'questions/review/#kubernetes-controller');
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.getByRole('button', { name: 'Raft' }).first()).toBeVisible();
+  await expect(page.getByRole('button', { name: 'New review' })).toBeHidden();
+});
+
+test('a printed section names a recorded run, but leaves its commands to the page that has their warning', async ({
+  page,
+}) => {
+  await open(page, 'learn/5.2/operating-etcd/');
+  const text = await printed(page);
+  expect(text).toContain('Seen on etcd');
+  expect(text).not.toMatch(/etcdctl (compact|defrag)|kill -/);
+});
+
+test('the ten cards and the table of questions take at most three sheets, even with the largest text', async ({
+  page,
+}) => {
+  await open(page, 'concepts/');
+  await page.evaluate(() => Object.assign(document.documentElement.dataset, { text: 'larger' }));
+  const text = await printed(page);
+  expect(text.match(/The catch/g)).toHaveLength(10);
+  expect(text).toContain('Understand blast radius.');
+  for (const format of ['A4', 'Letter'])
+    expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)?.length).toBeLessThanOrEqual(3);
+});
+
+test('the table of questions prints with room for the answers', async ({ page }) => {
+  await open(page, 'questions/');
+  expect(await printed(page)).toMatch(/Answer(.+\?){6}/);
+});
+
+for (const { attempts, listed } of [
+  { attempts: 5, listed: 5 },
+  { attempts: 30, listed: 3 },
+])
+  test(`a course record of ${attempts} attempts takes one sheet with its note, even with the largest text`, async ({
+    page,
+    site,
+  }) => {
+    const { backup } = await studiedFor(await readCourse(root), async (learner, course) => {
+      await passedAll(learner, course);
+      // The learner has failed once and passed three times so far.
+      for (let seed = 4; seed < attempts; seed++)
+        await learner.takeCheck(course.bank, { items: drawCheck(course.bank, seed), answered: 10, missed: [1, 4, 8] });
+    });
+    await page.clock.setFixedTime(now.at + 60 * 86_400_000);
+    await restoreBackup(page, site.url, backup);
+    await open(page, 'you/record/');
+    await page.getByLabel(/^Name on the record/).fill('Ada Example '.repeat(8));
+    await page.getByText(`${attempts} attempts`).click();
+    await page.evaluate(() => Object.assign(document.documentElement.dataset, { text: 'larger' }));
+    await page.emulateMedia({ media: 'print' });
+    await expect(page.getByText(/^This record is self-assessed/)).toBeVisible();
+    await expect(page.getByRole('link', { name: /of 10, .* 2026/ })).toHaveCount(listed);
+    await expect(page.getByRole('link', { name: /of 10, passed ·/ })).toHaveCount(3);
+    for (const format of ['A4', 'Letter'])
+      expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
+  });

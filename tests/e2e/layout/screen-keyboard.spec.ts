@@ -1,0 +1,76 @@
+/** No browser here has an on-screen keyboard, so these tests do to the page what Chrome and Safari do when it opens. */
+import type { Locator, Page } from '@playwright/test';
+import { expect, open, test } from '../support/app-test.ts';
+import { checkBank } from '../support/course.ts';
+import { expectFocusOn } from '../support/heard.ts';
+import { askOnly } from '../support/one-question.ts';
+import { beginCard, button } from '../support/own-cards.ts';
+
+test.use({ serviceWorkers: 'block', viewport: { width: 360, height: 740 } });
+
+const bank = checkBank('5.1');
+const numeric = bank.items
+  .filter(({ kind }) => kind === 'numeric')
+  .toSorted((a, b) => b.prompt.length - a.prompt.length)[0]!;
+const VISIBLE_PX = 420;
+
+const keyboards = {
+  'shrinks the page': async (page: Page) => {
+    await expect(page.locator('meta[name=viewport]')).toHaveAttribute('content', /interactive-widget=resizes-content/);
+    await page.setViewportSize({ width: 360, height: VISIBLE_PX });
+  },
+  'covers the page': (page: Page) =>
+    expect(async () => {
+      await page.evaluate((height) => {
+        Object.defineProperty(visualViewport, 'height', { value: height, configurable: true });
+        visualViewport?.dispatchEvent(new Event('resize'));
+      }, VISIBLE_PX);
+      expect(await page.locator('html').getAttribute('style')).toContain('--keyboard');
+    }).toPass(),
+};
+
+async function expectAboveKeyboard(control: Locator): Promise<void> {
+  const isFree = (element: Element, visiblePx: number) => {
+    const { x, y, width, bottom } = element.getBoundingClientRect();
+    return y >= 0 && bottom <= visiblePx && element.contains(document.elementFromPoint(x + width / 2, bottom - 3));
+  };
+  await expect.poll(() => control.evaluate(isFree, VISIBLE_PX)).toBe(true);
+}
+
+for (const [name, openKeyboard] of Object.entries(keyboards)) {
+  test(`a keyboard that ${name} hides neither a number nor the buttons that submit it`, async ({ page }) => {
+    await askOnly(page, bank, numeric);
+    await page.getByRole('textbox').fill('7');
+    await openKeyboard(page);
+    await expectAboveKeyboard(button(page, 'Think so'));
+    await expectAboveKeyboard(page.getByRole('textbox'));
+  });
+
+  test(`a keyboard that ${name} does not hide a card’s Save`, async ({ page }) => {
+    await beginCard(page, 'When is a hint handed off?', 'When the replica is back.');
+    await openKeyboard(page);
+    await expectAboveKeyboard(button(page, 'Save'));
+  });
+}
+
+test('Enter leads from a number to how sure one is, and gives the answer outside a check', async ({ page }) => {
+  await askOnly(page, bank, numeric);
+  await page.getByRole('textbox').press('Enter');
+  await expect(page.getByRole('textbox')).toBeFocused();
+  await page.getByRole('textbox').fill('-7');
+  await page.keyboard.press('Enter');
+  await expectFocusOn(page, /^How sure are you\?/);
+  await button(page, 'Guess').click();
+  await button(page, 'See results').click();
+  await page.getByRole('link', { name: 'Retry this one' }).click();
+  await page.getByRole('textbox').fill('-7');
+  await page.keyboard.press('Enter');
+  await expectFocusOn(page, /^Not quite\./);
+});
+
+test('Enter leads from the name of a system to the first question about it', async ({ page }) => {
+  await open(page, 'questions/review/');
+  await page.getByLabel('Which system?').fill('Checkout');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('textarea').first()).toBeFocused();
+});

@@ -1,0 +1,51 @@
+/** A phone that is held sideways has little height, and the way on must still be in view. */
+import { action } from '../support/board.ts';
+import { expectMoves, openPuzzle } from '../support/puzzle-player.ts';
+import { expect, open } from '../support/app-test.ts';
+import { conceptPages } from '../support/course.ts';
+import { openStep } from '../support/open-step.ts';
+import { answerStep, verdictOf } from '../support/steps.ts';
+import { test } from '../support/looking-test.ts';
+
+test.use({ viewport: { width: 740, height: 360 } });
+
+test('a lesson and the start of a check show their main button without scrolling', async ({ page }) => {
+  const step = await openStep(page, ({ ask }) => ask?.kind === 'choose' && ask.options.length > 2);
+  await answerStep(page, step, false);
+  await expect(verdictOf(page)).toBeInViewport();
+  await expect(page.getByRole('button', { name: 'Show answer' })).toBeInViewport({ ratio: 1 });
+  await answerStep(page, step, true);
+  await expect(verdictOf(page)).toBeInViewport();
+  await expect(page.getByRole('button', { name: 'Next' })).toBeInViewport({ ratio: 1 });
+  await open(page, 'check/5.1/');
+  await expect(page.getByRole('button', { name: 'Start', exact: true })).toBeInViewport({ ratio: 1 });
+});
+
+test('the marks of several sources stay on one line', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 740 });
+  const [cited] = conceptPages().concepts.flatMap(({ id, explanation }) =>
+    explanation.flatMap((each) => (/^[^@]*\[@[\w-]+\] \[@[\w-]+\][^@]*$/.test(each.text) ? { page: id, ...each } : [])),
+  );
+  await open(page, `concepts/${cited!.page}/#${cited!.id}`);
+  const marks = page.locator(`#${cited!.id} sup`);
+  await expect(marks).toHaveCount(2);
+  const tops = await marks.evaluateAll((all) => all.map((mark) => mark.getBoundingClientRect().top));
+  expect(new Set(tops).size).toBe(1);
+});
+
+test('a puzzle shows its goal, all its machines and its buttons at once', async ({ page }) => {
+  await openPuzzle(page, 'puzzles/one-vote-each/');
+  const timers = action(page, 'times out');
+  await expect(timers).toHaveCount(3);
+  for (const part of [...(await timers.all()), page.locator('[data-goal]'), page.getByRole('button', { name: 'Hint' })])
+    await expect(part).toBeInViewport({ ratio: 1 });
+  await timers.last().tap();
+  await expectMoves(page, 1);
+});
+
+test('on an upright phone, the lab keeps its buttons in view below a broken rule', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await open(page, 'lab/#protocol=quorum-register&without=versionIsNotAsked&seed=1&rounds=3&time=500');
+  await expect(page.getByText('What the clients saw')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Next step', exact: true })).toBeInViewport({ ratio: 1 });
+});

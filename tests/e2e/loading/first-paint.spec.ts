@@ -1,0 +1,38 @@
+/** Before the app starts, a page has only the styles that it contains itself, and it must already look right. */
+import { expect, open, test } from '../support/app-test.ts';
+import { looksOf } from '../support/looks.ts';
+import { addresses } from '../support/routes.ts';
+import { firstAnswer } from '../support/first-question.ts';
+
+test.use({ serviceWorkers: 'block' });
+
+test('no page changes when the complete stylesheet is loaded', async ({ page }) => {
+  // Without its scripts, a page stays as the server sent it.
+  await page.route('**/assets/*.js', (route) => route.abort());
+  for (const address of addresses) {
+    await page.goto(address);
+    await expect(page.locator('html')).toHaveAttribute('data-keeps-taps');
+    const link = page.locator('link[href*="/style-"]');
+    await link.evaluate((element: HTMLLinkElement) => void (element.rel ||= 'stylesheet'));
+    await expect.poll(() => link.evaluate((element) => (element as HTMLLinkElement).sheet !== null)).toBe(true);
+    const whole = await looksOf(page);
+    await link.evaluate((element) => element.remove());
+    expect.soft(await looksOf(page), address).toEqual(whole);
+  }
+});
+
+test('the way to the first lesson stays where it is while the opening run plays', async ({ page }) => {
+  await open(page, '');
+  await firstAnswer(page, true).click();
+  const onward = page.getByRole('link', { name: 'Start the first lesson' });
+  const tops = await onward.evaluate(async (link) => {
+    const seen = new Set<number>();
+    while (!document.querySelector('main')?.textContent?.includes('You were charged')) {
+      seen.add(Math.round(link.getBoundingClientRect().top));
+      await new Promise((resolve) => requestAnimationFrame(resolve));
+    }
+    return [...seen.add(Math.round(link.getBoundingClientRect().top))];
+  });
+  expect(tops).toHaveLength(1);
+  await expect(onward).toBeInViewport({ ratio: 1 });
+});

@@ -1,0 +1,150 @@
+/** On a busy phone, a screen or the learner can be faster than the next frame. The result must be the same. */
+import type { Locator, Page } from '@playwright/test';
+import { expect, open, test } from '../support/app-test.ts';
+import { expectAnnounced } from '../support/heard.ts';
+import { focusedSide, sectionIsOpen } from '../support/learner.ts';
+import { holdLog, stored } from '../support/stored.ts';
+import { storeStudiedWeeks } from '../support/studied-weeks.ts';
+import { firstAnswer } from '../support/first-question.ts';
+
+/** Stops frames and timers. Files and the database go on answering. */
+const stopFrames = async (page: Page) => page.clock.pauseAt((await page.evaluate(() => Date.now())) + 1000);
+
+async function followWithoutFrames(link: Locator): Promise<void> {
+  const page = link.page();
+  await link.focus();
+  await stopFrames(page);
+  await page.keyboard.press('Enter');
+}
+
+/** Lets the frames run again, and waits for the title, which the router sets when it decides about the focus. */
+async function resumeFrames(page: Page, title: string): Promise<void> {
+  await page.clock.resume();
+  await expect(page).toHaveTitle(`${title} · Quorum`);
+}
+
+for (const { title, from, link } of [
+  { title: 'Cram', from: 'learn/5.1/', link: 'Cram this module' },
+  { title: 'Review', from: '', link: /^Review/ },
+]) {
+  test(`${title}: a card that is ready before the first frame keeps the focus`, async ({ page, site }) => {
+    await storeStudiedWeeks(page, site.url);
+    await open(page, from);
+    if (title === 'Cram') await page.getByText('Cards and printing').click();
+    await followWithoutFrames(page.getByRole('link', { name: link }));
+    const question = await focusedSide(page).innerText();
+    await resumeFrames(page, title);
+    await expect(focusedSide(page)).toHaveText(question);
+  });
+}
+
+test('an empty search keeps the focus in its field', async ({ page }) => {
+  await open(page, 'learn/');
+  await followWithoutFrames(page.getByRole('link', { name: /^Search/ }));
+  await expect(page.getByRole('searchbox')).toBeFocused();
+  await resumeFrames(page, 'Search');
+  await expect(page.getByRole('searchbox')).toBeFocused();
+});
+
+test('a new page is at its top before its first frame', async ({ page }) => {
+  await open(page, 'you/sources/');
+  await page.evaluate(() => scrollTo(0, 300));
+  await followWithoutFrames(page.getByRole('link', { name: 'Learn', exact: true }));
+  await expect(page.getByRole('heading', { level: 1, name: 'Distributed Systems' })).toBeVisible();
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+});
+
+test('a shortcut works as soon as its screen is there', async ({ page }) => {
+  await open(page, 'learn/');
+  await page.getByText('About this course').click();
+  await followWithoutFrames(page.getByRole('link', { name: /^Recorded on real servers/ }));
+  await expect(page.getByRole('heading', { level: 1, name: 'Recorded on real servers' })).toBeVisible();
+  await page.keyboard.press('/');
+  await expect(page.getByRole('searchbox')).toBeFocused();
+  await resumeFrames(page, 'Recorded on real servers');
+  await expect(page.getByRole('searchbox')).toBeFocused();
+});
+
+test('a search in Flashcards is in the address before the next frame, so that going back restores it', async ({
+  page,
+}) => {
+  await open(page, 'cards/?all');
+  await expect(page.getByRole('list', { name: 'Cards' })).toBeVisible();
+  await stopFrames(page);
+  await page.getByLabel('Search cards').fill('quorum');
+  await expect(page).toHaveURL(/\/cards\/\?q=quorum$/);
+});
+
+test('the first step of a finding is not drowned out by the opening words', async ({ page }) => {
+  await open(page, 'design/retry/');
+  await page.getByRole('button', { name: 'Show the answers' }).click();
+  await followWithoutFrames(page.locator('#risk-doneTwice a'));
+  await page.getByRole('button', { name: 'Next step' }).press('Enter');
+  await page.clock.resume();
+  await expect(page.locator('main').getByText(/^Step 1 of/)).toBeVisible();
+  await expectAnnounced(page, /^Step 1 of/);
+});
+
+test('a tap right after a step of a lesson is not taken back', async ({ page }) => {
+  await open(page, 'learn/5.1/two-machines-is-enough/');
+  await sectionIsOpen(page);
+  await stopFrames(page);
+  await page.getByRole('button', { name: /^Go to step 2/ }).press('Enter');
+  await page.getByRole('button', { name: 'Bookmark this step' }).press('Enter');
+  await page.clock.resume();
+  await expect(page.getByRole('dialog').getByLabel('Your note')).toBeVisible();
+});
+
+test('a run that the learner moves to its end at once stays there', async ({ page }) => {
+  await open(page, '');
+  // Without frames, only a run that a miss has loaded ahead can appear.
+  const loading = page.waitForResponse(/run-replay/);
+  await firstAnswer(page, false).click();
+  await page.evaluate(`import('${(await loading).url()}').then(() => {})`);
+  await stopFrames(page);
+  await firstAnswer(page, true).press('Enter');
+  const slider = page.getByRole('slider', { name: 'Step' });
+  await slider.press('End');
+  await expect(slider).toHaveAttribute('aria-valuetext', /^Step (\d+) of \1$/);
+  await expect(page.getByRole('button', { name: 'Replay' })).toBeVisible();
+});
+
+test('the first run’s explanation is read out although the answer is saved just as it ends', async ({ page }) => {
+  await open(page, '');
+  const releaseLog = await holdLog(page);
+  await firstAnswer(page, true).click();
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await stopFrames(page);
+  await page.getByRole('slider', { name: 'Step' }).press('End');
+  await releaseLog();
+  await expect.poll(async () => (await stored(page)).events.map(({ kind }) => kind)).toContain('promptAnswered');
+  await page.clock.resume();
+  await expectAnnounced(page, await page.locator('figure .read').innerText());
+});
+
+test('words that are selected right after a step of a lesson can become a card', async ({ page }) => {
+  await open(page, 'learn/5.2/agreeing-on-one-value/');
+  await sectionIsOpen(page);
+  await stopFrames(page);
+  await page.getByRole('button', { name: /^Go to step 2/ }).press('Enter');
+  await page
+    .locator('main [data-lesson-text] p')
+    .first()
+    .evaluate((paragraph) => getSelection()?.selectAllChildren(paragraph));
+  await expect(page.getByRole('button', { name: 'Make a card' })).toBeVisible();
+});
+
+test('going back to an open card also restores the scroll position of the list behind it', async ({ page }) => {
+  await open(page, 'cards/?all');
+  await page.getByRole('list', { name: 'Cards' }).getByRole('button').last().click();
+  const scrolled = await page.evaluate(() => scrollY);
+  expect(scrolled).toBeGreaterThan(0);
+  await page.getByRole('dialog').getByText('Related lessons').click();
+  await page.getByRole('dialog').locator('a[href*="/learn/"]').first().click();
+  await expect(page).not.toHaveTitle(/^All cards/);
+  await stopFrames(page);
+  await page.goBack();
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await resumeFrames(page, 'All cards');
+  await expect.poll(() => page.evaluate(() => scrollY)).toBe(scrolled);
+});

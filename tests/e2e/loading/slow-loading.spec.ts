@@ -1,0 +1,51 @@
+/** A screen shows nothing half-finished while its data or its code is slow. */
+import { expect, open, test } from '../support/app-test.ts';
+import { askForMarkdown, beginCard, button, saveCard } from '../support/own-cards.ts';
+import { storeStudiedWeeks } from '../support/studied-weeks.ts';
+
+test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
+
+/** Notes every position at which each control of the page is ever seen. It runs in the page. */
+function watchControls(): void {
+  const tops = new Map<Element, Set<number>>();
+  const note = (): void => {
+    for (const control of document.querySelectorAll('main section :is(button, summary)'))
+      if (control.checkVisibility())
+        tops.set(
+          control,
+          (tops.get(control) ?? new Set<number>()).add(Math.round(control.getBoundingClientRect().top + scrollY)),
+        );
+  };
+  new MutationObserver(note).observe(document.body, { childList: true, subtree: true });
+  Reflect.set(window, 'movedControls', () =>
+    [...tops].flatMap(([control, { size }]) => (size > 1 ? control.textContent : [])),
+  );
+}
+
+test('no control of Settings moves while the page loads', async ({ page, site }) => {
+  await storeStudiedWeeks(page, site.url);
+  await open(page, 'you/');
+  const link = page.getByRole('main').getByRole('link', { name: 'Settings' });
+  await page.evaluate(watchControls);
+  await link.tap();
+  await expect(page.getByLabel('New cards per day')).toBeVisible();
+  await expect(page.getByText(/ready for offline use/)).toBeVisible();
+  expect(await page.evaluate('movedControls()')).toEqual([]);
+});
+
+for (const address of ['cards/cram/?from=mine', 'review/'])
+  test(`${address} asks a formatted card only once it can be read`, async ({ page }) => {
+    await beginCard(page, 'What is a **lease**?', 'A lock that expires');
+    await askForMarkdown(page);
+    await saveCard(page);
+    await page.addInitScript(() =>
+      new MutationObserver(() => {
+        const text = document.querySelector('main')?.textContent ?? '';
+        if (text.includes('Show answer') && !text.includes('What is a lease?')) Reflect.set(window, 'wasBlank', true);
+      }).observe(document, { childList: true, subtree: true }),
+    );
+    await open(page, address);
+    await expect(button(page, 'Show answer')).toBeVisible();
+    await expect(page.locator('main strong')).toHaveText('lease');
+    expect(await page.evaluate('window.wasBlank')).toBeUndefined();
+  });

@@ -1,0 +1,46 @@
+/** A link into the installed app opens without a network. */
+import { stepNamed } from '#content/lessons/step-answers.ts';
+import { serve } from '#build/serve.mjs';
+import { expect, installed, open, test } from '../support/app-test.ts';
+import { thisVersion } from '../support/builds.ts';
+import { moduleContent } from '../support/course.ts';
+
+const section = 'learn/5.1/two-machines-is-enough';
+
+test('a link opens its page with or without a slash, a query and a hash, and one to a paragraph opens its step', async ({
+  page,
+  context,
+}) => {
+  await open(page, '');
+  await installed(page);
+  await context.setOffline(true);
+  for (const [path, title] of [
+    [section, 'The second machine'],
+    ['concepts/uncertainty', 'Uncertainty'],
+  ] as const)
+    for (const end of ['/', '', '/?from=mail', '?from=mail', '/#main', '#main']) {
+      await open(page, path + end);
+      await expect(page.getByRole('heading', { level: 1, name: title })).toBeVisible();
+    }
+
+  const { id } = stepNamed(moduleContent('5.1').sections[0]?.steps, 'two-is-enough')!;
+  await open(page, `${section}/#two-is-enough`);
+  await expect(page.locator(`#${id}`)).toBeFocused();
+  await expect(page.locator(`#${id}`)).toBeInViewport();
+});
+
+test('an unknown address gets our own page when the host cannot be reached', async ({ page }) => {
+  const host = await serve({ root: thisVersion.outDir, noStore: true });
+  try {
+    await open(page, host.url);
+    await installed(page);
+  } finally {
+    await host.close();
+  }
+  for (const path of ['lern', 'no/such/page/', 'old.html']) {
+    await open(page, host.url + path);
+    await expect(page.getByRole('heading', { name: 'Page not found' })).toBeVisible();
+  }
+  await page.getByRole('link', { name: 'Go to Today' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Today');
+});

@@ -1,0 +1,28 @@
+/** A learner looks for words that the course does not have. */
+import { expect, open, test } from '../support/app-test.ts';
+import { expectAnnounced } from '../support/heard.ts';
+import { overflow } from '../support/overflow.ts';
+import { beginCard, saveCard } from '../support/own-cards.ts';
+
+test.use({ viewport: { width: 360, height: 740 } });
+
+test('the search says that a word occurs nowhere, until the learner writes it on a card', async ({ page }) => {
+  const field = page.getByRole('searchbox');
+  await open(page, 'search/');
+  await field.fill('planet');
+  await expectAnnounced(page, '“planet” was not found anywhere. 0 results');
+  const note = '“planet” was not found anywhere. The results are only for “message”.';
+  await field.fill('planet message');
+  await expectAnnounced(page, note);
+  await expect(page.getByRole('main').getByText(note, { exact: true })).toBeInViewport();
+  await expect(field).toBeFocused();
+  await field.fill(`${'Identifier'.repeat(11)} message`);
+  await expectAnnounced(page, 'IdentifierIdentifier');
+  expect(await overflow(page)).toEqual([]);
+
+  await beginCard(page, 'Which planets have rings?', 'The four outer ones.');
+  await saveCard(page);
+  await open(page, 'search/?q=planet');
+  await expect(page.getByRole('link', { name: 'Which planets have rings?' })).toBeVisible();
+  await expectAnnounced(page, /^1 result/);
+});

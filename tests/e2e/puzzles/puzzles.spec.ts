@@ -1,0 +1,216 @@
+/** A puzzle on a phone by touch, and with the keyboard alone. The long tests play all of them. */
+import type { Page } from '@playwright/test';
+import { expect, open, test } from '../support/app-test.ts';
+import { action, brokenFacts, waitingMessages, machine, node, reachOf, tapMessage } from '../support/board.ts';
+import { roundOf } from '../support/course.ts';
+import { button } from '../support/own-cards.ts';
+import { claimRightly, expectMoves, openPuzzle, openRound } from '../support/puzzle-player.ts';
+
+test.use({ viewport: { width: 360, height: 740 } });
+
+const dialog = (page: Page) => page.getByRole('dialog');
+
+test('a learner solves a round by touch, and proves that another one is impossible', async ({ page }) => {
+  await open(page, 'puzzles/charged-or-not/');
+  await button(page, /^Guess first/).tap();
+  await page.locator('[data-option]').first().tap();
+  await button(page, 'Start').click();
+  await action(page, 'pays 20').tap();
+  await tapMessage(page, 'Drop');
+  await expect(page.locator('[data-lost]')).toBeInViewport({ ratio: 1 });
+  await button(page, 'Keep playing').click();
+  await button(page, 'Hint').tap();
+  await button(page, 'Can I still get there?').tap();
+  await dialog(page).getByRole('button', { name: 'Go back to before move 2' }).tap();
+  await page.locator('[data-drawn]').click();
+  await expect(page.getByText(/charged, reached/)).toBeVisible();
+  await action(page, 'times out').tap();
+  await expect(page.getByRole('heading', { name: roundOf('charged-or-not', 'one-silence').outcome! })).toBeFocused();
+  await expect(brokenFacts(page)).toHaveText('cannot know');
+
+  await openRound(page, 'puzzles/charged-or-not/', 2);
+  await claimRightly(page, roundOf('charged-or-not', 'a-false-yes'));
+  await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeFocused();
+  await page.getByText('Replay and proof').tap();
+  await expect(
+    page.getByRole('main').getByText(/^Your device checked all .* and the goal isn’t among them\.$/),
+  ).toBeVisible();
+});
+
+test('in a short window, the goal folds to what is still missing, opens with a tap, and unfolds when there is room', async ({
+  page,
+}) => {
+  // In a shorter window, the whole page scrolls instead.
+  await page.setViewportSize({ width: 320, height: 640 });
+  await openPuzzle(page, 'puzzles/where-to-lead/');
+  const goal = page.getByRole('region', { name: 'Goal' });
+  const whole = goal.locator('p', { hasText: /^Get median reads/ });
+  await action(page, 'Put the leader in Virginia').click();
+  await action(page, 'Put a replica in Ireland').click();
+  const opener = goal.getByRole('button', { name: /^Remaining goals: ○ reads .*○ writes/ });
+  // The folded sentence is clipped instead of removed, so that it can keep the focus.
+  await expect(whole).toHaveCSS('clip-path', 'inset(50%)');
+  await opener.tap();
+  await expect(whole).toBeInViewport({ ratio: 1 });
+  await expect(whole).toHaveCSS('clip-path', 'none');
+  await button(page, 'Undo').tap();
+  await button(page, 'Undo').tap();
+  await expect(goal.getByRole('button')).toHaveCount(0);
+  await expect(whole).toBeInViewport({ ratio: 1 });
+  await expect(whole).toHaveCSS('clip-path', 'none');
+});
+
+test('a message that is delivered is seen to travel to its receiver on the stage, unless the learner prefers reduced motion', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  // Animations stand still, so that the test can look at any moment of them.
+  const devTools = await page.context().newCDPSession(page);
+  await openPuzzle(page, 'puzzles/three-terms-for-nothing/');
+  await action(page, 'A’s election timer').click();
+  const inbox = page.locator('[data-inbox=C]');
+  await inbox.click({ trial: true });
+  await devTools.send('Animation.setPlaybackRate', { playbackRate: 0 });
+  await inbox.dispatchEvent('click');
+  const flight = page.locator('[data-flight=arrives]');
+  const middleAt = (ms: number) =>
+    flight.evaluate((element, time) => {
+      for (const animation of element.getAnimations()) animation.currentTime = time;
+      const { top, bottom } = element.getBoundingClientRect();
+      return (top + bottom) / 2;
+    }, ms);
+  const receiver = (await reachOf(node(page, 'C'))).y;
+  expect(receiver - (await middleAt(0))).toBeGreaterThan(44);
+  await expect(flight).toHaveCSS('opacity', '1');
+  expect(Math.abs(receiver - (await middleAt(199)))).toBeLessThan(10);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await expect(flight).toHaveCSS('opacity', '0');
+});
+
+test('a double tap on a message delivers only that one, while each tap on an action counts', async ({ page }) => {
+  await openPuzzle(page, 'puzzles/accuse-the-living/');
+  await waitingMessages(page).first().dblclick();
+  await expectMoves(page, 1);
+  await action(page, 'Let one tick pass').dblclick();
+  await expectMoves(page, 3);
+});
+
+test('the past says that there is more above, until its beginning is in view', async ({ page }) => {
+  await openPuzzle(page, 'puzzles/new-then-old/');
+  const more = page.getByText('scroll for earlier moves');
+  await expect(more).toBeVisible();
+  await page.getByRole('group', { name: 'The run so far' }).evaluate((past) => past.scrollBy(0, -past.scrollHeight));
+  await expect(more).toHaveCount(0);
+});
+
+for (const puzzle of ['new-then-old', 'stuck-in-doubt', 'a-write-too-late', 'accuse-the-living'])
+  test(`${puzzle} opens with its whole story and the offer of a guess`, async ({ page }) => {
+    await open(page, `puzzles/${puzzle}/`);
+    await expect(page.getByRole('note', { name: 'The story' })).toBeInViewport({ ratio: 1 });
+    for (const name of [/^Guess first/, 'Start']) expect((await reachOf(button(page, name))).isInView).toBe(true);
+  });
+
+test('once the replicas are placed, the targets and the choices of W and R are in view', async ({ page }) => {
+  await openPuzzle(page, 'puzzles/where-to-lead/');
+  await action(page, 'Put the leader in Virginia').click();
+  for (const site of ['California', 'Ireland']) await action(page, `Put a replica in ${site}`).click();
+  const goal = page.getByRole('region', { name: 'Goal' });
+  for (const target of ['reads ≤ 100 ms (now 74+)', 'writes ≤ 150 ms (now 74+)'])
+    await expect(goal.getByText(target).first()).toBeInViewport({ ratio: 1 });
+  const choices = page.locator('[data-makes]');
+  await expect(choices).toHaveText(['W = 1', 'W = 2', 'W = 3']);
+  for (const choice of await choices.all()) expect((await reachOf(choice)).isInView).toBe(true);
+  await choices.last().tap();
+  await expect(choices).toHaveText(['R = 1', 'R = 2', 'R = 3']);
+});
+
+test('all logs and every possible move stay in view, and a forbidden move says why', async ({ page }) => {
+  await openRound(page, 'puzzles/committed-and-gone/', 1);
+  for (const label of ['S3: win term 2 with S2’s', 'S3: append', 'S1: win term 3 with S2’s', 'S1: copy entry to S2']) {
+    await action(page, label).click();
+    for (const part of await page.locator('[data-logs], [data-opens], [data-makes]').all())
+      expect((await reachOf(part)).isInView).toBe(true);
+  }
+  await action(page, /S1: .*commit/).click();
+  await expect(page.locator('[data-caption]')).toContainText('an entry from its own term');
+  await expectMoves(page, 4);
+});
+
+test('on a laptop, the history beside the stage follows the latest move', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openPuzzle(page, 'puzzles/committed-and-gone/');
+  for (let made = 1; made <= 6; made++) {
+    await page.keyboard.press('2');
+    await expectMoves(page, made);
+  }
+  const labels = page.getByRole('complementary', { name: 'Messages over time' }).locator('svg text');
+  await expect(labels.last()).toBeInViewport({ ratio: 0.9 });
+  await expect(labels.first()).not.toBeInViewport();
+});
+
+test('of two envelopes that were sent together, a tap delivers the one that it touches', async ({ page }) => {
+  await openPuzzle(page, 'puzzles/one-vote-each/');
+  await action(page, 'B times out').click();
+  await page.locator('[data-drawn="2"]').click({ position: { x: 30, y: 25 } });
+  await expect(machine(page, 'A')).toContainText('voted for B');
+  await expect(machine(page, 'C')).not.toContainText('voted for B');
+});
+
+test('a wasted message is a dead end on the stage too', async ({ page }) => {
+  await openPuzzle(page, 'puzzles/all-eight/');
+  for (const label of ['A tells B', 'A tells C', 'B tells C']) await action(page, label).click();
+  await expect(page.locator('[data-lost]')).toContainText('C had already heard the news');
+  await button(page, 'Try another way').click();
+  await expectMoves(page, 2);
+});
+
+for (const [width, height] of [
+  [640, 360],
+  [568, 320],
+  [320, 568],
+] as const)
+  test(`at ${width} × ${height}, the footer’s labels fit, and a dead end moves no button sideways`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await openPuzzle(page, 'puzzles/charged-or-not/');
+    const measure = () =>
+      page.locator('[data-foot] button').evaluateAll((all: HTMLElement[]) =>
+        all.map((each) => {
+          // A word that would have been broken sticks out instead.
+          each.style.overflowWrap = 'normal';
+          return { left: each.offsetLeft, width: each.offsetWidth, fits: each.scrollWidth <= each.clientWidth };
+        }),
+      );
+    const before = await measure();
+    expect(before.map(({ fits }) => fits)).toEqual([true, true, true, true]);
+    await action(page, 'pays 20').click();
+    await tapMessage(page, 'Drop');
+    await button(page, 'Try another way').waitFor();
+    expect(await measure()).toEqual(before);
+  });
+
+test('the winning board of figure 8 shows each log once, so that none looks empty', async ({ page }) => {
+  await openRound(page, 'puzzles/committed-and-gone/', 2);
+  for (const name of [/^S1 copies .*S2/, /^S1 declares/, /^S3 wins .*S2/, /^S3 appends/, /^S3 copies .*S2/])
+    await page.getByRole('group', { name: 'Possible moves' }).getByRole('button', { name }).first().press('Enter');
+  await expect(page.getByText(/^committed entry 1, of term 1, is only on S1/)).toBeVisible();
+  await expect(page.locator('[data-marked=broken]').first()).toBeVisible();
+  await expect(page.locator('[data-cell^="log of"]')).toHaveCount(0);
+});
+
+test('the words for screen readers stay hidden while a finger rests on a machine', async ({ page }) => {
+  await open(page, 'puzzles/charged-or-not/');
+  const words = machine(page, 'Customer').locator('.hidden-text');
+  const devTools = await page.context().newCDPSession(page);
+  await words.waitFor({ state: 'attached' });
+  await devTools.send('DOM.enable');
+  await devTools.send('CSS.enable');
+  const { root } = await devTools.send('DOM.getDocument');
+  const { nodeId } = await devTools.send('DOM.querySelector', {
+    nodeId: root.nodeId,
+    selector: '[data-machine] .hidden-text',
+  });
+  await devTools.send('CSS.forcePseudoState', { nodeId, forcedPseudoClasses: ['active'] });
+  await expect(words).toHaveCSS('clip-path', 'inset(50%)');
+});

@@ -1,0 +1,97 @@
+/** The end of a puzzle, and a dead end, on a phone. */
+import type { Page } from '@playwright/test';
+import { expect, open } from '../support/app-test.ts';
+import { brokenFacts } from '../support/board.ts';
+import { roundOf } from '../support/course.ts';
+import { claimRightly, openRound } from '../support/puzzle-player.ts';
+import { test } from '../support/looking-test.ts';
+import { button } from '../support/own-cards.ts';
+
+test.use({ viewport: { width: 360, height: 740 } });
+
+async function openAt(page: Page, puzzle: string, round: string): Promise<void> {
+  await open(page, `puzzles/${puzzle}/`);
+  await expect(button(page, /^Guess first/)).toBeInViewport();
+  await button(page, 'Story').tap();
+  await page.getByRole('dialog').getByRole('button', { name: round }).tap();
+}
+
+test('a learner sees one repair broken, finds one that holds, and is led to no puzzle of an unread section', async ({
+  page,
+}) => {
+  await openAt(page, 'charged-twice', 'Fix');
+  await page.getByRole('switch', { name: /order number/ }).check();
+  await button(page, 'Test my fix').tap();
+  await expect(page.getByRole('heading', { name: 'The solver breaks it in 5 moves' })).toBeFocused();
+  await expect(brokenFacts(page)).toHaveText('charges: 20, 20', { timeout: 30_000 });
+  await button(page, 'Change your fix').tap();
+  await page.getByRole('switch', { name: /^Reject orders/ }).check();
+  await button(page, 'Test my fix').tap();
+  await expect(page.getByRole('heading', { name: 'This fix works' })).toBeFocused();
+  await expect(page.getByText(/^It costs 3, and nothing cheaper works/)).toBeVisible();
+  await page.locator('summary', { hasText: 'Proof and its limits' }).tap();
+  await page
+    .getByRole('main')
+    .getByText(/^Your device checked all .* and the failure isn’t among them\.$/)
+    .waitFor();
+  await page.getByRole('link', { name: 'All puzzles' }).tap();
+  await expect(page).toHaveURL(/puzzles\/$/);
+});
+
+for (const { puzzle, dear, cheap } of [
+  { puzzle: 'reading-the-past', dear: [/R = 3/, /W = 3/, /replicas first/], cheap: [/W = 3/, /replicas first/] },
+  { puzzle: 'the-stand-in', dear: [/^Reads wait/], cheap: [/^Writes wait/, /^E stands in/] },
+  { puzzle: 'acknowledged-and-lost', dear: [/all three/], cheap: [/two of three/, /its own rack/] },
+])
+  test(`the obvious repair of ${puzzle} holds, and leads on to a cheaper one`, async ({ page }) => {
+    await open(page, `puzzles/${puzzle}/`);
+    await button(page, 'Story').tap();
+    await page.getByRole('dialog').getByRole('button', { name: 'Fix', exact: true }).tap();
+    await button(page, 'Watch it fail without a fix').tap();
+    await expect(brokenFacts(page).first()).toBeVisible();
+    await button(page, 'Change your fix').tap();
+    for (const name of dear) await page.getByRole('switch', { name }).check();
+    await button(page, 'Test my fix').tap();
+    await expect(page.getByText(/but a cheaper fix also works/)).toBeInViewport();
+    await button(page, 'Find a cheaper fix').tap();
+    for (const name of dear) await page.getByRole('switch', { name }).uncheck();
+    for (const name of cheap) await page.getByRole('switch', { name }).check();
+    await button(page, 'Test my fix').tap();
+    await expect(page.getByText(/^It costs 3, and nothing cheaper works/)).toBeInViewport();
+  });
+
+test('the attack on a second writer shows the versions that the rounds hide', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openAt(page, 'reading-the-past', 'Fix');
+  await page.getByRole('switch', { name: /W = 3/ }).check();
+  await button(page, 'Test my fix').tap();
+  await expect(page.locator('[data-timeline] text', { hasText: 'version' }).first()).toBeVisible();
+});
+
+test('the last round of gossip can be played to its end, and then one may say that it is impossible', async ({
+  page,
+}) => {
+  await openRound(page, 'puzzles/all-eight/', 1);
+  for (const move of ['A tells B', 'A tells C', 'B tells D'])
+    await page.getByRole('group', { name: 'Possible moves' }).getByRole('button', { name: move }).press('Enter');
+  await claimRightly(page, roundOf('all-eight', 'two-rounds'));
+  await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeFocused();
+});
+
+test('the line above the past names what a crash has erased only once that has scrolled away', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openAt(page, 'a-write-too-late', 'Fix');
+  await page.getByRole('switch', { name: /^The store rejects a token/ }).check();
+  await button(page, 'Test my fix').tap();
+  const past = page.getByRole('group', { name: 'The moves so far' });
+  const [erasure, line] = [past.locator('text', { hasText: 'forgets' }), page.getByText(/^↑/)];
+  await past.scrollIntoViewIfNeeded();
+  await expect(erasure).toBeInViewport();
+  await expect(line).toHaveText('↑ scroll for earlier moves');
+  await past.evaluate((element) => element.style.setProperty('flex', '0 0 5.5rem'));
+  await expect(line).toHaveText(/^↑ Store: forgets/);
+  // The erasure is out of view again, but this time below the visible part.
+  await past.evaluate((element) => element.scrollBy(0, -element.scrollHeight / 2));
+  await expect(erasure).not.toBeInViewport();
+  await expect(line).toHaveText('↑ scroll for earlier moves');
+});

@@ -1,0 +1,72 @@
+/** Answers survive when the learner leaves the page, or updates in another tab. */
+import type { Page } from '@playwright/test';
+import type { Item } from '#content/questions/item.ts';
+import { expect, installed, open, started, test } from '../support/app-test.ts';
+import { newerDatabase, startScript, thisVersion } from '../support/builds.ts';
+import { answerItem, itemsLeft } from '../support/check-taker.ts';
+import { fixDraws } from '../support/fixed-draw.ts';
+import { showAnswer } from '../support/learner.ts';
+import { lookForUpdate, runningScript, serveReplaceable, updatePrompt } from '../support/replaceable-site.ts';
+import { stored } from '../support/stored.ts';
+
+const kinds = async (page: Page) => (await stored(page)).events.map(({ kind }) => kind);
+
+test('a section counts as read, and its last prompt as graded, even if the learner leaves the page at that very moment', async ({
+  page,
+}) => {
+  await open(page, 'learn/5.1/two-machines-is-enough/');
+  await page.getByRole('button', { name: 'Go to wrap-up' }).click();
+  const count = Number(/of (\d+)$/.exec((await page.getByText(/^From memory/).textContent()) ?? '')?.[1]);
+  for (let number = 1; number <= count; number++) {
+    await expect(page.getByText(`From memory · ${number} of ${count}`)).toBeVisible();
+    await showAnswer(page);
+    await page.getByRole('button', { name: 'Got it' }).evaluate((button: HTMLElement, isLast) => {
+      button.click();
+      if (isLast) location.assign('/version.json');
+    }, number === count);
+  }
+  await page.waitForURL('**/version.json');
+  await open(page, '');
+  await expect.poll(async () => (await kinds(page)).filter((kind) => kind === 'cardGraded')).toHaveLength(count);
+  expect(await kinds(page)).toContain('sectionRead');
+});
+
+test('a check can continue in an old tab while another tab upgrades the database, and a reload keeps every answer', async ({
+  page,
+  context,
+}) => {
+  const site = await serveReplaceable(thisVersion);
+  try {
+    await fixDraws(context);
+    await open(page, `${site.url}check/5.1/`);
+    await installed(page);
+    await page.getByRole('button', { name: 'Start' }).click();
+    await expect.poll(() => itemsLeft(page, '5.1')).toHaveLength(10);
+    const [first, ...others] = (await itemsLeft(page, '5.1')).slice(0, 4);
+    const answer = async (item: Item | undefined) => {
+      if (item) await answerItem(page, item, true, 'Think so');
+      await page.getByRole('button', { name: 'Next', exact: true }).click();
+    };
+    await answer(first);
+    await expect.poll(() => itemsLeft(page, '5.1')).toHaveLength(9);
+
+    const { version } = await stored(page);
+    const other = await context.newPage();
+    await open(other, site.url);
+    await site.replace(newerDatabase);
+    await lookForUpdate(other);
+    await updatePrompt(other).click();
+    await expect(runningScript(other)).toHaveAttribute('href', startScript(newerDatabase));
+    await started(other);
+    await expect.poll(async () => (await stored(other)).version).toBeGreaterThan(version);
+
+    for (const item of others) await answer(item);
+    await expect(page.getByText('Any unsaved answers will then be saved.').first()).toBeVisible();
+    await page.getByRole('button', { name: 'Reload' }).click();
+    await expect(runningScript(page)).toHaveAttribute('href', startScript(newerDatabase));
+    await expect(page.getByRole('img', { name: 'Question 5 of 10, 4 answered' })).toBeVisible();
+    expect((await kinds(page)).filter((kind) => kind === 'checkAnswered')).toHaveLength(4);
+  } finally {
+    await site.close();
+  }
+});

@@ -1,0 +1,168 @@
+/** If the storage is blocked, too new or full, the app says so and loses nothing. */
+import { readFile } from 'node:fs/promises';
+import type { Page } from '@playwright/test';
+import { expect, open, started, test } from '../support/app-test.ts';
+import { counter, gradeButton, gradeCard, openCard, openReview, showAnswer } from '../support/learner.ts';
+import { createProfile } from '../support/profile.ts';
+import { restoreStudiedWeeks, studiedMorning } from '../support/studied-weeks.ts';
+import { stored } from '../support/stored.ts';
+import { firstAnswer } from '../support/first-question.ts';
+
+/** Opens a version of the database on a page without the app, and keeps it open as a frozen tab would. */
+async function holdDatabase(page: Page, site: string, version: number): Promise<void> {
+  await page.goto(`${site}version.json`);
+  await page.evaluate(
+    (wanted) =>
+      new Promise<void>((resolve, reject) => {
+        const request = indexedDB.open('quorum', wanted);
+        request.addEventListener('upgradeneeded', () =>
+          request.result.createObjectStore(`kept-${wanted}`).put('kept', 1),
+        );
+        request.addEventListener('error', () => reject(request.error));
+        request.addEventListener('success', () => {
+          Object.assign(window, { held: request.result });
+          resolve();
+        });
+      }),
+    version,
+  );
+}
+
+test('if an older tab blocks the database, the app says so, and works once that tab is closed', async ({
+  page,
+  context,
+  site,
+}) => {
+  const older = await context.newPage();
+  await holdDatabase(older, site.url, 1);
+  await open(page, '');
+  const words = page.locator('main').getByText('An older version of Quorum is open in another tab.');
+  // The app waits five seconds for the other tab, so the test moves its clock forward.
+  await expect(async () => {
+    await page.clock.runFor(2000);
+    await expect(words).toBeVisible({ timeout: 500 });
+  }).toPass();
+  await older.close();
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(words).toBeHidden();
+  await firstAnswer(page, true).click();
+  await expect.poll(async () => (await stored(page)).events.length).toBe(1);
+});
+
+test('a database of a newer version is left as it is, and the app says so', async ({ page, context, site }) => {
+  const newer = await context.newPage();
+  await holdDatabase(newer, site.url, 1_000_000);
+  await newer.close();
+  for (const path of ['', 'review/', 'learn/5.1/two-machines-is-enough/', 'you/', 'you/settings/']) {
+    await open(page, path);
+    await expect(
+      page.locator('main').getByText('Your progress was written by a newer version of Quorum.'),
+    ).toBeVisible();
+  }
+  const found = await page.evaluate(
+    () =>
+      new Promise((resolve) => {
+        const request = indexedDB.open('quorum');
+        request.addEventListener('success', () => {
+          const read = request.result.transaction('kept-1000000').objectStore('kept-1000000').get(1);
+          read.addEventListener('success', () => resolve([request.result.version, read.result]));
+        });
+      }),
+  );
+  expect(found).toEqual([1_000_000, 'kept']);
+});
+
+test('on a full device, an answer stays on the screen and is saved once there is room', async ({
+  contextOptions,
+  launchOptions,
+  site,
+}) => {
+  const profile = await createProfile({ ...launchOptions, ...contextOptions, baseURL: site.url });
+  try {
+    const first = await profile.start(studiedMorning);
+    await restoreStudiedWeeks(await first.newPage(), site.url);
+    await first.close();
+    // Chromium applies the limit to a new browser process, from its first write on, but never to a private context.
+    const context = await profile.start(studiedMorning);
+    await gradeWhileFull(await context.newPage(), new URL(site.url).origin);
+    await context.close();
+  } finally {
+    await profile.remove();
+  }
+});
+
+async function gradeWhileFull(page: Page, origin: string): Promise<void> {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 });
+  await openReview(page);
+  const before = (await stored(page)).events.length;
+  await expect(counter(page)).toHaveText(/^1 of /);
+  const words = page
+    .locator('main')
+    .getByText('This device is out of space, so your last answer hasn’t been saved yet.');
+  await showAnswer(page);
+  await gradeButton(page, 'Good').click();
+  await expect(words).toBeVisible();
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(words).toBeVisible();
+  await expect(counter(page)).toHaveText(/^1 of /);
+  expect((await stored(page)).events).toHaveLength(before);
+
+  await devtools.send('Storage.overrideQuotaForOrigin', { origin });
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(counter(page)).toHaveText(/^2 of /);
+  await expect(words).toHaveCount(0);
+  expect((await stored(page)).events).toHaveLength(before + 1);
+  await gradeCard(page, 'Good');
+}
+
+/** Chooses a file, as a learner does in the system's file dialog. */
+const choose = (page: Page, text: string) =>
+  page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'quorum.jsonl', mimeType: 'text/plain', buffer: Buffer.from(text) });
+const add = (page: Page) => page.getByRole('dialog').getByRole('button', { name: 'Restore progress' }).click();
+
+async function saveBackup(page: Page): Promise<string> {
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Save a backup', exact: true }).click(),
+  ]);
+  expect(download.suggestedFilename()).toBe('quorum-distributed-systems-2026-03-18.jsonl');
+  return readFile(await download.path(), 'utf8');
+}
+
+async function deleteEverything(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Delete everything…' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete everything' }).click();
+  await expect(page.getByText('Everything has been deleted from this device.').first()).toBeVisible();
+}
+
+test('a backup restores everything after the learner has deleted it', async ({ page, site }) => {
+  await restoreStudiedWeeks(page, site.url);
+  await open(page, 'you/settings/');
+  const before = await stored(page);
+  const backup = await saveBackup(page);
+  await deleteEverything(page);
+  const empty = await stored(page);
+  expect(empty.events).toEqual([]);
+  expect(empty.rows).toEqual([]);
+
+  await choose(page, backup);
+  await add(page);
+  await expect(
+    page.getByText(`Progress restored (${before.events.length} answers and changes).`).first(),
+  ).toBeVisible();
+  const after = await stored(page);
+  expect(after.events).toEqual(before.events);
+  expect(after.rows).toEqual(before.rows);
+
+  await choose(page, backup);
+  await add(page);
+  await expect(page.getByText('Nothing was added, because everything').first()).toBeVisible();
+  expect(await stored(page)).toEqual(after);
+  await page.reload();
+  await started(page);
+  await openReview(page);
+  await expect(openCard(page)).toBeVisible();
+});

@@ -1,0 +1,302 @@
+/** Sync in a real browser, against the fake GitHub. `tests/long` tells its story with real servers. */
+import { readFileSync } from 'node:fs';
+import type { BrowserContext, Page } from '@playwright/test';
+import { type FakeGitHub } from '#tests/support/sync/fake-github.ts';
+import { expect, installed, open } from '../support/app-test.ts';
+import { test } from '../support/devices-test.ts';
+import { gradeCard, openReview } from '../support/learner.ts';
+import { stored } from '../support/stored.ts';
+import { storeStudiedWeeks, studiedBackup, studiedMorning } from '../support/studied-weeks.ts';
+import { enterAccess, join, renameReview, shownCode, status, syncNow } from '../support/syncing.ts';
+
+/** Collects every request of pages and workers from now on. */
+function requestsOf(context: BrowserContext): readonly URL[] {
+  const urls: URL[] = [];
+  context.on('request', (request) => urls.push(new URL(request.url())));
+  return urls;
+}
+
+const writesTo = ({ requests }: FakeGitHub): number => requests.filter(({ method }) => method === 'PUT').length;
+
+async function restoreFile(page: Page): Promise<void> {
+  const file = { name: 'quorum.txt', mimeType: 'text/plain', buffer: Buffer.from(await studiedBackup()) };
+  await page.locator('input[type=file]').setInputFiles(file);
+}
+
+test.describe(() => {
+  // The service worker downloads every file, which would hide what the pages ask for.
+  test.use({ serviceWorkers: 'block' });
+
+  test('nothing leaves the site before sync is on, and afterwards only for the storage, without secrets', async ({
+    page,
+    context,
+    site,
+    github,
+  }) => {
+    const { access } = await github.newStorage();
+    const urls = requestsOf(context);
+    const origins = () => [...new Set(urls.map(({ origin }) => origin))];
+    await storeStudiedWeeks(page, site.url);
+    await open(page, '');
+    await openReview(page);
+    await gradeCard(page, 'Good');
+    await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
+    expect(urls.filter(({ pathname }) => /open-sync|sync-(worker|screen)|qr-/.test(pathname))).toEqual([]);
+    await open(page, 'you/sync/');
+    await page.getByLabel('Or paste the code').waitFor();
+    expect(origins()).toEqual([new URL(site.url).origin]);
+
+    await enterAccess(page, access);
+    await expect(status(page)).toContainText(/Sent \d+ answers and changes/);
+    await expect(page.getByRole('heading', { name: 'Sync is on' })).toBeFocused();
+    expect(origins()).toEqual([new URL(site.url).origin, github.url]);
+    const asked = github.requests.length;
+    expect(await page.evaluate((url) => fetch(url).then(String, () => 'blocked'), github.url)).toBe('blocked');
+    expect(github.requests).toHaveLength(asked);
+
+    const code = await shownCode(page);
+    const [key = ''] = atob(code.split('.')[1] ?? '').split(' ');
+    await open(page, 'you/settings/');
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Save a backup', exact: true }).click(),
+    ]);
+    const files = [...github.repositories.values()].flatMap((repository) => [...repository.values()]).join();
+    const everything = [
+      readFileSync(await download.path(), 'utf8'),
+      JSON.stringify(await stored(page)),
+      files,
+      ...urls,
+    ].join();
+    for (const secret of [key, 'token-that-writes', code.slice(8, 40)]) expect(everything).not.toContain(secret);
+    expect(files).not.toContain('cardGraded');
+  });
+});
+
+test('a second device joins from its first visit by scanning the code', async ({ page, browser, site, code }) => {
+  await storeStudiedWeeks(page, site.url);
+  await join(page, code);
+  await shownCode(page);
+  const picture = await page.getByRole('img', { name: 'Sync QR code' }).screenshot();
+
+  const phone = await browser.newPage({ baseURL: site.url });
+  // The camera sees the first device's screen, small, tilted and a little out of focus.
+  await phone.addInitScript((png) => {
+    navigator.mediaDevices.getUserMedia = async () => {
+      const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (byte) => byte.charCodeAt(0))]));
+      const canvas = Object.assign(document.createElement('canvas'), { width: 1280, height: 720 });
+      const context = canvas.getContext('2d') as CanvasRenderingContext2D;
+      context.fillRect(0, 0, 1280, 720);
+      context.rotate(0.12);
+      context.filter = 'blur(0.8px) brightness(0.8)';
+      const stream = canvas.captureStream();
+      setInterval(() => context.drawImage(image, 450, 60, 420, 420), 100);
+      return Object.assign(globalThis, { camera: stream }).camera;
+    };
+  }, picture.toString('base64'));
+  await open(phone, '');
+  await phone.getByRole('link', { name: 'Sync with another device' }).click();
+  await phone.getByRole('button', { name: 'Scan code' }).click();
+  await expect(phone.getByLabel('Or paste the code')).toHaveValue(code);
+  expect(await phone.evaluate(() => Reflect.get(globalThis, 'camera').active)).toBe(false);
+  await phone.getByRole('button', { name: 'Join', exact: true }).click();
+  await expect(status(phone)).toContainText(/Received \d+ answers and changes/);
+  await phone.getByRole('link', { name: 'Go to Today' }).click();
+  await expect(phone.getByRole('link', { name: /^Synced today at/ })).toBeVisible();
+  expect((await stored(phone)).events).toEqual((await stored(page)).events);
+  await phone.close();
+});
+
+test('it syncs by itself after studying and when the network is back, and a silent storage delays no card', async ({
+  page,
+  context,
+  site,
+  github,
+  code,
+}) => {
+  await storeStudiedWeeks(page, site.url);
+  await join(page, code);
+  await installed(page);
+  const { promise: released, resolve: release } = held();
+  let asked = 0;
+  github.interfere = () => {
+    asked++;
+    return released;
+  };
+  await openReview(page);
+  await expect.poll(() => asked).toBe(1);
+  const tab = await context.newPage();
+  await open(tab, '');
+  await expect
+    .poll(() =>
+      tab.evaluate(async () => (await navigator.locks.query()).pending?.some(({ name }) => name === 'quorum-sync')),
+    )
+    .toBe(true);
+  await gradeCard(page, 'Good');
+  expect(asked).toBe(1);
+  await tab.close();
+  let writes = writesTo(github);
+  release();
+  await expect.poll(() => writesTo(github)).toBe(++writes);
+
+  await gradeCard(page, 'Good');
+  await goToToday(page);
+  await expect.poll(() => writesTo(github)).toBe(++writes);
+
+  await page.goBack();
+  await context.setOffline(true);
+  await gradeCard(page, 'Good');
+  await goToToday(page);
+  await expect(page.getByRole('link', { name: /^Synced today at .* offline now$/ })).toBeVisible();
+  await context.setOffline(false);
+  await expect.poll(() => writesTo(github)).toBe(++writes);
+  await expect(page.getByRole('link', { name: /^Synced today at [\d:]+$/ })).toBeVisible();
+});
+
+/** The tabs are hidden during a review on a phone. */
+const goToToday = (page: Page): Promise<void> => page.locator('nav a', { hasText: 'Today' }).dispatchEvent('click');
+
+function held(): { readonly promise: Promise<undefined>; readonly resolve: () => void } {
+  let resolve = (): void => {};
+  const promise = new Promise<undefined>((done) => (resolve = () => done(undefined)));
+  return { promise, resolve };
+}
+
+test('missing CORS, a server that is down and an expired token each get their sentence, and a new token mends it', async ({
+  page,
+  github,
+}) => {
+  const { access } = await github.newStorage();
+  const main = page.locator('main');
+  github.hasCors = false;
+  await enterAccess(page, access);
+  await expect(main).toContainText('responds, but doesn’t let this site read the response');
+  github.hasCors = true;
+  await page.getByRole('button', { name: 'Test and enable' }).click();
+  await expect(status(page)).toContainText('Synced');
+
+  github.hasCors = false;
+  github.interfere = () => ({ status: 502 });
+  await syncNow(page);
+  await expect(status(page)).toContainText('may be down, because it worked before');
+  github.hasCors = true;
+  github.interfere = () => undefined;
+
+  github.tokens.clear();
+  await syncNow(page);
+  await expect(status(page)).toContainText('Quorum will try again soon');
+  await syncNow(page);
+  await expect(status(page)).toContainText('The server says: Bad credentials');
+  await expect(status(page)).toContainText('rejected the token, which may be mistyped, expired or revoked');
+  github.tokens.set('a-new-token', 'write');
+  await page.getByRole('button', { name: 'Change token or URL' }).click();
+  await page.getByLabel('Token', { exact: true }).fill('a-new-token');
+  await page.getByRole('button', { name: 'Test and save' }).click();
+  await expect(status(page)).toContainText('Nothing new to sync');
+
+  await github.stop();
+  await syncNow(page);
+  await expect(status(page)).toContainText('isn’t responding');
+});
+
+for (const [status, message] of [
+  [401, 'Bad credentials'],
+  [409, 'Repository rule violations found. Timed out validating rule, please try again'],
+  [403, 'Timed out validating rule, please try again'],
+] as const) {
+  test(`one stray ${status} asks for no repair, and sync goes on by itself`, async ({ page, site, github, code }) => {
+    await storeStudiedWeeks(page, site.url);
+    await join(page, code);
+    await openReview(page);
+    github.interfere = ({ method }) => (method === 'PUT' ? { status, body: { message } } : undefined);
+    await gradeCard(page, 'Good');
+    await goToToday(page);
+    await expect(page.getByRole('link', { name: /^Synced today at .* will try again$/ })).toBeVisible();
+    const refused = writesTo(github);
+    await page.evaluate(() => dispatchEvent(new Event('online')));
+    await expect.poll(() => writesTo(github)).toBeGreaterThan(refused);
+    // A sync holds this lock until it has kept its outcome.
+    await expect.poll(() => page.evaluate(async () => (await navigator.locks.query()).held)).toEqual([]);
+    await expect(page.getByRole('link', { name: /^Synced today at .* will try again$/ })).toBeVisible();
+    await expect(page.getByText(/Sync has stopped|Sync needs your attention/)).toBeHidden();
+    github.interfere = () => undefined;
+    await page.evaluate(() => dispatchEvent(new Event('online')));
+    await expect(page.getByRole('link', { name: /^Synced today at [\d:]+$/ })).toBeVisible();
+  });
+}
+
+test('Today begins with a text that has two versions and with a refused token, and one tap leads to each remedy', async ({
+  page,
+  browser,
+  site,
+  github,
+  code,
+}) => {
+  await storeStudiedWeeks(page, site.url);
+  await join(page, code);
+  const phone = await browser.newPage({ baseURL: site.url });
+  await phone.clock.setFixedTime(studiedMorning);
+  await join(phone, code);
+  github.interfere = () => ({ status: 403 });
+  await renameReview(page, 'Named on the laptop');
+  await renameReview(phone, 'Named on the phone');
+  github.interfere = () => undefined;
+  for (const each of [phone, page]) {
+    await open(each, 'you/sync/');
+    await syncNow(each);
+  }
+  await phone.close();
+  await expect(page.getByText('1 item with conflicting edits')).toBeVisible();
+  github.tokens.clear();
+  await syncNow(page);
+  await syncNow(page);
+
+  await open(page, '');
+  await expect(page.getByText('1 item has conflicting edits.')).toBeInViewport();
+  await expect(page.getByText('Sync has stopped')).toBeInViewport();
+  await page.getByRole('button', { name: 'Choose', exact: true }).click();
+  await expect(page.getByRole('dialog')).toContainText(/Named on the phone/);
+  await page.getByRole('button', { name: 'Keep version 1' }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await expect(page.getByText('has conflicting edits')).toBeHidden();
+
+  github.tokens.set('a-new-token', 'write');
+  await page.getByRole('link', { name: 'Renew it' }).click();
+  await page.getByRole('dialog').getByLabel('Token', { exact: true }).fill('a-new-token');
+  await page.getByRole('button', { name: 'Test and save' }).click();
+  await expect(status(page)).toContainText('Sent 1 answer or change');
+  await open(page, '');
+  await expect(page.getByRole('link', { name: /^Synced today at [\d:]+$/ })).toBeVisible();
+  await expect(page.getByText('Sync has stopped')).toBeHidden();
+});
+
+test('an uploaded restore cannot be undone, and deleting everything unpairs the device and leaves the storage', async ({
+  page,
+  context,
+  github,
+  code,
+}) => {
+  await join(page, code);
+  await page.getByRole('link', { name: 'Settings' }).click();
+  await page.getByRole('button', { name: 'Restore a backup' }).waitFor();
+  await restoreFile(page);
+  await expect(page.getByRole('dialog')).toContainText('the restore can’t be undone');
+  await page.getByRole('button', { name: 'Restore progress' }).click();
+  await page.getByRole('button', { name: 'Undo this restore' }).waitFor();
+  const { events } = await stored(page);
+  const tab = await context.newPage();
+  await open(tab, 'you/sync/');
+  await expect.poll(() => writesTo(github)).toBe(2);
+  await page.getByRole('button', { name: 'Undo this restore' }).click();
+  await expect(page.locator('main')).toContainText('This restore has already been synced');
+
+  await page.getByRole('button', { name: 'Delete everything…' }).click();
+  await expect(page.getByRole('dialog')).toContainText('Everything on this device has reached your storage');
+  await page.getByRole('button', { name: 'Delete everything', exact: true }).click();
+  await expect(page.locator('main')).toContainText('Sync is off here');
+  await expect(tab.getByRole('heading', { name: 'Join with a code' })).toBeVisible();
+  expect(await page.evaluate(() => Object.keys(localStorage).filter((name) => name.includes('sync')))).toEqual([]);
+  expect((await stored(page)).events).toEqual([]);
+  await join(page, code);
+  expect((await stored(page)).events).toEqual(events);
+});

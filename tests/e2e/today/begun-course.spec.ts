@@ -1,0 +1,32 @@
+/** Somebody who came through a link and left in the middle is a returning learner from their next start on. */
+import type { Page } from '@playwright/test';
+import { expect, morningAfter, open, test } from '../support/app-test.ts';
+import { answerItem, openItem } from '../support/check-taker.ts';
+import { turnPage } from '../support/learner.ts';
+import { storedRows } from '../support/stored.ts';
+
+async function expectOfferedTomorrow(page: Page, path: string): Promise<void> {
+  await expect(page.locator('html')).toHaveAttribute('data-returning');
+  await page.clock.setFixedTime(morningAfter(1));
+  await open(page, '');
+  const day = page.getByRole('list', { name: 'Your day' });
+  await expect(day.getByRole('link').last()).toHaveAttribute('href', new RegExp(`${path}$`));
+  await expect(page.locator('html')).toHaveAttribute('data-returning');
+}
+
+test('a section that was only begun is offered again, without the welcome', async ({ page }) => {
+  await open(page, 'learn/5.1/slow-or-dead/');
+  await turnPage(page);
+  await expect.poll(() => storedRows(page, 'section')).toMatchObject([{ stepIndex: 1 }]);
+  await expectOfferedTomorrow(page, 'learn/5.1/slow-or-dead/');
+});
+
+test('a check that was only begun is offered again, without the welcome', async ({ page }) => {
+  await open(page, 'check/5.2/');
+  await expect(page.locator('html')).not.toHaveAttribute('data-returning');
+  await page.getByRole('button', { name: 'Start', exact: true }).tap();
+  await expect(page.locator('html')).toHaveAttribute('data-returning');
+  await answerItem(page, await openItem(page, '5.2'), true, 'Sure');
+  await page.getByRole('img', { name: '1 answered' }).waitFor();
+  await expectOfferedTomorrow(page, 'check/5.2/#continue');
+});

@@ -1,0 +1,104 @@
+/** Somebody has an interview tomorrow, and prepares for it on a small phone without a network. */
+import type { Page } from '@playwright/test';
+import { expect, installed, morningAfter, open, test } from '../support/app-test.ts';
+import { deck } from '../support/course.ts';
+import { focusedSide, gradeCard, openReview, showAnswer } from '../support/learner.ts';
+import { overflow } from '../support/overflow.ts';
+import { button } from '../support/own-cards.ts';
+import { stored } from '../support/stored.ts';
+
+test.use({ viewport: { width: 360, height: 740 } });
+
+const rows = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
+
+test('somebody with an interview tomorrow crams a module, adds cards and is asked them, all offline', async ({
+  page,
+  context,
+}) => {
+  const ofModule = deck().cards.filter(({ module }) => module === '5.1');
+  const core = ofModule.filter(({ isDeeper }) => !isDeeper).length;
+  await open(page, 'learn/5.1/');
+  await installed(page);
+  await context.setOffline(true);
+
+  await test.step('they cram a module that they have not read, and a miss comes back', async () => {
+    await page.getByText('Cards and printing').tap();
+    await page.getByRole('link', { name: 'Cram this module' }).tap();
+    await expect(page.getByText(`0 of ${core} known`)).toBeVisible();
+    const missed = await focusedSide(page).textContent();
+    for (const answer of ['Missed it', 'Got it', 'Got it', 'Got it']) await cram(page, answer);
+    await expect(focusedSide(page)).toHaveText(missed ?? '');
+    await page.reload();
+    await expect(page.getByText(`3 of ${core} known`)).toBeVisible();
+    await expect(page.getByText('Retry', { exact: true })).toBeVisible();
+    expect((await stored(page)).events).toEqual([]);
+  });
+
+  await test.step('they write a card of their own, and cram it until it sticks', async () => {
+    await page.getByRole('link', { name: 'Flashcards', exact: true }).tap();
+    await expect(button(page, '5.1')).toHaveAttribute('aria-pressed', 'true');
+    await button(page, 'New card').tap();
+    await page.getByLabel('Question', { exact: true }).fill('Why did <our> checkout go down?');
+    await page.getByLabel('Answer', { exact: true }).fill('Retries without `backoff`.');
+    await button(page, 'Save').tap();
+    await expect(page.getByText('Added 1 card to the deck “Cards you wrote”.')).toBeFocused();
+    await page.getByLabel('Search cards').fill('our checkout backoff');
+    await expect(rows(page)).toHaveText(['Why did <our> checkout go down? Mine · new today']);
+    expect(await overflow(page)).toEqual([]);
+    await page.getByRole('link', { name: 'Cram 1 card' }).tap();
+    for (const answer of ['Missed it', 'Got it', 'Got it']) await cram(page, answer);
+    await expect(page.locator(':focus')).toHaveAccessibleDescription(/^You knew 0 of 1 card on the first try/);
+    await page.goBack();
+    await expect(page.getByLabel('Search cards')).toHaveValue('our checkout backoff');
+  });
+
+  await test.step('they make a card from words in a lesson', async () => {
+    const card = ofModule.find(({ section }) => section !== undefined);
+    const [section, block] = card?.paragraph.split('#') ?? [];
+    await open(page, `learn/5.1/${section}/#${block}`);
+    const word = await page.locator(`#${block}`).first().evaluate(selectLongWord);
+    await button(page, 'Make a card').tap();
+    await expect(page.getByLabel('Question', { exact: true })).toHaveValue(new RegExp(`\\{\\{c1::${word}\\}\\}`));
+    await button(page, 'Save').tap();
+    await expect(page.getByRole('main').getByText('Added 1 card to the deck “Cards you wrote”.')).toBeVisible();
+  });
+
+  await test.step('"Ready by" plans for that module alone, and agrees with the list', async () => {
+    await open(page, 'you/settings/');
+    await page.getByText('Deadline', { exact: true }).tap();
+    await page.getByLabel('What to learn by then').selectOption('5.1');
+    await page.getByLabel('Ready by').fill('2026-03-03');
+    await expect(page.getByText(`the remaining ${core} cards of 5.1`)).toContainText('by 3 March');
+    await page.getByRole('link', { name: 'See or cram the remaining cards' }).tap();
+    await expect(page.getByRole('heading', { name: `${core} cards` })).toBeVisible();
+  });
+
+  await test.step('next morning, the search finds their card and the review asks both', async () => {
+    await context.clock.setFixedTime(morningAfter(1));
+    await open(page, 'search/?q=checkout+backoff');
+    await page.getByRole('link', { name: 'Why did <our> checkout go down?' }).tap();
+    await expect(page.getByRole('dialog', { name: 'Your card' })).toContainText('Retries without backoff.');
+    await openReview(page);
+    await expect(focusedSide(page)).toHaveText('Why did <our> checkout go down?');
+    await gradeCard(page, 'Good');
+    await gradeCard(page, 'Good');
+    await expect(page.getByText('You knew both')).toBeVisible();
+  });
+});
+
+async function cram(page: Page, answer: string): Promise<void> {
+  await showAnswer(page);
+  await button(page, answer).tap();
+}
+
+/** Runs in the page. Selects the first long word of a paragraph, as a long press would, and returns it. */
+function selectLongWord(paragraph: Element): string {
+  const texts = document.createTreeWalker(paragraph, NodeFilter.SHOW_TEXT);
+  for (let node = texts.nextNode(); node; node = texts.nextNode()) {
+    const found = /[a-z]{6,}/.exec(node.textContent ?? '');
+    if (!found) continue;
+    getSelection()?.setBaseAndExtent(node, found.index, node, found.index + found[0].length);
+    return found[0];
+  }
+  throw new Error('The paragraph has no long word.');
+}

@@ -1,0 +1,182 @@
+/** A learner who never chooses a way: they answer what is asked, and otherwise press only the main button. */
+import { join } from 'node:path';
+import type { Locator, Page } from '@playwright/test';
+import { cssNames } from '#build/css-names.ts';
+import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
+import { root } from '#tests/support/built-site.ts';
+import { plainText } from '#content/text/markup.ts';
+import { expect, morningAfter, open, test } from '../support/app-test.ts';
+import { answerItem, canBeMissed, itemsLeft, putTogether } from '../support/check-taker.ts';
+import { conceptPages, moduleContent } from '../support/course.ts';
+import { fixDraws } from '../support/fixed-draw.ts';
+import { answerHook, sectionIsOpen, savedEnding } from '../support/learner.ts';
+
+test.use({ viewport: { width: 360, height: 740 }, contextOptions: { reducedMotion: 'reduce' } });
+
+const MAIN = `main .${cssNames(root, false)('go', join(root, 'src/view/ui/controls/button.module.css'))}`;
+const PAGES_A_DAY = 8;
+const MOST_DAYS = 10;
+const MONTH_DAYS = 30;
+const CLOSING = '/learn/5.3/six-questions-for-a-checkout/';
+const MOST_PRESSES_ON_A_PAGE = 150;
+
+/** What the learner has met, each in its order. */
+type Met = Record<'pages' | 'puzzles' | 'questions' | 'concepts', string[]>;
+
+const mainButton = (page: Page): Locator => page.locator(MAIN);
+const pathOf = (page: Page): string => new URL(page.url()).pathname;
+const linksIn = (links: Locator): Promise<string[]> =>
+  links.evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? ''));
+
+/** There must be exactly one main button, and it must lead to another page. */
+async function goOn(page: Page): Promise<void> {
+  const [before, title] = [pathOf(page), await page.title()];
+  await expect(mainButton(page)).toBeInViewport();
+  await mainButton(page).click();
+  await expect(page, `the main button of ${before} leads away`).not.toHaveTitle(title);
+}
+
+/** Presses the main button, or asks for the answer where there is none. It runs in the page, because a course has hundreds of these. */
+function pressOnce({ main, readingMs }: { main: string; readingMs: number }): 'ended' | 'pressed' | false {
+  const go = document.querySelector<HTMLElement>(main);
+  if (go?.matches('[data-foot] a')) return 'ended';
+  const buttons = [...document.querySelectorAll<HTMLElement>('main button:not([aria-disabled])')];
+  const help = buttons.find(({ textContent }) => /^Show (answer|the card instead)$/.test(textContent ?? ''));
+  const button =
+    help ?? buttons.find((each) => each === go) ?? document.querySelector('main :is(input, button)[value]');
+  const click = new MouseEvent('click', { bubbles: true, cancelable: true });
+  // The app ignores a grade that comes before anybody could have read the answer.
+  if (help) Object.defineProperty(click, 'timeStamp', { value: click.timeStamp - readingMs });
+  button?.dispatchEvent(click);
+  return button !== null && 'pressed';
+}
+
+async function pressToTheEnding(page: Page): Promise<void> {
+  for (let presses = 0; presses < MOST_PRESSES_ON_A_PAGE; presses++) {
+    const outcome = await page.waitForFunction(pressOnce, { main: MAIN, readingMs: SHORTEST_READING_MS });
+    if ((await outcome.jsonValue()) === 'ended') return;
+  }
+  throw new Error(`The main button goes in a circle on ${pathOf(page)}.`);
+}
+
+async function playSection(page: Page, met: Met): Promise<void> {
+  await sectionIsOpen(page);
+  await pressToTheEnding(page);
+  await expect(savedEnding(page)).toBeVisible();
+  met.puzzles.push(...(await linksIn(page.getByRole('link', { name: 'Play the puzzle' }))));
+  for (const sentence of await page.locator('[data-summary] dd').all()) {
+    await expect(sentence).toBeInViewport();
+    met.concepts.push(await sentence.innerText());
+  }
+  met.questions.push(...(await linksIn(page.getByRole('link', { name: /^A question to ask/ }))));
+}
+
+/** After a failure, the main button leads through the missed questions into a new attempt. */
+async function passCheck(page: Page, module: string, mistakes: number): Promise<void> {
+  await mainButton(page).click();
+  await expect.poll(() => itemsLeft(page, module)).toHaveLength(10);
+  const items = await itemsLeft(page, module);
+  const missed = items.filter(canBeMissed).slice(0, mistakes);
+  for (const [index, item] of items.entries()) {
+    await answerItem(page, item, !missed.includes(item), 'Sure');
+    await page.getByRole('img', { name: `${index + 1} answered` }).waitFor();
+    await mainButton(page).click();
+  }
+  await page.getByRole('heading', { name: /: \d+ of 10$|^You’ve finished/ }).waitFor();
+  if (mistakes === 0) return;
+  await mainButton(page).click();
+  for (const item of missed) {
+    await putTogether(page, item, true);
+    for (const label of ['Submit', 'Next']) await mainButton(page).filter({ hasText: label }).click();
+  }
+  await expect(mainButton(page)).toHaveText('New attempt');
+  await passAMinute(page);
+  await passCheck(page, module, 0);
+}
+
+const passAMinute = async (page: Page): Promise<void> =>
+  page.clock.setFixedTime((await page.evaluate(() => Date.now())) + 60_000);
+
+/** Goes on from Today for so many pages, unless the app calls it a day before. */
+async function studyForADay(page: Page, met: Met, pages: number): Promise<void> {
+  for (let count = 0; count < pages; count++) {
+    await passAMinute(page);
+    await goOn(page);
+    const [, kind, module = ''] = pathOf(page).split('/');
+    if (kind === '') return expect(page.getByRole('heading', { name: 'Done for today' })).toBeVisible();
+    met.pages.push(pathOf(page));
+    if (kind === 'learn') await playSection(page, met);
+    else if (kind === 'review') await pressToTheEnding(page);
+    else {
+      await expect(mainButton(page)).toHaveText('Start');
+      await passCheck(page, module, module === '5.1' ? 3 : 0);
+    }
+  }
+}
+
+async function firstDay(page: Page): Promise<Met> {
+  const met: Met = { pages: [], puzzles: [], questions: [], concepts: [] };
+  await fixDraws(page.context());
+  await open(page, '');
+  await page.evaluate(() => dispatchEvent(new Event('beforeinstallprompt')));
+  await expect(
+    page.getByRole('group', { name: 'Installing' }).getByRole('button', { name: 'Install' }),
+  ).toBeInViewport();
+  await answerHook(page, true);
+  await studyForADay(page, met, 2);
+  return met;
+}
+
+const pagesOf = (module: string): readonly string[] => [
+  ...moduleContent(module).sections.map(({ id }) => `/learn/${module}/${id}/`),
+  `/check/${module}/`,
+];
+
+test('on the first day, the main button leads past the offer to install, two sections and a puzzle', async ({
+  page,
+}) => {
+  const met = await firstDay(page);
+  expect(met.pages).toEqual(pagesOf('5.1').slice(0, 2));
+  expect(met.puzzles).not.toEqual([]);
+  await open(page, '');
+  await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', pagesOf('5.1')[2]!);
+  await expect(mainButton(page)).toHaveCount(0);
+});
+
+test(
+  'the main button leads through the whole course and a month after it, to nothing twice and to nothing optional',
+  { tag: ['@walk', '@release'] },
+  async ({ page }) => {
+    test.slow();
+    const met = await firstDay(page);
+    for (let day = 1, daysAfter = 0; daysAfter < MONTH_DAYS; day++) {
+      if (met.pages.includes(CLOSING)) daysAfter++;
+      expect(day - daysAfter).toBeLessThan(MOST_DAYS);
+      await page.clock.setFixedTime(morningAfter(day));
+      await open(page, '');
+      await page.locator('[data-visitor=returning]').waitFor();
+      if (await page.getByRole('heading', { name: 'Nothing is due' }).isVisible())
+        await expect(mainButton(page)).toHaveCount(0);
+      else await studyForADay(page, met, PAGES_A_DAY);
+    }
+    const modules = ['5.1', '5.2', '5.3'];
+    expect(met.pages).toContain('/review/');
+    expect(met.pages.filter((path) => path !== '/review/')).toEqual([...modules.flatMap(pagesOf), CLOSING]);
+    const withPuzzle = modules
+      .map(moduleContent)
+      .flatMap(({ sections, practice }) =>
+        sections.filter(({ id }) => practice.some(({ kind, section }) => kind === 'puzzle' && section === id)),
+      );
+    const handedOver = conceptPages().questions.filter(({ section }) => section).length;
+    expect([new Set(met.puzzles).size, new Set(met.questions).size, met.questions.length]).toEqual([
+      withPuzzle.length,
+      handedOver,
+      handedOver,
+    ]);
+    const sentences = conceptPages().concepts.flatMap(({ summary }) => Object.values(summary ?? {}).map(plainText));
+    expect([sentences.length, met.concepts.toSorted()]).toEqual([30, sentences.toSorted()]);
+
+    await open(page, 'you/finished/');
+    await expect(mainButton(page)).toHaveText('Done');
+  },
+);

@@ -1,0 +1,102 @@
+/** What the screens say about the coming reviews is what those reviews bring. */
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { DAY_MS } from '#scheduling/study-day.ts';
+import { now } from '#tools/screenshots/studied-weeks.ts';
+import { expect, firstMorning, morningAfter, open, test } from '../support/app-test.ts';
+import { answerItem, canBeMissed, openItem } from '../support/check-taker.ts';
+import { openArticle, scrollToId } from '../support/article.ts';
+import { deeperSections, moduleContent } from '../support/course.ts';
+import { readSection, gradeCard } from '../support/learner.ts';
+import { button } from '../support/own-cards.ts';
+import { storedRows } from '../support/stored.ts';
+import { chooseWeekly, restoreFinished } from '../support/studied-weeks.ts';
+
+test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
+
+/** The number of cards that You announces for this day. */
+async function announcedFor(page: Page, day: string): Promise<string> {
+  await open(page, 'you/');
+  const fold = page.locator('summary', { hasText: 'Your reviews' });
+  await expect(fold).toContainText(day);
+  return /\d+/.exec((await fold.textContent()) ?? '')?.[0] ?? '';
+}
+
+test('with a weekly review, a missed question, the cards, You and Settings all name its day', async ({
+  page,
+  context,
+  site,
+}) => {
+  await restoreFinished(page, site.url);
+  await chooseWeekly(page, 'On Mondays');
+  await open(page, 'check/5.1/');
+  await button(page, 'Take it again').tap();
+  await expect.poll(async () => (await storedRows(page, 'check')).some(({ result }) => result === null)).toBe(true);
+  let item = await openItem(page, '5.1');
+  while (!canBeMissed(item)) {
+    await answerItem(page, item, true, 'Sure');
+    await button(page, 'Next').tap();
+    const { id } = item;
+    await expect.poll(async () => (await openItem(page, '5.1')).id).not.toBe(id);
+    item = await openItem(page, '5.1');
+  }
+  await answerItem(page, item, false, 'Think so');
+  await expect(page.getByText(/It comes back in 5 days\./)).toBeVisible();
+  await open(page, `cards/?card=${item.card}`);
+  await expect(page.getByRole('dialog')).toContainText('due in 5 days');
+
+  const announced = await announcedFor(page, 'in 5 days');
+  await open(page, 'you/settings/#weekly');
+  await expect(page.getByText(`Your next review is on Monday 23 March, with ${announced} cards`)).toBeVisible();
+  await context.clock.setFixedTime(now.at + 5 * DAY_MS);
+  await open(page, '');
+  await expect(page.getByRole('link', { name: new RegExp(`^Review ${announced} cards`) })).toBeVisible();
+});
+
+test('with a weekly review, the reminder comes only on its day', async ({ page, site }) => {
+  await restoreFinished(page, site.url);
+  await chooseWeekly(page, 'On Mondays');
+  await page.locator('summary', { hasText: 'reminder' }).tap();
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Create calendar file').tap()]);
+  expect(readFileSync(await file.path(), 'utf8')).toMatch(/DTSTART:20260323T190000\r\n.*\r\nRRULE:FREQ=WEEKLY/);
+  await expect(page.getByLabel('On Mondays at')).toBeVisible();
+});
+
+test('the limit of new cards holds under a second filter, and the review says so', async ({ page }) => {
+  await open(page, 'you/settings/');
+  await page.getByLabel('New cards per day').fill('3');
+  await page.getByLabel('New cards per day').blur();
+  await expect.poll(async () => (await storedRows(page, 'settings'))[0]?.newCardsPerDay).toBe(3);
+  await open(page, 'cards/import/');
+  const rows = Array.from({ length: 9 }, (_, index) => `Port ${index}?,Number ${index},net`);
+  const buffer = Buffer.from(['Question,Answer,Tags', ...rows].join('\n'));
+  await page.locator('[type=file]').first().setInputFiles({ name: 'ports.csv', mimeType: 'text/csv', buffer });
+  await page.getByRole('button', { name: /^Import 9/ }).tap();
+  await expect(page.getByRole('link', { name: 'See your cards' })).toBeVisible();
+  const pace = await page.locator('main').textContent();
+
+  await open(page, 'review/?tag=net');
+  for (let graded = 0; graded < 3; graded++) await gradeCard(page, 'Good');
+  await expect(page.getByText('Done with these cards')).toBeVisible();
+  await open(page, 'review/?tag=net&show=new');
+  await expect(page.getByText('New cards are on hold because your limit is 3 new cards a day.')).toBeVisible();
+  expect(pace).toContain('up to 3 new cards a day');
+});
+
+test('a glance at an optional section leaves the next core section on Today', async ({ page, context }) => {
+  await context.clock.setFixedTime(firstMorning);
+  await readSection(page);
+  await context.clock.setFixedTime(firstMorning.getTime() + 60_000);
+  const { id: optional, steps } = deeperSections('5.1')[0]!;
+  await openArticle(page, `learn/5.1/${optional}/`);
+  await scrollToId(page, steps[1]!.id);
+  await expect
+    .poll(async () => (await storedRows(page, 'section')).find(({ section }) => section === optional)?.screen)
+    .toBeGreaterThan(0);
+  for (const days of [0, 30]) {
+    await context.clock.setFixedTime(morningAfter(days).getTime() + 120_000);
+    await open(page, '');
+    await expect(page.locator(`main a[href$="/${moduleContent('5.1').sections[1]?.id}/"]`).first()).toBeVisible();
+    await expect(page.getByText('Go deeper')).toHaveCount(0);
+  }
+});

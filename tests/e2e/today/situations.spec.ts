@@ -1,0 +1,34 @@
+/** Today follows a learner who has finished the course and reviews once a week. */
+import type { Page } from '@playwright/test';
+import { DAY_MS } from '#scheduling/study-day.ts';
+import { now } from '#tools/screenshots/studied-weeks.ts';
+import { expect, open, test } from '../support/app-test.ts';
+import { openCard } from '../support/learner.ts';
+import { chooseWeekly, restoreFinished } from '../support/studied-weeks.ts';
+
+test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
+
+const tab = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).tap();
+
+test('a finished learner sees what a weekly review costs, chooses it, and is left in peace until its day', async ({
+  page,
+  site,
+}) => {
+  await restoreFinished(page, site.url);
+  await chooseWeekly(page, 'On Mondays');
+  await expect(page.getByText(/you would recall about \d+ of your \d+ cards/)).toBeVisible();
+
+  await page.context().clock.setFixedTime(now.at + 3 * DAY_MS);
+  await open(page, '');
+  await expect(page.getByText('Your next review is on Monday 23 March')).toBeVisible();
+  await expect(page.getByRole('link', { name: 'This week’s real outage' })).toBeVisible();
+  await page.getByRole('link', { name: /^Review \d+ cards? now/ }).tap();
+  await expect(openCard(page)).toBeVisible();
+
+  await page.context().clock.setFixedTime(now.at + 5 * DAY_MS);
+  await open(page, '');
+  await expect(page.getByRole('link', { name: /^Review \d+ cards$/ })).toBeVisible();
+  await expect(page.getByRole('list', { name: 'If you have time' })).toContainText('real outage');
+  await tab(page, 'Progress');
+  await expect(page.getByRole('link', { name: /^Course record/ })).toContainText('finished');
+});

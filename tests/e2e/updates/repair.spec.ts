@@ -1,0 +1,150 @@
+/** What happens if the app cannot start, or cannot be stored on the device. */
+import { once } from 'node:events';
+import { appendFileSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer, get } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { serve } from '#build/serve.mjs';
+import { expect, installed, open, started, test } from '../support/app-test.ts';
+import { nextVersion, startScript, thisVersion } from '../support/builds.ts';
+import { stored } from '../support/stored.ts';
+import { allowServiceWorker, wantWorker } from '../support/late-worker.ts';
+
+test.beforeEach(({ context }) => allowServiceWorker(context));
+
+/**
+ * Mixes the pages of one version with the scripts of another, as if the device had updated in the middle of a
+ * deployment.
+ */
+async function mixVersions(page: Page): Promise<void> {
+  const html = readFileSync(join(nextVersion.outDir, 'index.html'), 'utf8');
+  await page.evaluate(async (html) => {
+    await caches.open('quorum-snapshots');
+    const kept = await caches.open(`workbox-precache-v2-${new URL('/', location.href).href}`);
+    const pages = (await kept.keys()).filter(({ url }) => url.includes('.html'));
+    const headers = { 'content-type': 'text/html' };
+    await Promise.all(pages.map((request) => kept.put(request, new Response(html, { headers }))));
+  }, html);
+}
+
+test('if a device has the pages of one version and the scripts of another, the app repairs itself and keeps the log', async ({
+  page,
+  site,
+}) => {
+  await open(page, 'you/settings/');
+  await installed(page);
+  await expect(page.getByText('Saved answers and changes')).toBeAttached();
+  const { device } = (await stored(page)).head;
+  await mixVersions(page);
+
+  await page.context().setOffline(true);
+  await page.goto(site.url);
+  await expect(page.getByRole('alert')).toContainText('Your progress is safe on this device.');
+
+  await page.context().setOffline(false);
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(page.locator('link[data-late]').first()).toHaveAttribute('href', startScript(thisVersion));
+  await started(page);
+  expect((await stored(page)).head.device).toBe(device);
+  expect(await page.evaluate(() => caches.has('quorum-snapshots'))).toBe(true);
+
+  await installed(page);
+  await page.context().setOffline(true);
+  await open(page, 'learn/');
+  await expect(page.getByRole('heading', { level: 1, name: 'Distributed Systems' })).toBeVisible();
+});
+
+test('if a version cannot start, the app loads it once more and then explains the problem', async ({ page, site }) => {
+  let visits = 0;
+  page.on('framenavigated', () => visits++);
+  await page.route(`**${startScript(thisVersion)}`, (route) => route.fulfill({ status: 404 }));
+  await page.goto(site.url);
+  await expect(page.getByRole('alert')).toContainText('Quorum still can’t start');
+  expect(visits).toBe(2);
+});
+
+test('the app works offline from a host that rewrites every page', async ({ page }, testInfo) => {
+  const root = testInfo.outputPath('rewritten');
+  cpSync(thisVersion.outDir, root, { recursive: true });
+  for (const file of readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith('.html'),
+  )) {
+    const html = readFileSync(join(root, file), 'utf8');
+    writeFileSync(join(root, file), `${html.replaceAll(/href="([^"']*)"/g, "href='$1'")}<!-- added on the way -->`);
+  }
+  const site = await serve({ root, noStore: true });
+  try {
+    await open(page, site.url);
+    await installed(page);
+  } finally {
+    await site.close();
+  }
+  await open(page, `${site.url}learn/5.1/index.html`);
+  await expect(page).toHaveTitle(/^(?!Page not found|Not on this device).* · Quorum$/);
+  await expect(page.getByRole('link', { name: /The second machine/ }).first()).toBeVisible();
+});
+
+test('the app works offline from a host that redirects every .html URL, as Cloudflare Pages does', async ({
+  page,
+  site,
+}) => {
+  const redirected: string[] = [];
+  const host = createServer(({ url = '/' }, response) => {
+    const short = url.replace(/(?:index)?\.html(?=\?|$)/, '');
+    if (short === url)
+      return void get(new URL(url, site.url), (sent) => sent.pipe(response.writeHead(sent.statusCode!, sent.headers)));
+    redirected.push(url);
+    response.writeHead(308, { location: short }).end();
+  });
+  await once(host.listen(0, 'localhost'), 'listening');
+  const url = `http://localhost:${(host.address() as AddressInfo).port}/`;
+  try {
+    await open(page, url);
+    await installed(page);
+  } finally {
+    host.close().closeAllConnections();
+  }
+  expect(redirected).toEqual(expect.arrayContaining(['/index.html', '/shell.html']));
+  await open(page, url);
+  await expect(page.getByText('Were you charged?')).toBeVisible();
+  await open(page, `${url}learn/5.1/`);
+  await expect(page.getByRole('link', { name: /The second machine/ }).first()).toBeVisible();
+});
+
+test('in a browser without service workers, the first visit says that the app needs a connection', async ({ page }) => {
+  await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
+  await open(page, '');
+  await expect(page.getByRole('main')).toContainText('Quorum needs a connection here, because this browser');
+});
+
+test('if a script is modified on its way, the app runs from the network, and the first visit names the file', async ({
+  page,
+}, testInfo) => {
+  const root = testInfo.outputPath('changed');
+  cpSync(thisVersion.outDir, root, { recursive: true });
+  appendFileSync(join(root, 'boot.js'), '// added on the way');
+  const site = await serve({ root, noStore: true });
+  const failures = () =>
+    page.evaluate(async () => {
+      const note = await caches.match('/refused-file');
+      return note === undefined ? 0 : (await note.json()).failures;
+    });
+  const notice = page.getByText('New versions of Quorum can’t be saved on this device, because boot.js was modified');
+  // Each install waits until the page has been checked. Otherwise the third one could fail first, and show the notice.
+  await page.context().addInitScript(() => Reflect.deleteProperty(window, 'isWorkerWanted'));
+  try {
+    for (const failed of [1, 2, 3]) {
+      await open(page, `${site.url}you/settings/`);
+      await expect(page.getByText('Saved answers and changes')).toBeAttached();
+      await expect(notice).toBeHidden();
+      await page.evaluate(wantWorker);
+      await expect.poll(failures).toBe(failed);
+      await expect(page.getByRole('main')).toContainText('the host or the network changes the file boot.js');
+    }
+    await open(page, `${site.url}you/settings/`);
+    await expect(notice).toBeVisible();
+  } finally {
+    await site.close();
+  }
+});

@@ -1,0 +1,66 @@
+/** A host publishes a new version and deletes the files of the old one, which the installed app has not all stored. */
+import { appendFileSync, cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { serve } from '#build/serve.mjs';
+import { ankiPackage } from '#tests/support/anki-packages.ts';
+import { expect, installed, open, test as base } from '../support/app-test.ts';
+import { thisVersion } from '../support/builds.ts';
+import { button } from '../support/own-cards.ts';
+
+const test = base.extend<{ host: { readonly url: string; readonly publish: () => void } }>({
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of what a fixture needs from here
+  host: async ({}, use, testInfo) => {
+    const root = testInfo.outputPath('host');
+    cpSync(thisVersion.outDir, root, { recursive: true });
+    const { url, close } = await serve({ root, noStore: true });
+    const publish = (): void => {
+      for (const name of readdirSync(join(root, 'assets')))
+        if (name.startsWith('package-worker-')) rmSync(join(root, 'assets', name));
+      writeFileSync(join(root, 'version.json'), JSON.stringify({ id: 'newer' }));
+      appendFileSync(join(root, 'sw.js'), '\n// A browser takes any change for a new version.');
+    };
+    await use({ url, publish });
+    await close();
+  },
+});
+
+const PUBLISHED = 'A new version of Quorum has been published';
+
+async function choosePackage(page: Page): Promise<void> {
+  const buffer = ankiPackage([{ fields: ['Lease?', 'A lock'], cards: [{ deck: 'Ops' }] }], 3, {});
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Choose a file').tap()]);
+  await chooser.setFiles({ name: 'ops.apkg', mimeType: 'application/octet-stream', buffer });
+}
+
+test('the import of a package asks for the update, and blames the connection only when it is offline', async ({
+  page,
+  host,
+}) => {
+  await open(page, `${host.url}cards/import/`);
+  await installed(page);
+  host.publish();
+  await page.context().setOffline(true);
+  await choosePackage(page);
+  await expect(page.locator('main')).toContainText('check your connection');
+  await page.context().setOffline(false);
+  await choosePackage(page);
+  await expect(page.locator('main')).toContainText(PUBLISHED);
+  await expect(page.locator('main')).not.toContainText('connection');
+  await expect(button(page, 'Update now')).toBeVisible();
+});
+
+test.describe(() => {
+  test.use({ serviceWorkers: 'block' });
+
+  test('the scanner and a page that come last ask for the update too', async ({ page }) => {
+    await page.route(/qr-scanner-|content\/optional\//, (route) => route.fulfill({ status: 404 }));
+    await page.route('**/version.json', (route) => route.fulfill({ json: { id: 'newer' } }));
+    await open(page, 'you/sync/');
+    await button(page, 'Scan code').tap();
+    await expect(page.getByRole('dialog')).toContainText(PUBLISHED);
+    await open(page, 'design/');
+    await page.locator('main a[href^="/design/"]').first().dispatchEvent('click');
+    await expect(page.locator('main')).toContainText(PUBLISHED);
+  });
+});

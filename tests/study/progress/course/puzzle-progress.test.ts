@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { REPAIR_ROUND } from '#content/puzzles/repair.ts';
+import { puzzleProgress } from '#progress/course/puzzle-progress.ts';
+import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
+
+test('a solved puzzle stays solved when it gains an optional round', () => {
+  const solved = { prediction: null, open: null, solves: [], isSolved: true };
+  const rows = [{ puzzle: fixturePuzzle.id, rounds: { old: solved }, cards: [], lastAt: 0 }];
+  const [old, added] = [
+    { id: 'old', ask: '' },
+    { id: 'added', ask: '' },
+  ];
+  expect(puzzleProgress({ ...fixturePuzzle, rounds: [old, added] }, rows).isSolved).toBe(false);
+  expect(puzzleProgress({ ...fixturePuzzle, rounds: [old, { ...added, isOptional: true }] }, rows)).toMatchObject({
+    rounds: [true, false],
+    isSolved: true,
+  });
+});
+
+const oneRound = { ...fixturePuzzle, rounds: [{ id: 'old', ask: '' }] };
+const withOptionalRepair = { ...oneRound, hasRepair: true, isRepairOptional: true } as const;
+const havingSolved = (...ids: readonly string[]) => {
+  const solved = { prediction: null, open: null, solves: [], isSolved: true };
+  const rounds = Object.fromEntries(ids.map((id) => [id, solved]));
+  return [{ puzzle: fixturePuzzle.id, rounds, cards: [], lastAt: 0 }];
+};
+
+test('a solved puzzle stays solved when it gains an optional repair', () => {
+  const rows = havingSolved('old');
+  expect(puzzleProgress({ ...oneRound, hasRepair: true }, rows).isSolved).toBe(false);
+  expect(puzzleProgress(withOptionalRepair, rows)).toMatchObject({ rounds: [true, false], isSolved: true });
+});
+
+test('a solved repair replaces no round, whether this version knows the repair or not', () => {
+  const rows = havingSolved(REPAIR_ROUND);
+  expect(puzzleProgress(withOptionalRepair, rows)).toMatchObject({ rounds: [false, true], isSolved: false });
+  expect(puzzleProgress(oneRound, rows)).toMatchObject({ rounds: [false], isSolved: false });
+});
+
+test.each(['old', 'new'])('a round that stands in for a released one is solved by solving the %s one', (id) => {
+  const puzzle = { ...fixturePuzzle, rounds: [{ id: 'new', ask: '', replaces: 'old' }] };
+  expect(puzzleProgress(puzzle, havingSolved(id))).toMatchObject({ rounds: [true], isSolved: true });
+});

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { deckNameOf } from '#progress/decks/deck-naming.ts';
+
+const unnamed = (file: string) => ({ id: file, label: `${file}, 2026-03-01 09:30`, names: [] });
+
+test.each([
+  ['on_call.txt', 'On call'],
+  ['k8s-cheat-sheet.md', 'K8s cheat sheet'],
+  ['notes-2026-03-01.csv', 'Notes 2026-03-01'],
+  ['On-call cards.apkg', 'On-call cards'],
+  ['Release 1.2', 'Release 1.2'],
+  ['日本語.colpkg', '日本語'],
+  ['.csv', '.csv'],
+  ['Pasted rows', 'Pasted rows'],
+])('the import of %s is called %s', (file, name) => {
+  expect(deckNameOf(unnamed(file), [])).toBe(name);
+});
+
+test('imports from earlier releases that would share a name show their file and time', () => {
+  const all = ['team.csv', 'team.md'].map(unnamed);
+  expect(all.map((each) => deckNameOf(each, all))).toEqual(all.map(({ label }) => label));
+});

@@ -1,0 +1,81 @@
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { LogEvent, ProgressEvent } from '#progress/log/event.ts';
+import { replay, replayInSlices, replaySubject } from '#progress/projections/replay.ts';
+import { partsOf, subjectsOf } from '#progress/projections/subjects.ts';
+import { fsrs } from '#scheduling/fsrs.ts';
+import { grades } from '#scheduling/memory.ts';
+import { correctionsIn, inOrder } from '#progress/log/order.ts';
+import { arrivals, eventAfter, gradeOf, histories } from '#tests/support/histories.ts';
+
+const rowsOf = (events: readonly LogEvent[]) => replay(events, fsrs);
+
+test('the rows do not depend on the order in which the events arrived', () => {
+  fc.assert(fc.property(arrivals, (events) => void expect(rowsOf(events)).toEqual(rowsOf(inOrder(events)))));
+});
+
+test('replaying only the events of one subject gives the same row as replaying the whole log', () => {
+  fc.assert(
+    fc.property(arrivals, (events) => {
+      const whole = replay(events, fsrs);
+      for (const subject of new Set(events.flatMap(subjectsOf))) {
+        const { kind, key } = partsOf(subject);
+        const own = events.filter((event) => subjectsOf(event).includes(subject));
+        expect(replaySubject(kind, key, own, correctionsIn(events), fsrs)).toEqual(whole.get(subject));
+      }
+    }),
+  );
+});
+
+test('undoing a grade restores every row exactly, including the due day', () => {
+  fc.assert(
+    fc.property(histories, fc.constantFrom(...grades), ({ logs: [log = []] }, grade) => {
+      const at = 1 + Math.max(Date.UTC(2026, 6, 1), ...log.map((event) => event.tick));
+      const graded = eventAfter(log, 'device0', gradeOf(log, 'lease', grade, at, { major: 2 }), at);
+      const undo = {
+        kind: 'gradeUndone',
+        target: graded.id,
+        card: 'lease',
+        day: Math.floor((at - 4 * 3_600_000) / 86_400_000),
+      } as const;
+      const after = [...log, graded];
+      expect(rowsOf(after)).not.toEqual(rowsOf(log));
+      expect(rowsOf([...after, eventAfter(after, 'device0', undo, at + 5000)])).toEqual(rowsOf(log));
+    }),
+  );
+});
+
+test('an undo works even if it sorts before the grade that it undoes', () => {
+  const graded = eventAfter([], 'a', gradeOf([], 'lease', 'good', 1e12), 1e12);
+  const day = Math.floor((1e12 - 4 * 3_600_000) / 86_400_000);
+  const undo = eventAfter([], 'b', { kind: 'gradeUndone', target: graded.id, card: 'lease', day }, 5e11);
+  expect(rowsOf([undo, graded])).toEqual(new Map());
+});
+
+test('an undo that names the wrong card or day changes nothing', () => {
+  const graded = eventAfter([], 'a', gradeOf([], 'lease', 'good', 1e12), 1e12);
+  const day = Math.floor((1e12 - 4 * 3_600_000) / 86_400_000);
+  for (const wrong of [
+    { card: 'quorum', day },
+    { card: 'lease', day: day + 1 },
+  ]) {
+    const undo = eventAfter([graded], 'a', { kind: 'gradeUndone', target: graded.id, ...wrong }, 1e12 + 1);
+    expect(rowsOf([graded, undo])).toEqual(rowsOf([graded]));
+  }
+});
+
+test('a replay skips events of kinds that only a newer version knows', () => {
+  const unknown = { id: 'a-1-n', device: 'a', seq: 1, at: 1, offset: 0, tick: 1, kind: 'cardSung', card: 'lease' };
+  const named = { ...unknown, id: 'a-2-n', kind: 'toString' };
+  expect(rowsOf([unknown, named])).toEqual(new Map());
+});
+
+test('a replay in slices reports how far it is, and ends with the same rows', () => {
+  const log: ProgressEvent[] = [];
+  for (let at = 1; at <= 10; at++)
+    log.push(eventAfter(log, 'a', { kind: 'sectionReached', section: 'leases', module: '5.2', screen: at }, at));
+  const slices = replayInSlices(log, fsrs, 4);
+  expect(slices.next()).toEqual({ done: false, value: 4 });
+  expect(slices.next()).toEqual({ done: false, value: 8 });
+  expect(slices.next().value).toEqual(replay(log, fsrs));
+});
