@@ -32,7 +32,8 @@ const parts: readonly ReleasePart[] = [
   },
   {
     name: 'older releases',
-    tests: /^tests\/(e2e\/\w+\/(import-\w+|update-stalls|design-review-released)|long\/[\w-]*release)\.spec\.ts$/,
+    tests:
+      /^tests\/(e2e\/\w+\/(import-\w+|backup|update-stalls|design-review-released)|long\/[\w-]*release)\.spec\.ts$/,
     covers: /^(src\/device\/|src\/study\/(progress|card-files)\/|public\/|build\/service-worker)/,
   },
   {
