@@ -1,6 +1,6 @@
 /**
  * A day is a list of at most two tasks: the review, and the course. Nothing that the learner studies opens a task again
- * once it is done. `docs/internals/today.md` has the same rules in words.
+ * once it is done. `docs/internals/today.md` gives the reasons.
  */
 import { CHECK_ITEMS } from '#assessment/check-size.ts';
 import { minutesForCards } from '#scheduling/review-time.ts';
