@@ -1,10 +1,14 @@
+import { chromium, type Page } from '@playwright/test';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
-import { dist } from '#tests/support/built-site.ts';
-import { type Bench, inChromium } from './bench-run.ts';
+import { type Bench, benchBrowser, hosted } from './bench-run.ts';
 import type { Measured } from './measure.ts';
 import { deviceWith, returningLearner } from './returning-learner.ts';
 import { slowDown } from './slow-down.ts';
-import { tapRow } from './turns.ts';
+import { comparedTapRows, inTurns, tapRow } from './turns.ts';
+import { sitesOf } from './versions.ts';
+
+/** Every turn restores a backup first, which takes longer than its grades. */
+const MOST_TURNS = 5;
 
 /** In milliseconds since the learner tapped a grade. */
 interface Graded {
@@ -15,18 +19,29 @@ interface Graded {
 }
 
 /** Measures the time from a tap on Good to the next card, many times, with a slowed-down processor. */
-export async function* benchGrading({ root, patience: { grades } }: Bench): AsyncIterable<Measured> {
-  const backup = await returningLearner(root);
-  yield* inChromium(dist, async function* (browser, url) {
-    const page = await deviceWith(browser, url, backup);
-    await page.goto(`${url}review/`);
-    await page.getByRole('button', { name: 'Show answer' }).waitFor();
-    await slowDown(page);
-    const taps = await page.evaluate(gradeInPage, { count: grades, readingMs: SHORTEST_READING_MS });
-    const timesOf = (moment: keyof Graded) => taps.map((tap) => tap[moment]);
-    yield tapRow('a grade until the next card is painted', timesOf('painted'));
-    yield { ...tapRow('a grade until it is stored', timesOf('committed')), budget: '≤ 150 ms' };
-  });
+export async function* benchGrading(bench: Bench): AsyncIterable<Measured> {
+  const backup = await returningLearner(bench.root);
+  const turns = Math.min(bench.patience.loads, MOST_TURNS);
+  const count = Math.ceil(bench.patience.grades / turns);
+  const browser = await chromium.launch(await benchBrowser());
+  try {
+    const series = await inTurns(sitesOf(bench), turns, ({ root }) =>
+      hosted(root, async (url) => timeGrades(await deviceWith(browser, url, backup), url, count)),
+    );
+    yield* comparedTapRows('a grade until the next card is painted', series, (taps) => taps.map((tap) => tap.painted));
+    yield tapRow('a grade until it is stored', series[0]?.results.flat().map((tap) => tap.committed) ?? [], 150);
+  } finally {
+    await browser.close();
+  }
+}
+
+async function timeGrades(page: Page, url: string, count: number): Promise<readonly Graded[]> {
+  await page.goto(`${url}review/`);
+  await page.getByRole('button', { name: 'Show answer' }).waitFor();
+  await slowDown(page);
+  const taps = await page.evaluate(gradeInPage, { count, readingMs: SHORTEST_READING_MS });
+  await page.context().close();
+  return taps;
 }
 
 /** Runs in the page. */

@@ -14,5 +14,5 @@ export const benchOwnCards = (bench: Bench): AsyncIterable<Measured> =>
     await page.getByRole('button', { name: 'Select', exact: true }).waitFor();
     await slowDown(page);
     const text = bench.patience.scale < 1 ? 'qu' : 'question 12 topic3';
-    yield tapRow('a key in Cards after a year', await page.evaluate((typed) => stopwatch.timedKeys(typed), text));
+    yield tapRow('a key in Cards after a year', await page.evaluate((typed) => stopwatch.timedKeys(typed), text), 50);
   });

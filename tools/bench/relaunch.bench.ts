@@ -34,7 +34,7 @@ export async function* benchRelaunch(bench: Bench): AsyncIterable<Measured> {
   const rows = (what: string, key: keyof DailyStart, ownGoals = {}) =>
     comparedRows(`offline relaunch, 4× CPU: ${what}`, starts, (start) => start[key], ownGoals);
   yield* rows('first paint', 'firstPaint');
-  yield* rows('Today offers the review (goal: 400 ms)', 'today', goals);
+  yield* rows('Today offers the review', 'today', goals);
   yield* rows('tapping at once, the first card works', 'card', goals);
   yield* rows('showing its answer at once, it can be graded', 'grades');
 }

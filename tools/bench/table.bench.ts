@@ -1,11 +1,10 @@
 import { type Browser, chromium } from '@playwright/test';
 import { openApp } from '#tests/support/browser.ts';
-import { LAST_RELEASE } from '#tests/support/other-commits.ts';
 import { type Bench, benchBrowser, hosted } from './bench-run.ts';
-import { type Measured, median } from './measure.ts';
+import type { Measured } from './measure.ts';
 import { phoneWindow, slowDown } from './slow-down.ts';
 import { addStopwatch } from './stopwatch.ts';
-import { comparedRows, inTurns, tapRow } from './turns.ts';
+import { comparedTapRows, inTurns } from './turns.ts';
 import { sitesOf } from './versions.ts';
 
 /** Seven Raft servers and their client, which is the fullest board that the lab can show. */
@@ -36,14 +35,9 @@ export async function benchBoard(bench: Bench): Promise<readonly Measured[]> {
     const turns = Math.min(bench.patience.loads, MOST_TURNS);
     const series = await inTurns(sitesOf(bench), turns, ({ root }) => timeTaps(browser, root));
     const moves = await inTurns(sitesOf(bench), bench.patience.loads, ({ root }) => timeMoves(browser, root));
-    const inLab = rows.flatMap(({ tapped, what }) => [
-      tapRow(what, series[0]?.results.flatMap((times) => times[tapped]) ?? []),
-      ...comparedRows(what, series, (times) => median(times[tapped]), { [LAST_RELEASE]: 1 }).slice(1),
-    ]);
     return [
-      ...inLab,
-      tapRow('a move in a puzzle', moves[0]?.results.flat() ?? []),
-      ...comparedRows('a move in a puzzle', moves, median, { [LAST_RELEASE]: 1 }).slice(1),
+      ...rows.flatMap(({ tapped, what }) => comparedTapRows(what, series, (times) => times[tapped])),
+      ...comparedTapRows('a move in a puzzle', moves, (times) => times),
     ];
   } finally {
     await browser.close();

@@ -4,14 +4,13 @@ import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
 import { openApp } from '#tests/support/browser.ts';
 import { dist } from '#tests/support/built-site.ts';
-import { LAST_RELEASE } from '#tests/support/other-commits.ts';
 import { type Bench, hosted, inChromium } from './bench-run.ts';
 import { sharedBank, timeAnswers } from './check-answers.ts';
-import { type Measured, median } from './measure.ts';
+import type { Measured } from './measure.ts';
 import { deviceWith, returningLearner } from './returning-learner.ts';
 import { phoneWindow, slowDown } from './slow-down.ts';
 import { addStopwatch } from './stopwatch.ts';
-import { comparedRows, inTurns, type Series, tapRow } from './turns.ts';
+import { comparedTapRows, inTurns, tapRow } from './turns.ts';
 import { sitesOf, THIS_VERSION } from './versions.ts';
 
 /** Steps differ in their cost, so we take sections that begin with the same steps as in the last release. */
@@ -34,8 +33,8 @@ export async function* benchTaps(bench: Bench): AsyncIterable<Measured> {
       (text) => stopwatch.timedKeys(text),
       scale < 1 ? 'le' : 'leader election timeout',
     );
-    yield tapRow('a key in the search', times);
-    yield { ...tapRow('from the last key to the search results', await page.evaluate(timeResults)), budget: '' };
+    yield tapRow('a key in the search', times, 50);
+    yield tapRow('from the last key to the search results', await page.evaluate(timeResults));
   });
 }
 
@@ -58,18 +57,11 @@ async function* compareVersions(bench: Bench, browser: Browser): AsyncIterable<M
   if (sites[0]?.name !== THIS_VERSION) throw new Error(`The bench needs ${sections.join(' and ')} in steps.`);
   const { loads } = bench.patience;
   const steps = await inTurns(sites, loads, ({ root }) => hosted(root, (url) => timeSteps(browser, url)));
-  yield* rowsOf('a step of a lesson', steps, 80);
+  yield* comparedTapRows('a step of a lesson', steps, (times) => times);
   const answers = await inTurns(sites, loads, (site) =>
     hosted(site.root, (url) => timeAnswers(browser, url, sharedBank(site, sites))),
   );
-  yield* rowsOf('an answer in a check', answers, 50);
-}
-
-function rowsOf(what: string, series: readonly Series<readonly number[]>[], goalMs: number): readonly Measured[] {
-  return [
-    tapRow(what, series[0]?.results.flat() ?? [], goalMs),
-    ...comparedRows(what, series, median, { [LAST_RELEASE]: 1 }).slice(1),
-  ];
+  yield* comparedTapRows('an answer in a check', answers, (times) => times);
 }
 
 function isInSteps(site: string, section: string): boolean {

@@ -1,4 +1,5 @@
 /** Compares things by measuring them in turns, so that a change in the machine's speed affects them all alike. */
+import { LAST_RELEASE } from '#tests/support/other-commits.ts';
 import { type Measured, median, milliseconds, quantile } from './measure.ts';
 
 /** The results of one contender, with one for each turn. */
@@ -48,8 +49,18 @@ export function comparedRows<Result>(
 }
 
 /** The median and the 95th percentile of the times that a tap or a key took to show its effect. */
-export const tapRow = (what: string, times: readonly number[], goalMs = 50): Measured => ({
+export const tapRow = (what: string, times: readonly number[], goalMs?: number): Measured => ({
   what: `${what}, 4× CPU, median · p95 of ${times.length}`,
   measured: `${milliseconds(median(times))} · ${milliseconds(quantile(times, 0.95))}`,
-  budget: `≤ ${goalMs} ms · 100 ms`,
+  budget: goalMs === undefined ? '' : `≤ ${goalMs} ms`,
 });
+
+/** A tap whose goal is to be no slower than in the last release. Each turn has timed it several times. */
+export function comparedTapRows<Result>(
+  what: string,
+  series: readonly Series<Result>[],
+  timesOf: (result: Result) => readonly number[],
+): readonly Measured[] {
+  const [, ...ratios] = comparedRows(what, series, (result) => median(timesOf(result)), { [LAST_RELEASE]: 1 });
+  return [tapRow(what, series[0]?.results.flatMap(timesOf) ?? []), ...ratios];
+}
