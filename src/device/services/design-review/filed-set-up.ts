@@ -4,7 +4,7 @@
  */
 import { modelRevisions } from '#design/revisions.ts';
 import { unseenLossesOf } from '#design/unseen-losses.ts';
-import { fieldNamesOf, rivalsOf, type Texts, type WritingRow } from '#progress/writing/writing.ts';
+import { fieldNamesOf, rivalsOf, textOf, type Texts, type WritingRow } from '#progress/writing/writing.ts';
 import { acceptedField, SET_UP_PREFIX, setUpField } from './review-fields.ts';
 import { withoutWithdrawnWords } from './withdrawn-words.ts';
 
@@ -102,6 +102,11 @@ export function textsForAdding(setUp: FiledSetUp, review: WritingRow | undefined
   const reopened = changed.map(({ path }) => [acceptedField(path), ''] as const);
   return { ...Object.fromEntries(reopened), [setUpField(setUp.path)]: JSON.stringify(setUp) };
 }
+
+/** How many of the review's accepted risks would be open again after adding the set-up. */
+export const reopenedCount = (setUp: FiledSetUp, review: WritingRow): number =>
+  Object.entries(textsForAdding(setUp, review)).filter(([field, text]) => text === '' && textOf(review, field) !== '')
+    .length;
 
 function parsed(text: string): unknown {
   try {

@@ -19,6 +19,15 @@ export const acceptedField = (path: string): string => `accepted:${checksumOf(pa
 /** Adding the same set-up again replaces it. */
 export const setUpField = (path: string): string => SET_UP_PREFIX + checksumOf(path);
 
+/** Says what a version of a field holds, because a configuration's JSON and an empty tick mean nothing to a learner. */
+export function versionInWords(field: string, text: string): string {
+  if (field.startsWith('accepted:')) return text || 'Not accepted';
+  if (!field.startsWith(SET_UP_PREFIX)) return text;
+  if (text === '') return 'Removed from the review';
+  // Every release writes the title first.
+  return `${/^\{"title":"([^"]+)"/.exec(text)?.[1] ?? 'The configuration'}, with the findings saved at that time`;
+}
+
 /** Whether the learner has typed the field, as opposed to having tapped a choice or added a set-up. */
 export const isAnswerField = (field: string): boolean => field !== 'system' && !field.includes(':');
 

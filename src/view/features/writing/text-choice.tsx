@@ -15,7 +15,7 @@ import {
   type WritingKind,
   type WritingRow,
 } from '#progress/writing/writing.ts';
-import { isAnswerField } from '#services/design-review/review-fields.ts';
+import { isAnswerField, versionInWords } from '#services/design-review/review-fields.ts';
 import { newVersion } from '#services/study/new-version.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import { useServices } from '#services/services.ts';
@@ -65,8 +65,10 @@ export function TextChoice({ kind, row, labels }: TextChoiceProps) {
     around?.focus({ preventScroll: true });
     if (await queue.write(textsWritten(kind, [edit], newVersion(services)))) announce(words);
   };
+  const inWords = (field: string, text: string): string =>
+    kind === 'designReview' ? versionInWords(field, text) : text;
   const keep = (field: string, text: string) =>
-    void settle(choiceOf(row, { [field]: text }), text === '' ? 'It’s empty now.' : `Kept: ${text}`);
+    void settle(choiceOf(row, { [field]: text }), text === '' ? 'It’s empty now.' : `Kept: ${inWords(field, text)}`);
 
   return (
     <div class={`stack loose ${css.choice}`} ref={box}>
@@ -90,6 +92,7 @@ export function TextChoice({ kind, row, labels }: TextChoiceProps) {
           }
           rivals={rivalsOf(row, field)}
           card={kind === 'ownCard' && isProse(kind, field) ? row : undefined}
+          inWords={(text) => inWords(field, text)}
           canJoin={(joined) => isProse(kind, field) && fits(kind, joined)}
           onKeep={(text) => keep(field, text)}
         />
@@ -103,17 +106,18 @@ interface RivalsProps {
   readonly rivals: readonly TextVersion[];
   /** Given if the rivals are a side of this own card. */
   readonly card: WritingRow | undefined;
+  readonly inWords: (text: string) => string;
   readonly canJoin: (joined: string) => boolean;
   readonly onKeep: (text: string) => void;
 }
 
-function Rivals({ label, rivals, card, canJoin, onKeep }: RivalsProps) {
+function Rivals({ label, rivals, card, inWords, canJoin, onKeep }: RivalsProps) {
   const texts = rivals.map(({ text }) => text).filter((text) => text !== '');
   const joined = texts.reverse().join('\n\n');
   const shown = (rival: TextVersion): ComponentChildren => {
     const typed = (
       <p class={css.text} dir="auto" translate={false}>
-        {rival.text === '' ? <em>Empty</em> : rival.text}
+        {inWords(rival.text) || <em>Empty</em>}
       </p>
     );
     const other = rivals.find((one) => one !== rival);

@@ -1,4 +1,6 @@
+import type { VNode } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { counted } from '#base/counted.ts';
 import type { SetUp } from '#design/model.ts';
 import { editOf, textsWritten } from '#progress/writing/writing-edits.ts';
 import { isPresent, textOf, type WritingRow } from '#progress/writing/writing.ts';
@@ -7,7 +9,7 @@ import type { Design } from './load-design.ts';
 import type { DesignReport } from './use-design-report.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
-import { textsForAdding, type FiledSetUp } from '#services/design-review/filed-set-up.ts';
+import { reopenedCount, textsForAdding, type FiledSetUp } from '#services/design-review/filed-set-up.ts';
 import { designReviewPath, systemName } from '#services/design-review/review-fields.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
@@ -81,10 +83,11 @@ function ReviewChoice({ filed }: { readonly filed: FiledSetUp }) {
         reviews && (
           <div class="stack">
             {reviews.map((review) => (
-              <Button key={review.key} onClick={() => void addTo(review)}>
-                <bdi>{systemName(textOf(review, 'system'))}</bdi>
-              </Button>
+              <ReviewButton key={review.key} review={review} filed={filed} onClick={() => void addTo(review)} />
             ))}
+            {reviews.some((review) => reopenedCount(filed, review) > 0) && (
+              <p class="quiet">This replaces the earlier findings, so you’ll need to accept any changed risks again.</p>
+            )}
             <Button variant="go" onClick={() => void addTo()}>
               A new review
             </Button>
@@ -92,5 +95,23 @@ function ReviewChoice({ filed }: { readonly filed: FiledSetUp }) {
         )
       )}
     </>
+  );
+}
+
+interface ReviewButtonProps {
+  readonly review: WritingRow;
+  readonly filed: FiledSetUp;
+  readonly onClick: () => void;
+}
+
+function ReviewButton({ review, filed, onClick }: ReviewButtonProps): VNode {
+  const reopened = reopenedCount(filed, review);
+  return (
+    <Button onClick={onClick}>
+      <span>
+        <bdi>{systemName(textOf(review, 'system'))}</bdi>
+        {reopened > 0 && ` (reopens ${counted(reopened, 'accepted risk')})`}
+      </span>
+    </Button>
   );
 }

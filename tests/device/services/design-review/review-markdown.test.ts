@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { unseenLossesOf } from '#design/unseen-losses.ts';
 import { applyEdit } from '#progress/writing/writing-edits.ts';
 import { blankWriting, type Texts, type WritingRow } from '#progress/writing/writing.ts';
-import { textsForAdding, type FiledSetUp } from '#services/design-review/filed-set-up.ts';
+import { reopenedCount, textsForAdding, type FiledSetUp } from '#services/design-review/filed-set-up.ts';
 import {
   ACCEPTED,
   acceptedField,
@@ -188,6 +188,10 @@ test('adding a set-up again opens an accepted risk again only if it now reads di
   const texts = textsForAdding({ ...setUp, findings }, holding(setUp));
   expect(Object.keys(texts)).toEqual([acceptedField('/design/retry/run/?question=b'), setUpField(setUp.path)]);
   expect(texts[acceptedField('/design/retry/run/?question=b')]).toBe('');
+  const accepted = holding(setUp, Object.fromEntries(findings.map(({ path }) => [acceptedField(path), ACCEPTED])));
+  expect(reopenedCount({ ...setUp, findings }, accepted)).toBe(1);
+  expect(reopenedCount({ ...setUp, findings }, holding(setUp))).toBe(0);
+  expect(reopenedCount(setUp, accepted)).toBe(0);
 });
 
 test('a set-up that an earlier release filed with steps opens, and is exported without that advice', () => {

@@ -41,3 +41,17 @@ test('two versions of a card are shown formatted, with the words marked in which
   expect(screen.getAllByText('Wait').map(({ tagName }) => tagName)).toEqual(['STRONG', 'STRONG']);
   screen.getByText('Only here: three');
 });
+
+test('versions of a review’s configuration are described, instead of shown as JSON', () => {
+  const row = [JSON.stringify({ title: 'etcd', path: '/design/etcd/#v=1' }), ''].reduce(
+    (before, text, index) => applyEdit(before, { key: 'key', texts: { 'set-up:a': text } }, `v${index}`, 1),
+    blankWriting('key'),
+  );
+  const { container } = render(
+    <ServicesContext.Provider value={fakeServices()}>
+      <TextChoice kind="designReview" row={row} labels={{}} />
+    </ServicesContext.Provider>,
+  );
+  expect(container.textContent).toMatch(/Removed from the review.*etcd, with the findings/);
+  expect(container.textContent).not.toContain('{');
+});
