@@ -15,7 +15,6 @@ const pure = [`tests/{${pureLayers.join(',')},authoring}/**/*.test.{ts,tsx}`];
 // These files try many seeds or search many states, so they belong to the long run. `npm test -- changed` still runs
 // those that a change affects.
 const pureSweeps = [
-  'tests/study/drills/families/*.test.ts',
   'tests/simulation/{lab,protocols}/**/*.test.ts',
   'tests/authoring/queue/*.test.ts',
   'tests/study/progress/writing/writing-properties.test.ts',
@@ -25,6 +24,7 @@ const sweeps = [
   'tests/view/screens/lab/{lab-model,what-ifs}.test.ts',
   'tests/view/screens/design/filed-findings.test.ts',
   'tests/view/screens/puzzles/last-move-words.test.ts',
+  'tests/device/services/study/laws-of-the-day.test.ts',
   'tests/device/storage/merging.test.ts',
   'tests/device/sync/{github,schedules}.test.ts',
   'tests/device/workers/{protocol-search,read-package}.test.ts',

@@ -1,4 +1,6 @@
 /** Solves the drills about designs from the rules that the course teaches, without a model and without the stored runs. */
+import { arrangeParts } from '#assessment/arrange-parts.ts';
+import type { Item } from '#content/questions/item.ts';
 import type { DrillSetUp } from '#drills/designs/subject.ts';
 import type { ChangeCase } from '#drills/designs/which-change.ts';
 import type { FaultCase } from '#drills/designs/which-fault.ts';
@@ -60,11 +62,12 @@ export const changeSolver =
     return isMet(setUp) ? ['None is needed'] : changes.filter(({ after }) => isMet(after)).map((one) => one.proposal);
   };
 
-/** `words` finds the option that speaks of each threat. */
+/** An option has the ID of its threat. */
 export const faultSolver =
-  (harms: Harms, words: Readonly<Record<string, RegExp>>) =>
-  ({ setUp }: FaultCase, offered: readonly string[]): readonly string[] => {
-    const possible = Object.entries(words).filter(([threat]) => harms(setUp)[threat]);
-    const right = offered.filter((text) => possible.some(([, word]) => word.test(text)));
-    return right.length > 0 ? right : ['Neither of them'];
+  (harms: Harms) =>
+  ({ setUp }: FaultCase, _offered: readonly string[], drill: Item): readonly string[] => {
+    const { parts } = arrangeParts(drill, 0);
+    const possible = parts.filter(({ id }) => harms(setUp)[id]);
+    const right = possible.length > 0 ? possible : parts.filter(({ id }) => id === 'already-safe');
+    return right.map(({ text }) => text);
   };

@@ -2,12 +2,4 @@ import { breakTheFailover } from '#drills/families/break-the-failover.ts';
 import { faultSolver, postgresHarms } from '../design-solvers.ts';
 import { testFamily } from '../family-laws.ts';
 
-testFamily(
-  breakTheFailover,
-  faultSolver(postgresHarms, {
-    'crash-loses': /crash on A/,
-    'disks-lose': /disks/,
-    'stale-read': /read/,
-    'crash-stops': /stops/,
-  }),
-);
+testFamily(breakTheFailover, faultSolver(postgresHarms));

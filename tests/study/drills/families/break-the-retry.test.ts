@@ -2,12 +2,4 @@ import { breakTheRetry } from '#drills/families/break-the-retry.ts';
 import { faultSolver, retryHarms } from '../design-solvers.ts';
 import { testFamily } from '../family-laws.ts';
 
-testFamily(
-  breakTheRetry,
-  faultSolver(retryHarms, {
-    'lost-answer': /dropped/,
-    overlap: /slow/,
-    'crash-repeats': /crash.*second/,
-    'crash-skips': /without/,
-  }),
-);
+testFamily(breakTheRetry, faultSolver(retryHarms));
