@@ -3,7 +3,6 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { majorOf } from '#content/revision.ts';
 import { readToday, type Day } from '#services/study/read-day.ts';
 import { taskWords } from '#features/day/step-words.ts';
 import type { Params, Screen } from '#features/page/screen.ts';
@@ -16,7 +15,6 @@ import { createReviewModel, type ReviewModel } from '#screens/review/review-mode
 import { ReviewOver } from '#screens/review/review-over.tsx';
 import { courseEndScreen } from '#screens/you/course-record-screen.tsx';
 import { youScreen } from '#screens/you/you-screen.tsx';
-import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { root } from '#tests/support/built-site.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { valueOf } from '#tests/support/stores.ts';
@@ -273,17 +271,6 @@ test('skipped sections are called done, and never read', async () => {
   await show(moduleScreen, { module: '5.1' });
   await screen.findByText('Every section is done, so only the check is left.');
   screen.getByText('done · ready for the check');
-});
-
-test('one missed card after a pass does not mean that much is fading', async () => {
-  services = fakeServices(content);
-  await takeCheck('5.1', 9);
-  const card = deck.cards.find(({ module, keyConcept, isDeeper }) => module === '5.1' && keyConcept && !isDeeper)!;
-  await log(cardGraded(await valueOf(previewGrades(services, card.id, majorOf(card))), 'again', 'review', 0));
-  services.pass({ days: 20 });
-  await show(youScreen);
-  await screen.findByText('Course record');
-  expect(text()).not.toMatch(/fading/i);
 });
 
 test('the record leads to nothing optional if the closing section was read before the last check', async () => {

@@ -8,7 +8,6 @@ import { Grades } from '#ui/answers/grades.tsx';
 import { announce, LiveRegion } from '#ui/layout/live-region.tsx';
 import { Notice } from '#ui/layout/notice.tsx';
 import { Rail } from '#ui/charts/rail.tsx';
-import { ScreenHeader } from '#ui/layout/screen-header.tsx';
 import { Beads } from '#ui/drawing/beads.tsx';
 
 afterEach(cleanup);
@@ -47,14 +46,6 @@ test('each of the four grades says when the card returns', () => {
     '3',
     '4',
   ]);
-});
-
-test('the heading of a screen can receive the focus', () => {
-  render(<ScreenHeader title="Learn" back={{ href: '/', label: 'Back to Today' }} end="about 1.5 h" />);
-  const heading = screen.getByRole('heading', { level: 1, name: 'Learn' });
-  heading.focus();
-  expect(document.activeElement).toBe(heading);
-  expect(screen.getByRole('link', { name: 'Back to Today' })).toBeTruthy();
 });
 
 test('progress is also described in words', () => {

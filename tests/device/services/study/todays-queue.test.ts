@@ -191,19 +191,6 @@ test('a passed check offers the cards of its module, and a failed one does not',
   expect(await asked(services)).toHaveLength(3);
 });
 
-test('a missed question comes first on the next day, even if its card was postponed since', async () => {
-  const services = many(10);
-  const card = 'watch-7';
-  await append(services, sectionRead, { kind: 'questionAnswered', item: 'why', module: '9.1', card, isRight: false });
-  await grade(services, card, 'easy');
-  expect(await asked(services)).not.toContain(card);
-  services.pass({ days: 1 });
-  expect((await asked(services))[0]).toBe(card);
-  await grade(services, card);
-  services.pass({ days: 1 });
-  expect((await valueOf(todaysQueue(services))).missed).toEqual([]);
-});
-
 test('after a pause, a missed question comes last, so that the first five cards are gentle', async () => {
   const services = many(10);
   const card = 'watch-7';

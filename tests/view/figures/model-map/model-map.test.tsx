@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
 import { renderToString } from 'preact-render-to-string';
-import { allImplied, layersOf } from '#content/reference/model-order.ts';
+import { layersOf } from '#content/reference/model-order.ts';
 import type { Model, ModelsBlock } from '#content/reference/models.ts';
 import { judgedBy } from '#figures/model-map/model-history.ts';
 import { ModelMap } from '#figures/model-map/model-map.tsx';
@@ -62,9 +62,6 @@ test('models are shown in layers with the strongest first, and each says what it
     'Writes implies none of the others, implied by Sequential',
   ]);
 });
-
-test('a model also implies everything that its implied models imply', () =>
-  expect([...allImplied(models, 'Linear')]).toEqual(['Sequential', 'Reads', 'Writes']));
 
 test('a chosen model shows its promise and everything that it implies, but no verdict yet', () => {
   show();

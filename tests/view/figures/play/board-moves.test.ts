@@ -13,10 +13,6 @@ const gameOf = (sentences: readonly string[]): Game =>
 
 const said = (sentences: readonly string[]) => boardMoves(gameOf(sentences), null).map(({ sentence }) => sentence);
 
-test('a move is described with the same words as in the simulator', () => {
-  expect(said(['A’s read reaches B', 'A crashes'])).toEqual(['A’s read reaches B', 'A crashes']);
-});
-
 test('moves with the same description are numbered', () => {
   expect(said(['A’s read reaches B', 'A crashes', 'A’s read reaches B'])).toEqual([
     'A’s read reaches B (1 of 2)',

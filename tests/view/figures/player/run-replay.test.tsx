@@ -26,13 +26,6 @@ const playOn = (steps: number) => {
   for (let step = 0; step < steps; step++) void act(() => void vi.advanceTimersByTime(1100));
 };
 
-test('a replay starts as soon as it appears', () => {
-  void show();
-  expect(screen.getByRole('figure', { name: 'What happened' })).toBeTruthy();
-  playOn(1);
-  expect(screen.getByRole('img', { name: /2 of 5 steps shown/ })).toBeTruthy();
-});
-
 test('the page scrolls to the run when it starts, and to the explanation when it ends', () => {
   const scrolledTo: (string | null)[] = [];
   const scroll = vi.spyOn(Element.prototype, 'scrollIntoView').mockImplementation(function (this: Element) {

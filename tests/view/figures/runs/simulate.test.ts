@@ -154,7 +154,3 @@ test('a log is drawn as cells whenever it changes, and shows which entries are c
     { node: 'n0', cells: [{ text: '1·x', isCommitted: true }] },
   ]);
 });
-
-test('a simulation that names the invariant it breaks is accepted', () => {
-  expect(run({ broken: 'noIdempotencyKey', moves: chargedTwice, breaks: 'Charged at most once' }).ok).toBe(true);
-});

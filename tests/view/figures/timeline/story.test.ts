@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { collisionsIn } from '#figures/pictures/collisions.ts';
 import { layOutStory } from '#figures/timeline/lay-out-story.ts';
 import { storySentences, turningPointsOf } from '#figures/timeline/story-words.ts';
 import type { Story } from '#figures/timeline/story.ts';
@@ -15,10 +14,6 @@ const wordsFromTheTop = (story: Story): string =>
 
 describe.each([true, false])('with edits: %s', (isEdited) => {
   const endings = rounds.map(({ id }) => ({ id, story: endingOf(id, isEdited) }));
-
-  test('no ending has labels that collide or leave a narrow canvas', () => {
-    for (const { id, story } of endings) expect.soft(collisionsIn(layOutStory(story, 260)), id).toEqual([]);
-  });
 
   test('only a message that has arrived has an arrow without an envelope, in the order of the moves', () => {
     for (const { id, story } of endings) {

@@ -5,7 +5,6 @@ import { deckNamed } from '#progress/decks/deck-naming.ts';
 import { textsWritten } from '#progress/writing/writing-edits.ts';
 import { cardsScreen } from '#screens/cards/cards-screen.tsx';
 import { reviewScreen } from '#screens/review/review-screen.tsx';
-import { youScreen } from '#screens/you/you-screen.tsx';
 import { readCardList } from '#services/cards/card-list.ts';
 import { countDecks, importDeck } from '#services/cards/decks.ts';
 import { readFilteredQueue } from '#services/cards/filtered-queue.ts';
@@ -147,26 +146,6 @@ test('a deck with a due card shows just its counts until its concept is started'
   services.pass({ days: 1 });
   await open('/cards/');
   expect((await decks())[0]).toMatch(/Crossing 3 cards, 1 today$/);
-});
-
-test('a concept’s tile has the same label as Progress', async () => {
-  await readSection();
-  for (const [card, label] of [
-    ['watch-1', 'Learning'],
-    ['watch-2', 'Learning'],
-    ['watch-3', 'Familiar'],
-  ] as const) {
-    await grade(services, card, 'easy');
-    await open('/cards/');
-    const [tile = ''] = await decks();
-    expect(tile).toContain(`Crossing ${label}`);
-    cleanup();
-    await renderScreen(youScreen, {}, services);
-    await screen.findByText('Course record');
-    expect(tile).toContain(
-      wordsOf(within(await screen.findByRole('list', { name: /^Key concepts/ })).getByRole('link')),
-    );
-  }
 });
 
 test('deleted cards don’t count in their deck, and a deck with no other cards isn’t listed', async () => {

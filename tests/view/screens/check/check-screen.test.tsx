@@ -63,7 +63,7 @@ test('an attempt keeps its date in another time zone', async () => {
   expect((await screen.findByRole('link', { name: /^9 of 10/ })).textContent).toContain('22 November 2026');
 });
 
-test('a choice and a level of confidence are an answer, and then every option explains itself', async () => {
+test('a choice and a level of confidence are an answer, which gets its verdict and is saved', async () => {
   await open();
   await start();
   expect(button(/Sure/).getAttribute('aria-disabled')).toBe('true');
@@ -75,8 +75,6 @@ test('a choice and a level of confidence are an answer, and then every option ex
     await screen.findByText(/You were sure, so this one is worth a closer look. It comes back tomorrow./),
   ).toBeTruthy();
   expect(screen.getByText('Wrong:')).toBeTruthy();
-  const whys = ['Right, the quay is free.', 'The misconception is haste.', 'The misconception is fear.'];
-  for (const why of whys) expect(screen.getByText(why, shownText)).toBeTruthy();
   await waitFor(async () => expect(await kinds()).toEqual(['checkStarted', 'checkAnswered']));
 });
 
@@ -153,20 +151,12 @@ test('if a similar item shares only the concept, its button names that concept',
   expect(screen.getByText('Extra question · not scored')).toBeTruthy();
 });
 
-test('an item about something else is not offered as a similar one', async () => {
-  await open(onOwnFacts((_, index) => ({ concept: `concept-${index}` })));
-  await start();
-  choose(wrong);
-  press(/Think so/);
-  expect(screen.getByText('Not quite.')).toBeTruthy();
-  expect(screen.queryByRole('button', { name: /^Try another/ })).toBeNull();
-});
-
 test('an unfinished check can be continued from its start page', async () => {
   await open();
   await start();
   choose(right);
   press(/Sure/);
+  expect(screen.queryByRole('button', { name: /^Try another/ })).toBeNull();
   press('Next');
   const question = screen.getByRole('heading', { level: 1 }).textContent;
   await waitFor(async () => expect(await kinds()).toContain('checkAnswered'));

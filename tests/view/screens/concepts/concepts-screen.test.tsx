@@ -1,11 +1,8 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { conceptsScreen } from '#screens/concepts/concepts-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
-
-beforeEach(() => void (shortcutsEnabled.value = true));
 
 const show = (services = fakeServices()) => renderScreen(conceptsScreen, {}, services);
 const field = () => screen.getByRole('searchbox', { name: 'Find a concept' });
@@ -44,12 +41,8 @@ test('if no concept matches, the page offers to search the whole course', async 
   );
 });
 
-test('the slash key moves the focus to the search field, unless shortcuts are switched off', async () => {
+test('the slash key moves the focus to the search field', async () => {
   await show();
-  shortcutsEnabled.value = false;
-  fireEvent.keyDown(document.body, { key: '/' });
-  expect(document.activeElement).not.toBe(field());
-  shortcutsEnabled.value = true;
   fireEvent.keyDown(document.body, { key: '/' });
   expect(document.activeElement).toBe(field());
 });

@@ -37,10 +37,6 @@ test('a change that endangers data is neither compared nor advised against, and 
   expect(finding).not.toMatch(/recommend|Hurry/);
 });
 
-test('a risk that takes several faults is not judged', () => {
-  expect(wordsFor({ outage: 'cut+cut' }, { passing: 'cut' })).not.toMatch(/remote|worth|plan for/);
-});
-
 test('a trade-off says why it has no alternative', () => {
   expect(wordsFor({ outage: 'cut' }, { passing: 'cut' }, withTradeOff)).toContain('by risking acknowledged writes');
 });

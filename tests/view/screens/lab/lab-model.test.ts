@@ -160,24 +160,6 @@ test('a run in which nothing can happen any more goes on once the reader makes a
   expect(run.count()).toBe(count + 2);
 });
 
-test('several servers can be cut off at once, and each of them can be connected again', async () => {
-  const model = await modelOf(firstSettings);
-  const { setUp } = progressOf(model);
-  const connected = () =>
-    setUp.order.filter((node) =>
-      setUp.order.some((other) => other !== node && !isCut(runOf(model).world(), node, other)),
-    );
-  act(model, 'D', 'Cut off');
-  act(model, 'E', 'Cut off');
-  expect(connected().map((node) => setUp.names[node])).toEqual(
-    setUp.order.filter((node) => !['D', 'E'].includes(setUp.names[node]!)).map((node) => setUp.names[node]),
-  );
-  act(model, 'D', 'Reconnect');
-  expect(connected()).toContain(3);
-  // Nobody has reconnected E, so D does not reach it either.
-  expect(connected()).not.toContain(4);
-});
-
 test('the network can be split between any nodes', async () => {
   const model = await modelOf(firstSettings);
   const { setUp } = progressOf(model);

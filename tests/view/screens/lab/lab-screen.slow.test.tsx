@@ -266,6 +266,8 @@ test('several servers can be cut off at the same time', async () => {
   tap('E', 'Cut off');
   expect(narration()).toMatch(/^D and E are cut off\./);
   expect(nodes().filter((says) => says?.endsWith('cut off'))).toEqual(['D, cut off', 'E, cut off']);
+  tap('D', 'Reconnect');
+  expect(nodes().filter((says) => says?.endsWith('cut off'))).toEqual(['E, cut off']);
 });
 
 test('the replicas of an OR-Set stand side by side with their elements', async () => {

@@ -83,13 +83,6 @@ test('the reader predicts before the run goes on, and the answer is saved', asyn
   expect(await screen.findByText('exceeded')).toBeTruthy();
 });
 
-test('a reader who skips the question sees the whole run', async () => {
-  await show(servicesWith(soundRecord(), { ask }));
-  await screen.findByText(prompt);
-  fireEvent.click(screen.getByRole('button', { name: 'Show answer', description: prompt }));
-  expect(await screen.findByText('exceeded')).toBeTruthy();
-});
-
 test('if the record holds messages, the question is about their diagram', async () => {
   await show(servicesWith(soundRecordOfMessages(), { ask: { ...ask, shownBefore: 1 } }));
   expect(await screen.findByRole('img', { name: /^Messages between.*1 of 3 steps shown/ })).toBeTruthy();

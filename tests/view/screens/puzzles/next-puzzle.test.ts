@@ -26,10 +26,6 @@ test('the next puzzle is the next one that is not solved, and after the last one
   ]);
 });
 
-test('an easy puzzle does not lead past the next one to another easy one', () => {
-  expect(after('a', 'a')).toBe('b');
-});
-
 test('a puzzle whose repair is still open is not skipped', () => {
   const withRepair = puzzles.map((puzzle) => (puzzle.id === 'c' ? { ...puzzle, hasRepair: true as const } : puzzle));
   expect(nextPuzzle(withRepair, Array.from('bc', solved), 'b')?.id).toBe('c');

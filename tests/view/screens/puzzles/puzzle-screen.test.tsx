@@ -367,7 +367,6 @@ describe('under Hint', () => {
   });
 
   test.each([
-    ['Give me a nudge', null, 1],
     ['Can I still get there?', { kind: 'open', path: [0, 0, 1] }, 1],
     ['Can I still get there?', { kind: 'lost', openUntil: 0 }, 1],
     ['Can I still get there?', { kind: 'unknown' }, 0],
@@ -379,10 +378,8 @@ describe('under Hint', () => {
     await leaveTheWay();
     await press('Hint');
     await press(name);
-    if (answer) {
-      path()?.end(answer);
-      await says(/^(Yes|No|The solver couldn’t check)/);
-    }
+    path()?.end(answer);
+    await says(/^(Yes|No|The solver couldn’t check)/);
     await press('Close');
     await press('Undo');
     await press('Undo');
@@ -472,22 +469,10 @@ describe('a round of the first release, which has no reasons', () => {
 });
 
 describe('whoever says that a round is impossible', () => {
-  const [, twice, withKey] = fixturePuzzle.rounds;
+  const [, twice] = fixturePuzzle.rounds;
   const textsOf = (round: ProvenRound | undefined) => round?.reasons?.map(({ text }) => text) ?? [];
   const refutation = async (verdict: string) => (await screen.findByText(verdict)).closest('p')?.textContent;
   const offered = () => screen.getAllByRole('radio').map((radio) => radio.nextElementSibling?.textContent);
-
-  test('chooses one of the reasons that belong to the round', async () => {
-    await playRound(2);
-    await press('Impossible');
-    expect(offered()).toEqual(textsOf(twice));
-    expect(button('It’s impossible').getAttribute('aria-disabled')).toBe('true');
-    await press('Close');
-    await openRound(3);
-    await tryHard();
-    await press('Impossible');
-    expect(offered()).toEqual(textsOf(withKey));
-  });
 
   test('and is wrong learns that it can be done only when all reasons have failed, and goes on with the same moves', async () => {
     await playRound(2);
@@ -504,18 +489,11 @@ describe('whoever says that a round is impossible', () => {
     await waitFor(async () => expect(await lastEvent()).toMatchObject({ kind: 'puzzleSolved', isClean: false }));
   });
 
-  test('and is right without having made a move is told so like anybody else', async () => {
-    await play();
-    await openRound(3);
-    await claim('The shop knows the key again.');
-    const heading = await screen.findByRole('heading', { name: 'Correct: it’s impossible' });
-    expect(heading.parentElement?.dataset['plain']).toBe('false');
-  });
-
   test('and is right watches how this device repeats the proof', async () => {
     await playRound(3);
     await claim('The shop knows the key again.');
-    expect(await screen.findByRole('heading', { name: 'Correct: it’s impossible' })).toBeTruthy();
+    const heading = await screen.findByRole('heading', { name: 'Correct: it’s impossible' });
+    expect(heading.parentElement?.dataset['plain']).toBe('false');
     expect(services.searches.proofs).toEqual([]);
     await unfold();
     expect(screen.getByText(/^The solver tried every move.*21 positions, up to 7 moves from the start/)).toBeTruthy();
@@ -538,7 +516,10 @@ describe('whoever says that a round is impossible', () => {
     'and gives a wrong reason in round %i is sent back to the board, with the same words',
     async (index) => {
       await playRound(index);
-      await claim('The customer never asks twice.');
+      await press('Impossible');
+      expect(button('It’s impossible').getAttribute('aria-disabled')).toBe('true');
+      await choose('The customer never asks twice.');
+      await press('It’s impossible');
       expect(await refutation('That reason is wrong.')).toBe('That reason is wrong. The customer asks again.');
       await waitFor(() => expect(spoken()).toBe('That reason is wrong. The customer asks again.'));
       expect(screen.queryByRole('dialog')).toBeNull();

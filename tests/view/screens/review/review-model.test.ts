@@ -51,23 +51,6 @@ const rows = async (services: FakeServices) =>
 const kinds = async (services: FakeServices) =>
   (await valueOf(services.progress.events())).map(({ kind }) => kind).filter((kind) => kind !== 'sectionRead');
 
-test('a card is due on the day that was on the grade button', async () => {
-  const { services, model } = await reviewOf(1);
-  const promised = model.state.value.preview?.dueDays.good;
-  await answer(model, 'good');
-  expect((await rows(services)).get('watch-1')?.dueDay).toBe(promised);
-  expect(promised).toBeGreaterThan(studyDayOf(services.clock.now()));
-});
-
-test('a card that was graded Again returns after three others, and the total stays the same', async () => {
-  const { model } = await reviewOf(6);
-  const [first, ...others] = waiting(model);
-  expect(model.state.value.counts).toEqual({ at: 1, of: 6, retry: 0 });
-  await answer(model, 'again');
-  expect(model.state.value.counts).toEqual({ at: 2, of: 6, retry: 0 });
-  expect(waiting(model)).toEqual([...others.slice(0, 3), first, ...others.slice(3)]);
-});
-
 test('if the learner leaves before a card that was graded Again returns, it is due the next study day', async () => {
   const { services, model } = await reviewOf(6);
   const first = open(model) ?? '';

@@ -96,6 +96,7 @@ test('Space shows the answer and then grades it Good, the digits grade it, and U
   await begin();
   await show();
   const first = await question();
+  expect(screen.getByRole('button', { name: 'Undo' }).getAttribute('aria-disabled')).toBe('true');
   key(' ');
   await read();
   key(' ');
@@ -129,20 +130,6 @@ test('a double tap on "Show answer", or Space pressed twice, grades nothing', as
   press(/^Good/);
   await screen.findByText('2 of 5');
   expect(await kinds()).toEqual(['sectionRead', 'cardGraded']);
-});
-
-test('a Space bar that is held down shows the answer and grades nothing, however long it is held', async () => {
-  await begin();
-  await show();
-  await card();
-  key(' ');
-  await ready();
-  for (let repeats = 0; repeats < 3; repeats++) {
-    services.pass({ ms: 500 });
-    fireEvent.keyDown(document.activeElement ?? document.body, { key: ' ', repeat: true });
-  }
-  expect(screen.getByText('Answer of watch-1.')).toBeTruthy();
-  expect(await kinds()).toEqual(['sectionRead']);
 });
 
 test('no update is offered while a card is open or an answer is not saved yet', async () => {
@@ -253,19 +240,6 @@ test('a notice says that a card was put off or put away, and its Undo button bri
   await answer(/^Good/);
   await screen.findByText('2 of 3');
   expect(screen.queryByText(/^Put .*\./, { selector: 'main *' })).toBeNull();
-});
-
-test('at the first card there is nothing to undo, even if the learner has just answered one in a lesson', async () => {
-  await begin();
-  await grade(services, 'watch-1', 'good');
-  await show();
-  await card();
-  press('Undo');
-  key('u');
-  expect(screen.getByRole('button', { name: 'Undo' }).getAttribute('aria-disabled')).toBe('true');
-  await answer(/^Good/);
-  await screen.findByText('2 of 4');
-  expect(await kinds()).toEqual(['sectionRead', 'cardGraded', 'cardGraded']);
 });
 
 test('a reworded card shows the learner’s own words until they restore those of the course', async () => {

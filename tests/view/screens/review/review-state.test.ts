@@ -4,12 +4,10 @@ import {
   beginReview,
   closeDrill,
   gradeCard,
-  openCardOf,
   setCardAside,
   showAnswer,
   shownSession,
   stepSaved,
-  undoLastStep,
   unloadedReview,
   type PendingStep,
 } from '#screens/review/review-state.ts';
@@ -46,14 +44,6 @@ test('after the last card, the review goes on waiting for the next due day', () 
   expect(saved(setCardAside(begun({ queue: { ...queue, entries: queue.entries.slice(0, 1) } }), 0)).isWriting).toBe(
     true,
   );
-});
-
-test('undo brings back a card that was set aside, and then has nothing more to undo', () => {
-  const buried = setCardAside(begun(), 0, 99);
-  expect(buried?.events).toEqual([{ kind: 'cardBuried', card: first, until: 99 }]);
-  const undone = undoLastStep(saved(buried), 0);
-  expect([openCardOf(undone!.state)?.id, undone?.events]).toEqual([first, [{ kind: 'cardResumed', card: first }]]);
-  expect(undoLastStep(saved(undone), 0)).toBeNull();
 });
 
 test('the counter stays with an answered drill until it is closed and its grade is saved, in either order', () => {

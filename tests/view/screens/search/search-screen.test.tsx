@@ -35,14 +35,6 @@ test('typed text shows before its results are worked out', async () => {
   await screen.findByText('Nothing found for “submarine”');
 });
 
-test('the number of results is shown and announced', async () => {
-  await show();
-  find('bridge');
-  await screen.findByRole('link', { name: 'Bridge' });
-  await waitFor(() => expect(said()).toBe('1 result'));
-  expect(screen.getAllByText('1 result')).toHaveLength(2);
-});
-
 test('with an empty query, the search field has the focus, and there is a link to the glossary', async () => {
   await show();
   await waitFor(() => expect(document.activeElement).toBe(field()));
@@ -81,6 +73,7 @@ test.each([
   expect(screen.getByText(note)).toBeTruthy();
   find('bridge');
   await waitFor(() => expect(said()).toBe('1 result'));
+  expect(screen.getAllByText('1 result')).toHaveLength(2);
   expect(screen.queryByText(/not found anywhere/)).toBeNull();
 });
 

@@ -114,6 +114,7 @@ test('a learner who comes back sees the section that they left, and not the firs
   expect(await screen.findByRole('link', { name: /^Two harbours/ })).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Continue' }).getAttribute('href')).toBe('/learn/9.1/two-harbours/');
   expect(screen.getByText('Part 2 of 2')).toBeTruthy();
+  expect(screen.queryByText('Today’s review')).toBeNull();
   await waitFor(() => expect(question()).toBeNull());
 });
 
@@ -153,33 +154,6 @@ test('a learner who has kept a concept is not new any more, and can review its c
   await show();
   expect(await screen.findByRole('link', { name: /^Two harbours/ })).toBeTruthy();
   expect(await screen.findByRole('link', { name: 'Review 3 cards' })).toBeTruthy();
-});
-
-test('the cards of the day are shown with their number and time, within the daily limit', async () => {
-  services = fakeServices(fixtureContent(withManyCards(40)));
-  await append(read, { kind: 'settingChanged', name: 'newCardsPerDay', value: 7 });
-  services.pass({ days: 1 });
-  await show(services);
-  expect(await screen.findByRole('link', { name: /7 cards 3 min/ })).toBeTruthy();
-  expect(screen.getByRole('link', { name: /Today’s review/ }).getAttribute('href')).toBe('/review/');
-  for (const id of ['watch-1', 'watch-2']) await append({ kind: 'cardSuspended', card: id });
-  await append({ kind: 'settingChanged', name: 'newCardsPerDay', value: 1 });
-  expect(await screen.findByRole('link', { name: /1 card 1 min/ })).toBeTruthy();
-});
-
-test('if no card is due, Today does not mention cards', async () => {
-  await append(reached);
-  await show();
-  await screen.findByRole('link', { name: /^Two harbours/ });
-  expect(screen.queryByText('Today’s review')).toBeNull();
-});
-
-test('a day that has only begun does not count as a missed one', async () => {
-  await append(read);
-  services.pass({ days: 1 });
-  await show();
-  expect(await screen.findByText('1 day of study')).toBeTruthy();
-  expect(screen.queryByText(/done/i)).toBeNull();
 });
 
 test('the days since the first one show when the learner studied, and which day is today', async () => {

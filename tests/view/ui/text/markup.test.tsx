@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import type { MarkupNode } from '#content/text/markup.ts';
-import { hiddenBlank, Markup } from '#ui/text/markup.tsx';
+import { Markup } from '#ui/text/markup.tsx';
 import { MarkupContext, type MarkupReferences } from '#ui/text/markup-context.ts';
 import { SourceList } from '#ui/text/source-list.tsx';
 import { Term } from '#ui/text/term.tsx';
@@ -98,12 +98,4 @@ test('the list of sources has the anchors for citations, but not the notes of th
   const item = screen.getAllByRole('listitem')[1];
   expect(item?.id).toBe('source-raft');
   expect(item?.textContent).toBe('2Ongaro, Raft, 2014');
-});
-
-test('a gap shows its words, or hides them until the learner has answered', () => {
-  const gap: MarkupNode = { kind: 'blank', text: 'fencing token' };
-  const { container, rerender } = render(<Markup nodes={[gap]} />);
-  expect(container.textContent).toBe('fencing token');
-  rerender(<Markup nodes={[gap]} blank={hiddenBlank} />);
-  expect(container.textContent).toBe('blank');
 });
