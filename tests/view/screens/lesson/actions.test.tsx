@@ -43,6 +43,8 @@ const wordsOf = (text: string): string => text.replaceAll(/\s+/g, ' ');
 const shown = (): string => wordsOf(document.body.textContent);
 const verdict = () => document.querySelector<HTMLElement>('[data-verdict]')?.dataset['verdict'];
 const hasVerdict = (wanted: string) => waitFor(() => expect(verdict()).toBe(wanted));
+const verdictHasFocus = () =>
+  waitFor(() => expect(document.activeElement).toBe(document.querySelector('[data-verdict]')));
 
 async function lessonWith(sample: Ask) {
   const services = fakeServices(fixtureContent(withSample(sample)));
@@ -100,25 +102,32 @@ describe.each(markedSamples)('the marked action $kind', (sample) => {
     expect(reason, 'the sample needs a reason for its wrong answer').not.toBe('');
     await open();
     for (const text of [reason, SAMPLE_WHY]) expect(shown()).not.toContain(text);
+    expect(screen.queryByRole('button', { name: 'Next' })).toBeNull();
     await enter(false);
     await hasVerdict('false');
+    await verdictHasFocus();
     for (const text of [reason, plainText(step.text!).replace(/\.$/, '').trim()]) expect(shown()).toContain(text);
     const hasOneTry = marking.hasOneTry?.(ask) === true;
     expect(shown().includes(SAMPLE_WHY), 'only the last try gives the answer away').toBe(hasOneTry);
     await (hasOneTry ? reader.press('Ask me again') : actionOf(ask).retry?.(reader, ask));
     await enter(true);
     await hasVerdict('true');
+    await verdictHasFocus();
     expect(shown()).toContain(SAMPLE_WHY);
     await waitFor(async () => expect(await stored()).toMatchObject([{ isRight: false }]));
   });
 
-  test('shows its answer to whoever asks for it', async () => {
-    const { ask, open } = await lessonWith(sample);
+  test('shows its answer to whoever asks for it, and can be asked again', async () => {
+    const { step, ask, open } = await lessonWith(sample);
     await open();
     await reader.press('Show answer');
     await hasVerdict('shown');
+    await verdictHasFocus();
     for (const text of [SAMPLE_WHY, wordsOf(plainText(rightAnswerOf(ask)))]) expect(shown()).toContain(text);
     expect(screen.getByRole('button', { name: 'Next' })).toBeTruthy();
+    await reader.press('Ask me again');
+    expect(verdict()).toBeUndefined();
+    await waitFor(() => expect(document.activeElement?.id).toBe(step.id));
   });
 
   test.each([true, false])('stores an answer, and says the same after a reload (right: %s)', async (isRight) => {

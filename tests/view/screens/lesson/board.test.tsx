@@ -71,7 +71,7 @@ test('a losing move gets its own reply, and Undo takes back only that move, also
 test('the move that has lost the goal is told on the screen and to a listener', async () => {
   await resumeAt(BOARD);
   await press(/is lost/);
-  await hasFocus(/Your last move put the goal out of reach/);
+  await hasFocus(/Your last move put the goal out of reach\. The request has to arrive first\./);
   await waitFor(() => {
     const told = screen.getAllByText(/is lost on its way to the shop\.$/);
     expect(told.some((each) => each.closest('article'))).toBe(true);

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
-import { beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { notesIn } from '#features/notes/note.ts';
 import { PrintedSection } from '#features/print/printed-reading.tsx';
 import { loadParagraph } from '#features/reading/load-paragraph.ts';
@@ -67,93 +67,24 @@ async function makeMoves(...sentences: readonly string[]): Promise<void> {
   }
 }
 
-/** The request is lost, after which no move is left. */
-async function loseRequest(): Promise<void> {
-  const list = await screen.findByRole('group', { name: 'Possible moves' });
-  fireEvent.click(within(list).getByRole('button', { name: (name) => name !== solution[0] }));
-}
+test('one tap on the picture answers, and the step keeps its verdict until Next', async () => {
+  await openAt('where-it-lands');
+  await press('The island');
+  await hasVerdict(/The island has no quay\./);
+  await pressAll('Ask me again', 'South');
+  await hasVerdict(/^Correct\. The route ends there/);
+  await waitFor(async () => expect(await answers()).toEqual(['two-harbours#step:where-it-lands false']));
+  await open();
+  await isAt('where-it-lands');
+  await hasVerdict(/^Correct\./);
+  await press('Next');
+  await isAt('who-has-a-quay');
+});
 
-const again = () => press('Ask me again');
-
-/** With two options, a miss closes the question. Otherwise `retry` is all that stands before another try. */
-const kinds = [
-  {
-    id: 'how-many',
-    right: () => press('Two'),
-    wrong: () => press('One'),
-    told: /It has to land somewhere\./,
-    retry: again,
-  },
-  {
-    id: 'where-it-lands',
-    right: () => press('South'),
-    wrong: () => press('The island'),
-    told: /The island has no quay\./,
-    retry: again,
-  },
-  {
-    id: 'who-has-a-quay',
-    right: async () => {
-      const isMarked = screen.getByRole('button', { name: 'North' }).getAttribute('aria-pressed') === 'true';
-      await pressAll(...(isMarked ? [] : ['North']), 'The buoy', 'South', 'The buoy', 'Submit');
-    },
-    wrong: () => pressAll('North', 'Submit'),
-    told: /You’ve found 1 of 2\./,
-  },
-  { id: 'how-deep', right: () => dialTo(3), wrong: () => dialTo(1), told: /You chose 3\sm\./ },
-  { id: 'letter-and-reply', right: () => press('South'), wrong: () => press('North'), told: /Not quite/, retry: again },
-  {
-    id: 'lose-the-receipt',
-    right: () => makeMoves(...solution),
-    wrong: loseRequest,
-    told: /Your last move put the goal out of reach\. The request has to arrive first\./,
-    retry: () => press('Undo'),
-  },
-];
-
-describe.each(kinds)('in the step $id,', ({ id, right, wrong, told, retry }) => {
-  const { why = '', after } = section.steps[ids.indexOf(id)]!;
-  const isSaved = (...rights: readonly boolean[]) =>
-    waitFor(async () => expect(await answers()).toEqual(rights.map((each) => `two-harbours#step:${id} ${each}`)));
-
-  test('the reason waits for the answer, which changes the picture, is heard, and is kept', async () => {
-    await openAt(id);
-    expect(document.body.textContent).not.toContain(why);
-    expect(screen.queryByRole('button', { name: 'Next' })).toBeNull();
-    await right();
-    await hasVerdict(new RegExp(`^Correct\\. ${why}`));
-    await waitFor(() => expect(document.activeElement).toBe(verdict()));
-    if (after) await shows(after.meaning);
-    await isSaved(true);
-    await open();
-    await isAt(id);
-    await hasVerdict(/^Correct\./);
-    await press('Next');
-    await isAt(ids[ids.indexOf(id) + 1]!);
-  });
-
-  test('a wrong answer gets its own reason below the story, and a second try does not hide it from the log', async () => {
-    await openAt(id);
-    await wrong();
-    await hasVerdict(told);
-    await waitFor(() => expect(document.activeElement).toBe(verdict()));
-    expect(document.getElementById(id)?.textContent).toMatch(/\S/);
-    expect(document.body.textContent.includes(why), 'the answer is given away').toBe(retry === again);
-    await retry?.();
-    await right();
-    await hasVerdict(/^Correct\./);
-    await isSaved(false);
-  });
-
-  test('the answer can be shown, and the question asked again', async () => {
-    await openAt(id);
-    await press('Show answer');
-    await hasVerdict(new RegExp(`^The answer is: .*${why}`));
-    await waitFor(() => expect(document.activeElement).toBe(verdict()));
-    await again();
-    expect(verdict()).toBeNull();
-    await waitFor(() => expect(document.activeElement?.id).toBe(id));
-  });
+test('a second tap unmarks a target, and a partial answer says how much is missing', async () => {
+  await openAt('who-has-a-quay');
+  await pressAll('The buoy', 'North', 'The buoy', 'Submit');
+  await hasVerdict(/You’ve found 1 of 2\./);
 });
 
 test('a digit chooses an option, but only once, and the right and the chosen option are marked in words', async () => {
@@ -172,7 +103,7 @@ test('a dial is a prediction until its first check, and from then on the picture
   await shows('The basin is empty.');
   expect(screen.getByText('below the keel').textContent).toMatch(/^\? /);
   await press('Submit');
-  await hasVerdict(/^Not quite/);
+  await hasVerdict(/^Not quite.*You chose 3\sm\./);
   await shows('The water is 3 m deep.');
   expect(screen.getByRole('radio', { checked: true, name: /^Wrong: ?3\sm ?, 0 m below the keel/ })).toBe(position);
   fireEvent.click(screen.getAllByRole('radio')[0]!);
