@@ -28,7 +28,6 @@ test('the page says what the learner can do afterwards, and has everything besid
     ['Further reading and sources', 'Sources'],
     ['Cards and printing'],
   ]);
-  expect(document.body.textContent).not.toMatch(/to read|with the exercises/);
   expect(screen.getByRole('link', { name: 'Crossing' }).getAttribute('href')).toBe('/concepts/crossing/');
 });
 

@@ -234,12 +234,12 @@ test('a notice says that a card was put off or put away, and its Undo button bri
   fireEvent.click(within(notice ?? document.body).getByRole('button', { name: 'Undo' }));
   await waitFor(async () => expect(await kinds()).toContain('cardResumed'));
   expect(await question()).toBe(second);
-  expect(screen.queryByText(/^Put .*\./, { selector: 'main *' })).toBeNull();
+  expect(screen.queryByText(/^(Postponed|Suspended)\./, { selector: 'main *' })).toBeNull();
   await option('Suspend');
   await said('Suspended. You can unsuspend it in Flashcards.');
   await answer(/^Good/);
   await screen.findByText('2 of 3');
-  expect(screen.queryByText(/^Put .*\./, { selector: 'main *' })).toBeNull();
+  expect(screen.queryByText(/^(Postponed|Suspended)\./, { selector: 'main *' })).toBeNull();
 });
 
 test('a reworded card shows the learner’s own words until they restore those of the course', async () => {
