@@ -7,10 +7,10 @@ import { puzzle } from '#content/puzzles/puzzle.ts';
 import { REPAIR_ROUND } from '#content/puzzles/repair.ts';
 import type { ProgressEvent } from '#progress/log/event.ts';
 import { puzzleProgress } from '#progress/course/puzzle-progress.ts';
-import { loadGame } from '#puzzles/load-game.ts';
 import { readShared } from '#puzzles/share-link.ts';
 import { startOf } from '#puzzles/start.ts';
 import { applyAction, beginAttempt, sharedAttempt } from '#puzzles/attempt.ts';
+import { loadedGame } from '#tests/support/loaded-game.ts';
 import { allLinks, linesOf, releases, sample } from './samples.ts';
 
 const folder = new URL('../../content/distributed-systems/puzzles/', import.meta.url);
@@ -21,9 +21,8 @@ const puzzleOf = (id: string) => puzzles.find((each) => each.id === id)!;
 
 async function inPlay(puzzleId: string, roundId: string) {
   const round = puzzleOf(puzzleId).rounds.find(({ id }) => id === roundId) as ProvenRound;
-  const loaded = await loadGame(round.system);
-  if (!loaded.ok) throw new Error(loaded.error.reason);
-  return { round, game: loaded.value, start: startOf(loaded.value, round) };
+  const game = await loadedGame(round.system);
+  return { round, game, start: startOf(game, round) };
 }
 
 const events = releases.flatMap((release) =>

@@ -117,6 +117,14 @@ export async function createDailyLearner(content: ContentService, gradeOf: Grade
     throw new Error(`The day still isn't done after ${MOST_TASKS} tasks.`);
   };
 
+  const skip = (module: string): Promise<void> => {
+    const { sections } = modules.find(({ id }) => id === module)!;
+    return log(...sections.map(({ id }) => ({ kind: 'sectionMarked', module, section: id, isKnown: true }) as const));
+  };
+
+  const addCard = (key: string, prompt = 'Why?'): Promise<void> =>
+    log({ kind: 'textsWritten', of: 'ownCard', version: key, edits: [{ key, texts: { prompt, answer: 'So.' } }] });
+
   const wait = (days: number): void => void (at += days * DAY_MS);
-  return { services, today, day, log, grade, review, read, check, take, finishDay, wait };
+  return { services, today, day, log, grade, review, read, check, take, finishDay, skip, addCard, wait };
 }

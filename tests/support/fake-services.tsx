@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
-import { render } from '@testing-library/preact';
+import { render, type RenderResult } from '@testing-library/preact';
+import type { ComponentChildren } from 'preact';
 import { createRouter } from '#app/router.ts';
 import { failed } from '#base/result.ts';
 import type { Params, Screen } from '#features/page/screen.ts';
@@ -142,6 +143,9 @@ function breakable(store: ProgressStore, errorNow: () => StorageError | null): P
     deleteEverything: unlessBroken(store.deleteEverything),
   };
 }
+
+export const renderWith = (services: Services, view: ComponentChildren): RenderResult =>
+  render(<ServicesContext.Provider value={services}>{view}</ServicesContext.Provider>);
 
 /** Loads the content of a screen and renders it, together with the live region that announces messages. */
 export async function renderScreen<Data>(screen: Screen<Data>, params: Params, services: Services) {

@@ -372,18 +372,19 @@ describe.each(implementations)('a store %s', (_name, create) => {
     });
   });
 
+  const known: LogEvent = {
+    id: 'other-1-n',
+    device: 'other',
+    seq: 1,
+    at: 5,
+    offset: 0,
+    tick: 5,
+    kind: 'conceptKept',
+    concept: 'lease',
+  };
+
   test('reports what a merge added, and keeps events of kinds that it does not know', async () => {
     const store = create();
-    const known: LogEvent = {
-      id: 'other-1-n',
-      device: 'other',
-      seq: 1,
-      at: 5,
-      offset: 0,
-      tick: 5,
-      kind: 'conceptKept',
-      concept: 'lease',
-    };
     const unknown: LogEvent = { ...known, id: 'other-2-n', seq: 2, kind: 'cardSung' };
     expect(await valueOf(store.merge([known, unknown, known]))).toMatchObject({
       added: 2,
@@ -396,22 +397,12 @@ describe.each(implementations)('a store %s', (_name, create) => {
 
   test('changes nothing if two merged events, or one of them and the log, have the same id but differ', async () => {
     const store = create();
-    const event: LogEvent = {
-      id: 'other-1-n',
-      device: 'other',
-      seq: 1,
-      at: 5,
-      offset: 0,
-      tick: 5,
-      kind: 'conceptKept',
-      concept: 'lease',
-    };
-    const fresh: LogEvent = { ...event, id: 'other-2-n', seq: 2 };
-    await valueOf(store.merge([event]));
-    const changed = { ...event, concept: 'quorum' };
+    const fresh: LogEvent = { ...known, id: 'other-2-n', seq: 2 };
+    await valueOf(store.merge([known]));
+    const changed = { ...known, concept: 'quorum' };
     expect(await errorOf(store.merge([fresh, changed]))).toEqual({ kind: 'conflict', ids: ['other-1-n'] });
     expect(await errorOf(store.merge([fresh, { ...fresh, at: 4 }]))).toEqual({ kind: 'conflict', ids: ['other-2-n'] });
-    expect(await valueOf(store.events())).toEqual([event]);
+    expect(await valueOf(store.events())).toEqual([known]);
   });
 
   test('never uses a seq twice, even if a merge brings back events of its own', async () => {

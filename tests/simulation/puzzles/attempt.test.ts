@@ -1,17 +1,16 @@
 import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
-import { loadGame } from '#puzzles/load-game.ts';
 import { applyAction, beginAttempt, helpIn, isAtStart, sharedAttempt, type Action } from '#puzzles/attempt.ts';
 import type { RoundInPlay } from '#puzzles/round-in-play.ts';
 import { startOf } from '#puzzles/start.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
+import { loadedGame } from '#tests/support/loaded-game.ts';
 
 const [silence, twice, withKey] = fixturePuzzle.rounds as [ProvenRound, ProvenRound, ProvenRound];
 
 async function inPlay(round: ProvenRound): Promise<RoundInPlay> {
-  const game = await loadGame(round.system);
-  if (!game.ok) throw new Error(game.error.reason);
-  return { round, game: game.value, start: startOf(game.value, round) };
+  const game = await loadedGame(round.system);
+  return { round, game, start: startOf(game, round) };
 }
 
 /** Plays a round from its beginning. */

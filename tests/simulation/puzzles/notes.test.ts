@@ -2,11 +2,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { puzzle, type Round } from '#content/puzzles/puzzle.ts';
-import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { loadGame } from '#puzzles/load-game.ts';
 import { nearMissOf } from '#puzzles/start.ts';
 import type { BoardState } from '#simulator/board.ts';
 import { replayAll } from '#simulator/replay.ts';
+import { loadedGame } from '#tests/support/loaded-game.ts';
 
 const folder = new URL('../../../content/distributed-systems/puzzles/', import.meta.url);
 const puzzles = readdirSync(folder).map((file) =>
@@ -16,16 +15,10 @@ const rounds = new Map<string, Round>(
   puzzles.flatMap(({ id, rounds: own }) => own.map((round) => [`${id}/${round.id}`, round] as const)),
 );
 
-async function gameOf(system: PuzzleSystem) {
-  const loaded = await loadGame(system);
-  if (!loaded.ok) throw new Error(loaded.error.reason);
-  return loaded.value;
-}
-
 /** The boards along the shortest way of a round, or along its good try. */
 async function boardsOf(id: string): Promise<readonly BoardState[]> {
   const round = rounds.get(id)!;
-  const game = await gameOf(round.system);
+  const game = await loadedGame(round.system);
   const path = round.truth?.kind === 'possible' ? round.truth.path : nearMissOf(game, round);
   return replayAll(game.system, path).replay.states.map(game.board);
 }
@@ -92,7 +85,7 @@ test('every repair of Paxos that breaks ends with both chosen values, even if no
   for (const { key, path } of attacks) {
     const on = kit!.switches.filter(({ id }) => key.includes(id));
     const options = Object.assign({}, system.options, ...on.map((each) => each.system.options));
-    const game = await gameOf(Object.assign({}, system, ...on.map((each) => each.system), { options }));
+    const game = await loadedGame(Object.assign({}, system, ...on.map((each) => each.system), { options }));
     const { notes = [] } = game.board(replayAll(game.system, path).replay.states.at(-1));
     expect(notes.toSorted(), key).toEqual([
       expect.stringMatching(/^x chosen by \w.* and \w( in ballot \d)?$/),

@@ -3,26 +3,19 @@ import type { CheckBank } from '#content/compiled.ts';
 import { nextItem, openAttempt, startAttempt, type CheckAnswer } from '#assessment/check-attempt.ts';
 import type { CheckRow } from '#progress/projections/rows.ts';
 import { readingListAfter } from '#assessment/reading-list.ts';
-import { itemOf } from './sample-items.ts';
+import { emptyBank, itemOf } from './sample-items.ts';
 
 const items = ['lease-ends', 'clock-jumps', 'token-is-old', 'vote-is-split'].map((id, index) => ({
   ...itemOf(id, index < 2 ? 'tell-time' : 'lead'),
   teaches: index < 3 ? `leases#p-${id}` : 'voting#p-split',
 }));
 const bank: CheckBank = {
-  module: { id: '5.2', title: 'Consensus', hue: 'indigo' },
+  ...emptyBank,
   objectives: [
     { id: 'tell-time', text: 'Tell the time' },
     { id: 'lead', text: 'Lead' },
   ],
   items,
-  conceptTiles: [],
-  keyConcepts: [],
-  drills: [],
-  extraSteps: {},
-  cardMajors: {},
-  keyConceptNames: {},
-  concepts: {},
   places: {
     'leases#p-lease-ends': 'Leases',
     'leases#p-clock-jumps': 'Leases',

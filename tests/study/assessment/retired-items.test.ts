@@ -12,21 +12,13 @@ import {
 } from '#assessment/check-attempt.ts';
 import { soundFamily } from '#tests/authoring/fixture.ts';
 import { readingListAfter } from '#assessment/reading-list.ts';
-import { itemOf } from './sample-items.ts';
+import { emptyBank, itemOf } from './sample-items.ts';
 
 const objectives = ['a', 'b', 'c', 'd'].map((id) => ({ id, text: id }));
 const bank: CheckBank = {
-  module: { id: '5.2', title: 'Consensus', hue: 'indigo' },
+  ...emptyBank,
   objectives,
   items: Array.from({ length: 30 }, (_, index) => itemOf(`item-${index}`, objectives[index % 4]?.id ?? '')),
-  conceptTiles: [],
-  keyConcepts: [],
-  extraSteps: {},
-  drills: [],
-  cardMajors: {},
-  keyConceptNames: {},
-  places: {},
-  concepts: {},
 };
 
 /** Answers `count` items rightly. The attempt is read anew before each, as after a reload. */

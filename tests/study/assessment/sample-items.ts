@@ -1,5 +1,6 @@
 import type { ItemKind } from '#assessment/item-rules.ts';
 import { forAuthors } from '#assessment/kinds.ts';
+import type { CheckBank } from '#content/compiled.ts';
 import type { Item, ItemOf } from '#content/questions/item.ts';
 
 const base = {
@@ -22,3 +23,17 @@ export const samples = Object.fromEntries(
 export function itemOf(id: string, objective: string, concept = 'partial-failure'): Item {
   return { ...samples.single, id, objective, concept };
 }
+
+export const emptyBank: CheckBank = {
+  module: { id: '5.2', title: 'Consensus', hue: 'indigo' },
+  objectives: [],
+  items: [],
+  conceptTiles: [],
+  keyConcepts: [],
+  drills: [],
+  extraSteps: {},
+  cardMajors: {},
+  keyConceptNames: {},
+  places: {},
+  concepts: {},
+};

@@ -5,7 +5,7 @@ import { oneOfEachTwin, situationsOf } from '#assessment/twins.ts';
 import { randomFrom } from '#base/random.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import { startAttempt, variantAfter, withSubstitutes } from '#assessment/check-attempt.ts';
-import { itemOf } from './sample-items.ts';
+import { emptyBank, itemOf } from './sample-items.ts';
 
 const objectives = ['a', 'b', 'c', 'd'].map((id) => ({ id, text: id }));
 const twinOf = (number: number, side: string, other: string) => ({
@@ -16,17 +16,9 @@ const twinOf = (number: number, side: string, other: string) => ({
 });
 const items = Array.from({ length: 14 }, (_, number) => [twinOf(number, 'x', 'y'), twinOf(number, 'y', 'x')]).flat();
 const bank: CheckBank = {
-  module: { id: '5.2', title: 'Consensus', hue: 'indigo' },
+  ...emptyBank,
   objectives,
   items,
-  conceptTiles: [],
-  keyConcepts: [],
-  drills: [],
-  extraSteps: {},
-  cardMajors: {},
-  keyConceptNames: {},
-  places: {},
-  concepts: {},
 };
 const situations = (ids: readonly string[]) => new Set(ids.map((id) => id.split('-')[0]));
 const forSeeds = (law: (seed: number) => void) => fc.assert(fc.property(fc.nat(), law), { seed: 52 });

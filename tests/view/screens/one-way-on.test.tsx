@@ -27,7 +27,7 @@ import { todayScreen } from '#screens/today/today-screen.tsx';
 import { createLessonModel } from '#screens/lesson/lesson-model.ts';
 
 const { content } = await readCourse(root);
-const [{ modules }, deck] = await Promise.all([content.track(), content.deck()]);
+const { modules } = await content.track();
 const places = modules.flatMap(({ id, sections }) => sections.map((section) => ({ module: id, section: section.id })));
 type Place = (typeof places)[number];
 let services: FakeServices;

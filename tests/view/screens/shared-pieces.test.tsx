@@ -10,7 +10,7 @@ import { storageErrorWords } from '#features/saving/storage-error-words.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import type { StorageError } from '#services/study/progress-service.ts';
 import { ServicesContext } from '#services/services.ts';
-import { fakeServices } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
 import { LiveRegion } from '#ui/layout/live-region.tsx';
 
 afterEach(() => {
@@ -95,10 +95,9 @@ test.each(errors)('a storage error is explained in words that say what to do: %o
 test('if a reload would lose answers, the notice warns against it', async () => {
   const services = fakeServices();
   const journal = { ...services.journal, survivesReload: () => false };
-  render(
-    <ServicesContext.Provider value={{ ...services, journal }}>
-      <StorageNotice error={{ kind: 'newer', found: 3, known: 2 }} onRetry={() => {}} />
-    </ServicesContext.Provider>,
+  renderWith(
+    { ...services, journal },
+    <StorageNotice error={{ kind: 'newer', found: 3, known: 2 }} onRetry={() => {}} />,
   );
   expect(await screen.findByText(/Don’t reload until you’ve freed up some space/)).toBeTruthy();
   expect(screen.getByRole('button').textContent).toBe('Try again');

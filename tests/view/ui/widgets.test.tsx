@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { fireEvent, render, screen, within } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import { BarChart, niceTop } from '#ui/charts/bar-chart.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
@@ -9,8 +9,6 @@ import { announce, LiveRegion } from '#ui/layout/live-region.tsx';
 import { Notice } from '#ui/layout/notice.tsx';
 import { Rail } from '#ui/charts/rail.tsx';
 import { Beads } from '#ui/drawing/beads.tsx';
-
-afterEach(cleanup);
 
 test('a disabled button keeps the focus, but does nothing and submits no form', () => {
   const done: string[] = [];

@@ -32,19 +32,6 @@ let learner: DailyLearner;
 const asked = async () => withRetries((await learner.day()).queue!).entries.map(({ card }) => card);
 const set = (name: SettingName, value: string | number) => learner.log({ kind: 'settingChanged', name, value });
 const postpone = (card: string) => learner.log({ kind: 'cardBuried', card, until: learner.today() + 1 });
-const skip = (module: string) =>
-  learner.log(
-    ...core
-      .filter((each) => each.module === module)
-      .map((each) => ({ kind: 'sectionMarked', ...each, isKnown: true }) as const),
-  );
-const addCard = (key: string) =>
-  learner.log({
-    kind: 'textsWritten',
-    of: 'ownCard',
-    version: key,
-    edits: [{ key, texts: { prompt: 'Why?', answer: 'So.' } }],
-  });
 /** The files overlap, so some cards are in several imports. */
 const importFile = (number: number) =>
   importCards(
@@ -64,7 +51,7 @@ const withCard = async (act: (card: string) => Promise<unknown>) => Promise.all(
 const works: readonly ((number: number) => Promise<unknown>)[] = [
   (number) => learner.read(pick(places, number).module, pick(places, number).section),
   (number) => learner.log({ kind: 'sectionReached', ...pick(places, number), screen: number % 3 }),
-  (number) => skip(pick(modules, number).id),
+  (number) => learner.skip(pick(modules, number).id),
   (number) => learner.check(pick(modules, number).id, pick([3, 7, 8, 10], number), pick([10, 10, 10, 3, 0], number)),
   (number) => learner.log({ kind: 'conceptKept', concept: pick(deck.cards, number).concept }),
   (number) =>
@@ -80,7 +67,7 @@ const works: readonly ((number: number) => Promise<unknown>)[] = [
       ...{ hints: 0, wrongClaims: 0, moves: 1, isClean: true, cards: [pick(deck.cards, number).id] },
     }),
   (number) => learner.grade(pick(deck.cards, number).id, 'recall'),
-  (number) => addCard(`own${number}`),
+  (number) => learner.addCard(`own${number}`),
   (number) => learner.review(number % 7),
   () => withCard((card) => learner.grade(card, 'review', 'again')),
   () => withCard(postpone),

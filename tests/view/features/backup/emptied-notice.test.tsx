@@ -1,11 +1,10 @@
 // @vitest-environment happy-dom
-import { fireEvent, render, screen, waitFor } from '@testing-library/preact';
+import { fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
 import type { EventBody } from '#progress/log/event.ts';
 import { EmptiedNotice } from '#features/backup/emptied-notice.tsx';
 import { createBackupService } from '#services/backup/log-backup.ts';
-import { ServicesContext } from '#services/services.ts';
-import { fakeServices } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
 import { backupOfOtherDevice } from '#tests/support/other-device.ts';
 import { valueOf } from '#tests/support/stores.ts';
 
@@ -14,11 +13,7 @@ function show(services = fakeServices()) {
   const onClose = vi.fn<() => void>();
   const acceptLog = vi.fn<() => void>();
   const shown = { ...services, backup: createBackupService(services), device: { ...services.device, acceptLog } };
-  render(
-    <ServicesContext.Provider value={shown}>
-      <EmptiedNotice onClose={onClose} />
-    </ServicesContext.Provider>,
-  );
+  renderWith(shown, <EmptiedNotice onClose={onClose} />);
   return { services, onClose, acceptLog };
 }
 

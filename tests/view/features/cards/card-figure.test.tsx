@@ -1,13 +1,11 @@
 // @vitest-environment happy-dom
-import { cleanup, render, screen, waitFor } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { render, screen, waitFor } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import type { AnswerFigure } from '#content/questions/card.ts';
 import { CardFace } from '#features/cards/card-face.tsx';
 import { ServicesContext } from '#services/services.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-
-afterEach(cleanup);
 
 const figure: AnswerFigure = {
   kind: 'sequence',

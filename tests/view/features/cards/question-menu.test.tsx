@@ -1,15 +1,13 @@
 // @vitest-environment happy-dom
-import { fireEvent, render, screen } from '@testing-library/preact';
+import { fireEvent, screen } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
 import { assert } from '#base/assert.ts';
 import { QuestionMenu } from '#features/cards/question-menu.tsx';
 import { cardTextOf } from '#progress/decks/own-card-fields.ts';
-import { ServicesContext } from '#services/services.ts';
-import { fakeServices } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
-
-const press = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
 
 async function show(isMissed: boolean) {
   const content = fixtureContent();
@@ -19,11 +17,7 @@ async function show(isMissed: boolean) {
   });
   const item = (await content.check('9.1'))?.items[0];
   assert(item !== undefined, 'the check has a question');
-  render(
-    <ServicesContext.Provider value={services}>
-      <QuestionMenu item={item} isMissed={isMissed} />
-    </ServicesContext.Provider>,
-  );
+  renderWith(services, <QuestionMenu item={item} isMissed={isMissed} />);
   return { services, item };
 }
 

@@ -6,7 +6,7 @@ import { OnPaper } from '#features/print/on-paper.tsx';
 import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
 import { youScreen } from '#screens/you/you-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
-import { valueOf } from '#tests/support/stores.ts';
+import { append } from '#tests/support/studying.ts';
 
 /** Waits until the code for printing is loaded. */
 const settled = () => act(async () => {});
@@ -80,15 +80,11 @@ test('a printed module has its own page, and then every section', async () => {
 test('printing You gives the course record, with the day, sections, checks and concepts', async () => {
   const services = fakeServices();
   const attempt = { attempt: 'a1', module: '9.1' };
-  await valueOf(
-    services.progress.append(
-      [
-        { kind: 'sectionRead', section: 'two-harbours', module: '9.1' },
-        { kind: 'checkStarted', ...attempt, items: [] },
-        { kind: 'checkFinished', ...attempt, right: 9, of: 10, passed: true },
-      ],
-      services.clock.now(),
-    ),
+  await append(
+    services,
+    { kind: 'sectionRead', section: 'two-harbours', module: '9.1' },
+    { kind: 'checkStarted', ...attempt, items: [] },
+    { kind: 'checkFinished', ...attempt, right: 9, of: 10, passed: true },
   );
   await renderScreen(youScreen, {}, services);
   await screen.findByRole('link', { name: /^Course record/ });

@@ -1,11 +1,10 @@
 // @vitest-environment happy-dom
 import { signal } from '@preact/signals';
-import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
+import { cleanup, fireEvent, screen } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
 import { InstallLine } from '#features/saving/install-line.tsx';
 import { InstallSteps } from '#features/saving/install-steps.tsx';
-import { ServicesContext } from '#services/services.ts';
-import { fakeServices } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
 
 test.each([
   ['prompt', [true, false, false, false]],
@@ -15,10 +14,9 @@ test.each([
   localStorage.clear();
   const services = fakeServices();
   const shown = [false, false, true, true].map((hasProgress) => {
-    render(
-      <ServicesContext.Provider value={{ ...services, device: { ...services.device, install: signal(install) } }}>
-        <InstallLine hasProgress={hasProgress} />
-      </ServicesContext.Provider>,
+    renderWith(
+      { ...services, device: { ...services.device, install: signal(install) } },
+      <InstallLine hasProgress={hasProgress} />,
     );
     const dismiss = screen.queryByRole('button', { name: 'Dismiss the offer' });
     if (dismiss) fireEvent.click(dismiss);
@@ -34,12 +32,9 @@ test.each([
 ])('the install steps only point to the README on localhost: %s', (origin, isShown) => {
   const spy = vi.spyOn(location, 'origin', 'get').mockReturnValue(origin);
   const services = fakeServices();
-  render(
-    <ServicesContext.Provider
-      value={{ ...services, device: { ...services.device, install: signal('prompt' as const) } }}
-    >
-      <InstallSteps hasProgress={false} />
-    </ServicesContext.Provider>,
+  renderWith(
+    { ...services, device: { ...services.device, install: signal('prompt' as const) } },
+    <InstallSteps hasProgress={false} />,
   );
   spy.mockRestore();
   screen.getByRole('button', { name: 'Install' });

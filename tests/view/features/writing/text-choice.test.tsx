@@ -1,11 +1,10 @@
 // @vitest-environment happy-dom
-import { render, screen, waitFor } from '@testing-library/preact';
+import { screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { TextChoice } from '#features/writing/text-choice.tsx';
 import { applyEdit } from '#progress/writing/writing-edits.ts';
 import { blankWriting } from '#progress/writing/writing.ts';
-import { ServicesContext } from '#services/services.ts';
-import { fakeServices } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
 
 test.each([
   ['wording', 'answer', 2499, true],
@@ -17,11 +16,7 @@ test.each([
     (before, letter) => applyEdit(before, { key: 'key', texts: { [field]: letter.repeat(length) } }, letter, 1),
     blankWriting('key'),
   );
-  render(
-    <ServicesContext.Provider value={fakeServices()}>
-      <TextChoice kind={kind} row={row} labels={{}} />
-    </ServicesContext.Provider>,
-  );
+  renderWith(fakeServices(), <TextChoice kind={kind} row={row} labels={{}} />);
   expect(screen.queryByRole('button', { name: 'Keep both' }) !== null).toBe(canJoin);
 });
 
@@ -31,11 +26,7 @@ test('two versions of a card are shown formatted, with the words marked in which
       applyEdit(before, { key: 'key', texts: { markup: 'markdown', answer: `**Wait** for ${word}` } }, word, 1),
     blankWriting('key'),
   );
-  const { container } = render(
-    <ServicesContext.Provider value={fakeServices()}>
-      <TextChoice kind="ownCard" row={row} labels={{}} />
-    </ServicesContext.Provider>,
-  );
+  const { container } = renderWith(fakeServices(), <TextChoice kind="ownCard" row={row} labels={{}} />);
   const marks = () => Array.from(container.querySelectorAll('mark'), ({ textContent }) => textContent);
   await waitFor(() => expect(new Set(marks())).toEqual(new Set(['three', 'two'])));
   expect(screen.getAllByText('Wait').map(({ tagName }) => tagName)).toEqual(['STRONG', 'STRONG']);
@@ -47,11 +38,7 @@ test('versions of a review’s configuration are described, instead of shown as 
     (before, text, index) => applyEdit(before, { key: 'key', texts: { 'set-up:a': text } }, `v${index}`, 1),
     blankWriting('key'),
   );
-  const { container } = render(
-    <ServicesContext.Provider value={fakeServices()}>
-      <TextChoice kind="designReview" row={row} labels={{}} />
-    </ServicesContext.Provider>,
-  );
+  const { container } = renderWith(fakeServices(), <TextChoice kind="designReview" row={row} labels={{}} />);
   expect(container.textContent).toMatch(/Removed from the review.*etcd, with the findings/);
   expect(container.textContent).not.toContain('{');
 });

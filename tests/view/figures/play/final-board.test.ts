@@ -3,14 +3,12 @@ import { finalBoard } from '#figures/play/final-board.ts';
 import { marksOn } from '#figures/play/marks.ts';
 import { nodeSentences, nodeView } from '#figures/board/node-view.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { loadGame } from '#puzzles/load-game.ts';
 import { startOf } from '#puzzles/start.ts';
 import { lastState, replayAll } from '#simulator/replay.ts';
+import { loadedGame } from '#tests/support/loaded-game.ts';
 
 async function played(system: PuzzleSystem, start: string[]) {
-  const loaded = await loadGame(system);
-  if (!loaded.ok) throw new Error(loaded.error.reason);
-  const game = loaded.value;
+  const game = await loadedGame(system);
   const { replay } = replayAll(game.system, startOf(game, { start }));
   expect(replay.moves).toHaveLength(start.length);
   return { game, replay, board: game.board(lastState(replay)) };

@@ -2,22 +2,13 @@ import { expect, test } from 'vitest';
 import type { Run } from '#content/figures/figure.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { runOfGame } from '#figures/play/run-of-game.ts';
-import { loadGame } from '#puzzles/load-game.ts';
-import { play, startReplay, lastState } from '#simulator/replay.ts';
+import { playSaid } from '#tests/simulation/puzzles/game-of-shop.ts';
+import { loadedGame } from '#tests/support/loaded-game.ts';
 
 /** The picture after the moves that these sentences describe. */
 async function pictureOf(system: PuzzleSystem, moves: readonly string[]): Promise<Run> {
-  const loaded = await loadGame(system);
-  if (!loaded.ok) throw new Error(loaded.error.reason);
-  const game = loaded.value;
-  let replay = startReplay(game.system);
-  for (const wanted of moves) {
-    const state = lastState(replay);
-    const said = game.system.moves(state).map((step) => game.say(state, step));
-    expect(said).toContain(wanted);
-    replay = play(game.system, replay, said.indexOf(wanted)) ?? replay;
-  }
-  return runOfGame(game, replay);
+  const game = await loadedGame(system);
+  return runOfGame(game, playSaid(game, moves));
 }
 
 const elected = 'S1 wins an election with the votes of S1 and S2';

@@ -1,11 +1,9 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
-import { afterEach, expect, test, vi } from 'vitest';
+import { fireEvent, render, screen } from '@testing-library/preact';
+import { expect, test, vi } from 'vitest';
 import { plainText } from '#content/text/markup.ts';
 import { HotSpotList, HotSpotRun } from '#figures/player/hot-spot-question.tsx';
 import { sampleFigure } from '../sample-figure.ts';
-
-afterEach(cleanup);
 
 const run = { nodes: sampleFigure.nodes, events: sampleFigure.events };
 const spots = [

@@ -5,8 +5,7 @@ import type { Figure } from '#content/figures/figure.ts';
 import { repeatedSteps } from '#content/figures/second-run.ts';
 import { RunDialog } from '#figures/player/run-dialog.tsx';
 import { RunFigure } from '#figures/player/run-figure.tsx';
-import { ServicesContext } from '#services/services.ts';
-import { fakeServices } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { sampleFigure } from '../sample-figure.ts';
 
@@ -21,11 +20,7 @@ afterEach(() => {
 
 function replay(run: Figure = sampleFigure, from = run.events.length - 1) {
   const services = fakeServices();
-  const view = render(
-    <ServicesContext.Provider value={services}>
-      <RunDialog run={run} title={run.title} from={from} onClose={() => {}} />
-    </ServicesContext.Provider>,
-  );
+  const view = renderWith(services, <RunDialog run={run} title={run.title} from={from} onClose={() => {}} />);
   return { ...view, services };
 }
 

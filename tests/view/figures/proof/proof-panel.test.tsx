@@ -1,15 +1,14 @@
 // @vitest-environment happy-dom
-import { act, cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
+import { beforeEach, expect, test } from 'vitest';
 import { figureClaims } from '#authoring/prove/figure-claims.ts';
 import { ProofPanel } from '#figures/proof/proof-panel.tsx';
 import type { SearchOutcome } from '#services/simulation/search-service.ts';
 import { ServicesContext } from '#services/services.ts';
 import { announce, LiveRegion } from '#ui/layout/live-region.tsx';
-import { fakeServices } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
 
 beforeEach(() => announce(''));
-afterEach(cleanup);
 
 function show() {
   const services = fakeServices();
@@ -164,11 +163,7 @@ test('a stored answer needs no search, and says where its limits were tighter th
     ({ section, simulation: { breaks } }) => section === 'elections-nobody-needs' && !breaks,
   )!;
   const services = fakeServices();
-  render(
-    <ServicesContext.Provider value={services}>
-      <ProofPanel question={simulation} />
-    </ServicesContext.Provider>,
-  );
+  renderWith(services, <ProofPanel question={simulation} />);
   await press('Can a committed entry be lost?');
   await waitFor(() => expect(text()).toContain('although the solver had tighter limits than this run.'));
   expect(text()).toContain('it does not cover runs that lose many of them');

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, createEvent, fireEvent, render, screen, within } from '@testing-library/preact';
 import { useMemo, useState } from 'preact/hooks';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { beginPlay, makeMove } from '#puzzles/play.ts';
 import { boardMoves } from '#puzzles/board-moves.ts';
 import { boardOfReplay } from '#figures/play/board-of-replay.ts';
@@ -12,13 +12,6 @@ import { latencyMapGame } from '#puzzles/games/latency-map-game.ts';
 import { lastState } from '#simulator/replay.ts';
 import type { BoardNode, BoardState } from '#simulator/board.ts';
 import { gameOfShop } from '#tests/simulation/puzzles/game-of-shop.ts';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
-
-beforeEach(() => {
-  Element.prototype.scrollIntoView = () => {};
-  shortcutsEnabled.value = true;
-});
-afterEach(cleanup);
 
 /** Shows a customer and a shop that can be played with. */
 function show(varied: Partial<PuzzleSystem> = {}) {

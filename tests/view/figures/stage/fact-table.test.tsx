@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/preact';
-import { afterEach, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { gameFor } from '#authoring/loaded-protocols.ts';
 import { solutionOf } from '#authoring/prove/step-moves.ts';
 import type { AskOf } from '#content/lessons/step.ts';
@@ -12,8 +12,6 @@ import { sceneryOfGame, type Scenery } from '#figures/stage/scenery.ts';
 import { settingOfStep } from '#figures/timeline/step-story.ts';
 import { startOf } from '#puzzles/start.ts';
 import { lastState, replayAll } from '#simulator/replay.ts';
-
-afterEach(cleanup);
 
 /** A has accepted x in ballot 1, and C has just begun ballot 3. */
 const overtaking: AskOf<'move'> = {

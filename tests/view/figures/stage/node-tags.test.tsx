@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { Board } from '#figures/stage/board.tsx';
 import { sceneryOf } from '#figures/stage/scenery.ts';
 import { initialWorld } from '#simulator/apply.ts';
@@ -8,8 +8,6 @@ import type { Cell } from '#simulator/node-summary.ts';
 import type { Protocol } from '#simulator/protocol.ts';
 import { boardOf, type BoardState } from '#simulator/board.ts';
 import { noFaults, type RunConfig, type World } from '#simulator/world.ts';
-
-afterEach(cleanup);
 
 interface Durable {
   readonly votedFor: string;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { trayButtons } from '#figures/timeline/tray-buttons.ts';
 import { boardMoves } from '#puzzles/board-moves.ts';
-import { loadGame } from '#puzzles/load-game.ts';
+import { loadedGame } from '#tests/support/loaded-game.ts';
 
 test.each([
   [
@@ -13,12 +13,11 @@ test.each([
     ['from Paris', 'from Paris'],
   ],
 ])('the button of a message names its receiver too if the names %j leave room', async (names, routes) => {
-  const loaded = await loadGame({ protocol: 'raft', names });
-  if (!loaded.ok) throw new Error(loaded.error.reason);
-  const { system, board } = loaded.value;
+  const game = await loadedGame({ protocol: 'raft', names });
+  const { system, board } = game;
   const start = system.init();
-  const timeout = boardMoves(loaded.value, start).find(({ sentence }) => sentence.includes('timer'))!;
+  const timeout = boardMoves(game, start).find(({ sentence }) => sentence.includes('timer'))!;
   const state = system.apply(start, system.moves(start)[timeout.index]);
-  const buttons = trayButtons({ state: board(state), moves: boardMoves(loaded.value, state) }, {});
+  const buttons = trayButtons({ state: board(state), moves: boardMoves(game, state) }, {});
   expect(buttons.map(({ detail }) => detail)).toEqual(routes);
 });

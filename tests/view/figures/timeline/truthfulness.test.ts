@@ -32,13 +32,15 @@ const laneX = ({ lanes }: Story, node: number, width: number): number =>
   ((lanes.indexOf(node) + 0.5) * width) / lanes.length;
 
 describe('what stops being true', () => {
+  const deposed = played(
+    'two-who-lead/at-the-same-moment',
+    'B’s election timer runs out',
+    'B’s request for a vote in term 2 reaches A',
+    'A’s vote in term 2 reaches B',
+  );
+
   test('a deposed leader steps down, in the picture and for a screen reader', () => {
-    const { story } = played(
-      'two-who-lead/at-the-same-moment',
-      'B’s election timer runs out',
-      'B’s request for a vote in term 2 reaches A',
-      'A’s vote in term 2 reaches B',
-    );
+    const { story } = deposed;
     const words = layOutStory(story, 300).scene.notes!.map(({ text }) => text);
     expect(words.join()).toMatch(/leads term 1.*steps down.*leads term 2/);
     expect(storySentences(story).at(-2)).toMatch(/reaches A; A: steps down\b/);
@@ -59,12 +61,7 @@ describe('what stops being true', () => {
   });
 
   test('a leader’s bar covers exactly the moves after which it still leads', () => {
-    const { story } = played(
-      'two-who-lead/at-the-same-moment',
-      'B’s election timer runs out',
-      'B’s request for a vote in term 2 reaches A',
-      'A’s vote in term 2 reaches B',
-    );
+    const { story } = deposed;
     const { shapes, heights, height } = layOutStory(story, 300);
     const heightOf = (label: string, offset = 0) =>
       heights[story.events.findIndex((event) => event.label === label) + offset]!;

@@ -10,13 +10,13 @@ import { type FakeServices, fakeServices, renderScreen } from '#tests/support/fa
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { deleteCard, editCard, importCards, incoming } from '#tests/support/own-cards.ts';
+import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
 
 const content = fixtureContent(withManyCards(3));
 let services: FakeServices;
 beforeEach(() => void (services = fakeServices(content)));
 
-const press = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
 /** The live region repeats a headline that has changed. */
 const headline = (words: string) => screen.findByText(words, { selector: 'p' });
 const list = () => valueOf(readCardList(services));

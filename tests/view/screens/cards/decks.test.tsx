@@ -12,6 +12,7 @@ import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fa
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { deleteCard, importCards, numberedCards } from '#tests/support/own-cards.ts';
+import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append, grade } from '#tests/support/studying.ts';
 
@@ -39,7 +40,6 @@ const counts = async () =>
   within(await screen.findByRole('list', { name: 'Counts' }))
     .getAllByRole('listitem')
     .map(wordsOf);
-const press = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
 const readSection = () => append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
 const review = async (query: string) => {
   for (const { card } of (await valueOf(readFilteredQueue(services, query))).entries) await grade(services, card);
@@ -129,9 +129,9 @@ test('a deck’s cards can be selected and exported from its page', async () => 
   const { import: made } = await importCards(services, numberedCards(2));
   await open(`/cards/?deck=${importDeck(made)}`);
   await counts();
-  for (const step of ['Deck options', 'Export for Anki', 'Export 2 cards']) await press(step);
+  await press('Deck options', 'Export for Anki', 'Export 2 cards');
   await screen.findByText(/^Saved 2 cards/);
-  for (const step of ['Deck options', 'Select cards', 'All', 'Actions', 'Suspend (2 cards)']) await press(step);
+  await press('Deck options', 'Select cards', 'All', 'Actions', 'Suspend (2 cards)');
   await screen.findByText('Suspended 2 cards.');
 });
 
@@ -186,7 +186,7 @@ test('a deck can be renamed, but not to an empty or overlong name, and the renam
   const { import: made } = await importCards(services, numberedCards(2));
   await open(`/cards/?deck=${importDeck(made)}`);
   await counts();
-  for (const step of ['Deck options', 'Rename deck']) await press(step);
+  await press('Deck options', 'Rename deck');
   typeName('x'.repeat(81));
   await press('Save');
   screen.getByText(/81 characters and the limit is 80/, { selector: 'p' });

@@ -3,6 +3,7 @@ import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { conceptsScreen } from '#screens/concepts/concepts-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
+import { append, grade } from '#tests/support/studying.ts';
 
 const show = (services = fakeServices()) => renderScreen(conceptsScreen, {}, services);
 const field = () => screen.getByRole('searchbox', { name: 'Find a concept' });
@@ -50,30 +51,12 @@ test('the slash key moves the focus to the search field', async () => {
 test('a term says whether it is kept, a key concept says where it stands, and both are updated at once', async () => {
   const services = fakeServices();
   await show(services);
-  await services.progress.append([{ kind: 'conceptKept', concept: 'bridge' }], services.clock.now());
+  await append(services, { kind: 'conceptKept', concept: 'bridge' });
   await waitFor(() => expect(entry('Bridge')?.textContent).toContain('kept'));
   expect(entry('Crossing')?.textContent, 'it may be begun without a measured memory').not.toContain('new');
-  await services.progress.append(
-    [
-      {
-        kind: 'cardGraded',
-        card: 'ferry-needs-two',
-        major: 1,
-        during: 'review',
-        elapsedMs: 1,
-        grade: 'good',
-        dueDay: 30_000,
-        memoryBefore: 'unlike any',
-        retention: 0.9,
-      },
-    ],
-    services.clock.now(),
-  );
+  await grade(services, 'ferry-needs-two');
   expect(entry('Crossing')?.textContent).toContain('Module 9.1');
-  await services.progress.append(
-    [{ kind: 'sectionRead', module: '9.1', section: 'two-harbours' }],
-    services.clock.now(),
-  );
+  await append(services, { kind: 'sectionRead', module: '9.1', section: 'two-harbours' });
   await waitFor(() => expect(entry('Crossing')?.textContent).toContain('Learning'));
 });
 

@@ -1,11 +1,10 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/preact';
+import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test } from 'vitest';
 import type { LabModel } from '#screens/lab/lab-model.ts';
 import type { LabSettings } from '#lab/settings.ts';
 import { VerdictPart } from '#screens/lab/verdict-part.tsx';
-import { ServicesContext } from '#services/services.ts';
-import { fakeServices } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
 import { searching, type SearchQuestion } from '#workers/protocol-search.ts';
 import { catalog } from '#protocols/catalog.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
@@ -20,11 +19,7 @@ function Verdict({ model }: { readonly model: LabModel }) {
 
 function open(model: LabModel) {
   const services = fakeServices();
-  render(
-    <ServicesContext.Provider value={services}>
-      <Verdict model={model} />
-    </ServicesContext.Provider>,
-  );
+  renderWith(services, <Verdict model={model} />);
   return services;
 }
 

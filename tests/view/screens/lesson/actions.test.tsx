@@ -12,9 +12,8 @@ import { LONGEST_NAME_CHARACTERS } from '#progress/log/limits.ts';
 import { ToldStep } from '#features/reading/told-step.tsx';
 import { createLessonModel } from '#screens/lesson/lesson-model.ts';
 import { prepareStep, StepView } from '#screens/lesson/step/step-view.tsx';
-import { ServicesContext } from '#services/services.ts';
 import { lastStepOf, markedSamples, SAMPLE_WHY, samples, withSample } from '#tests/authoring/sample-steps.ts';
-import { fakeServices } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderWith } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { answerTo } from '#tests/support/step-answers.ts';
 import { valueOf } from '#tests/support/stores.ts';
@@ -65,11 +64,7 @@ async function lessonWith(sample: Ask) {
       const model = createLessonModel(services, content, section);
       await model.load(link);
       if (link === '') model.goTo(section.steps.length - 1);
-      render(
-        <ServicesContext.Provider value={services}>
-          <StepView {...{ step, model, exits }} />
-        </ServicesContext.Provider>,
-      );
+      renderWith(services, <StepView {...{ step, model, exits }} />);
       await waitFor(() => expect(shown()).toContain(wordsOf(plainText(ask.prompt))));
       return model;
     },

@@ -7,7 +7,9 @@ import { restoreVisit, visitOf } from '#screens/lesson/lesson-visit.ts';
 import { removeAllVisits } from '#services/device/visits.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { gradeCards, logOf, openAnew, press, sectionIsSaved, store } from './reader.ts';
+import { press } from '#tests/support/press.ts';
+import { append } from '#tests/support/studying.ts';
+import { gradeCards, logOf, openAnew, sectionIsSaved } from './reader.ts';
 
 const content = fixtureContent(({ section }) => {
   section.guess!.options.push({ id: 'nine', text: 'Nine', why: 'That is a cruise.' });
@@ -62,7 +64,7 @@ test('showing the answer completes the figure and logs no answer', async () => {
 test.each(['one-page', 'guess', quay, 'letter-and-reply', 'what-to-watch', 'gone', 'also-gone', 'source-harbour-1999'])(
   'the link #%s opens its target, even for a learner who has reached the cards, and answers nothing',
   async (id) => {
-    await store(services, { kind: 'sectionReached', section: section.id, module: '9.1', screen: section.cardsScreen });
+    await append(services, { kind: 'sectionReached', section: section.id, module: '9.1', screen: section.cardsScreen });
     await openAnew(services, `#${id}`);
     expect(document.activeElement?.id).toBe(id);
     expect(screen.getAllByRole('button', { name: 'Show answer' })).toHaveLength(2);

@@ -1,14 +1,12 @@
 // @vitest-environment happy-dom
-import { cleanup, screen, waitFor } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { screen, waitFor } from '@testing-library/preact';
+import { expect, test } from 'vitest';
 import { digestOfLines } from '#authoring/lint/code-rules.ts';
 import { pathOfMovedBlock } from '#screens/lesson/lesson-places.ts';
-import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
 import { deepen } from '#tests/authoring/fixture.ts';
-import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
+import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-
-afterEach(cleanup);
+import { openAnew } from './reader.ts';
 
 const lines = ['tide --now'];
 const checked = { how: 'run', version: 'tide 1.0', digest: digestOfLines(lines) };
@@ -22,10 +20,7 @@ const content = fixtureContent(({ section }) => {
   Object.assign(section.screens[1] ?? {}, { recallsCase: true });
 });
 
-async function open(hash = ''): Promise<void> {
-  history.replaceState(null, '', `/learn/9.1/two-harbours/${hash}`);
-  await renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, fakeServices(content));
-}
+const open = (hash = '') => openAnew(fakeServices(content), hash);
 
 test('"At work" is closed at first', async () => {
   await open();

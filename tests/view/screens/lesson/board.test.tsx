@@ -4,7 +4,9 @@ import { beforeEach, expect, test } from 'vitest';
 import { askIn, inSteps, stepIn } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { logOf, openAnew, press, reload, store } from './reader.ts';
+import { press } from '#tests/support/press.ts';
+import { append } from '#tests/support/studying.ts';
+import { logOf, openAnew, reload } from './reader.ts';
 
 const BOARD = 'lose-the-receipt';
 const content = fixtureContent((fixture) => {
@@ -24,13 +26,13 @@ beforeEach(() => {
 async function resumeAt(step: string, rightChoice?: string): Promise<void> {
   const place = { screen: steps[stepIndex]!.screen, step, stepIndex };
   if (rightChoice)
-    await store(services, {
+    await append(services, {
       kind: 'promptAnswered',
       prompt: `two-harbours#step:${step}`,
       choice: rightChoice,
       isRight: true,
     });
-  await store(services, { kind: 'sectionReached', section: 'two-harbours', module: '9.1', ...place });
+  await append(services, { kind: 'sectionReached', section: 'two-harbours', module: '9.1', ...place });
   await openAnew(services);
   await screen.findByRole('group', { name: 'Possible moves' });
 }

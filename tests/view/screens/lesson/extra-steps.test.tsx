@@ -6,8 +6,10 @@ import type { Fixture } from '#tests/authoring/fixture.ts';
 import { withSummary } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { press } from '#tests/support/press.ts';
+import { append } from '#tests/support/studying.ts';
 import { findablesOf } from '#text-search/findable.ts';
-import { atStep, gradeCards, logOf, openAnew, press, store } from './reader.ts';
+import { atStep, gradeCards, logOf, openAnew } from './reader.ts';
 
 /** Three main steps, followed by a question, a statement, a dial and a question in one's own words. */
 function withSevenSteps(fixture: Fixture): void {
@@ -59,7 +61,7 @@ test('the main steps finish the section, whose ending offers the extra steps, wh
 
 test('an answer from before a step became extra counts as played, and the link opens the first that is not', async () => {
   const prompts = ['step:where-it-lands', 'why-wait'].map((name) => `two-harbours#${name}`);
-  await store(
+  await append(
     services,
     ...prompts.map((prompt) => ({ kind: 'promptAnswered', prompt, choice: '1', isRight: true }) as const),
     read,
@@ -71,7 +73,7 @@ test('an answer from before a step became extra counts as played, and the link o
 });
 
 test('whoever stops among the extra steps comes back there, and can go to the main steps', async () => {
-  await store(services, read);
+  await append(services, read);
   await openAnew(services, '#extra-steps');
   await press('South', 'Next');
   await openAnew(services);

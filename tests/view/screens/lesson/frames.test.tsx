@@ -1,13 +1,14 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/preact';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { render, screen, waitFor } from '@testing-library/preact';
+import { beforeEach, expect, test } from 'vitest';
 import { PrintedSection } from '#features/print/printed-reading.tsx';
 import { loadParagraph } from '#features/reading/load-paragraph.ts';
-import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
-import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
+import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { findablesOf } from '#text-search/findable.ts';
+import { openAnew } from './reader.ts';
 
 const drawing = (meaning: string) => ({ meaning, nodes: [{ id: 'ferry', at: [80, 50] as [number, number] }] });
 const frames = (...captions: string[]) =>
@@ -21,14 +22,8 @@ const module = (await content.module('9.1'))!;
 
 let services: FakeServices;
 beforeEach(() => void (services = fakeServices(content)));
-afterEach(cleanup);
 
-async function open(hash = ''): Promise<void> {
-  cleanup();
-  history.replaceState(null, '', `/learn/9.1/two-harbours/${hash}`);
-  await renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, services);
-}
-const press = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
+const open = (hash = '') => openAnew(services, hash);
 const isHeading = (name: string | RegExp) => screen.findByRole('heading', { level: 1, name });
 const isSaved = (count: number) =>
   waitFor(async () => expect(await valueOf(services.progress.events())).toHaveLength(count));

@@ -10,14 +10,12 @@ import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fa
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { sectionIsSaved } from './reader.ts';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 
 const address = '/learn/9.1/two-harbours/';
 let services: FakeServices;
 beforeEach(() => {
   localStorage.clear();
   services = fakeServices();
-  shortcutsEnabled.value = true;
   history.replaceState(null, '', address);
 });
 

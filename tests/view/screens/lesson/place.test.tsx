@@ -9,8 +9,10 @@ import { removeAllVisits } from '#services/device/visits.ts';
 import { withSummary } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
-import { atStep, follow, logOf, openAnew, press, store } from './reader.ts';
+import { append } from '#tests/support/studying.ts';
+import { atStep, follow, logOf, openAnew } from './reader.ts';
 
 const content = fixtureContent(withSummary);
 const module = (await content.module('9.1'))!;
@@ -86,7 +88,7 @@ test.each([
 });
 
 test('an answer at a place that was worked out from an older one saves that place', async () => {
-  await store(services, { kind: 'sectionReached', ...ids, screen: 1, step: 'how-deep', stepIndex: 2 });
+  await append(services, { kind: 'sectionReached', ...ids, screen: 1, step: 'how-deep', stepIndex: 2 });
   await openAnew(services);
   await press('South');
   await hasLog('at how-deep', 'step:where-it-lands true', 'at where-it-lands');

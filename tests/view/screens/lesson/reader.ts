@@ -2,9 +2,9 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect } from 'vitest';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
-import type { EventBody } from '#progress/log/event.ts';
 import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
 import { renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
+import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
 
 /** Opens a section in a new entry of the history, as a link or a restarted app does. */
@@ -19,10 +19,6 @@ export async function reload(services: FakeServices, section = 'two-harbours'): 
   cleanup();
   await renderScreen(lessonScreen, { module: '9.1', section }, services.reloaded());
   await waitFor(() => expect(document.activeElement).not.toBe(document.body));
-}
-
-export async function press(...names: readonly (string | RegExp)[]): Promise<void> {
-  for (const name of names) fireEvent.click(await screen.findByRole('button', { name }));
 }
 
 export const atStep = (number: number): Promise<HTMLElement> =>
@@ -59,9 +55,6 @@ export function follow(hash: string): void {
   fireEvent(window, new Event('popstate'));
   fireEvent(window, new Event('hashchange'));
 }
-
-export const store = (services: FakeServices, ...bodies: readonly EventBody[]): Promise<unknown> =>
-  valueOf(services.progress.append(bodies, services.clock.now()));
 
 /** The places and answers in the log, as in `at how-deep` and `step:how-many false`, and the kinds of all other events. */
 export async function logOf(services: FakeServices): Promise<readonly string[]> {

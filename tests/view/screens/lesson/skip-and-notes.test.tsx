@@ -2,22 +2,18 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { notesIn } from '#features/notes/note.ts';
-import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
 import { searchScreen } from '#screens/search/search-screen.tsx';
 import { notesScreen } from '#screens/you/notes-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { valueOf } from '#tests/support/stores.ts';
+import { openAnew } from './reader.ts';
 
 let services: FakeServices;
 beforeEach(() => {
   services = fakeServices();
 });
 
-async function read(hash = '') {
-  cleanup();
-  history.replaceState(null, '', `/learn/9.1/two-harbours/${hash}`);
-  await renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, services);
-}
+const read = (hash = '') => openAnew(services, hash);
 const press = async (name: string | RegExp) =>
   fireEvent.click((await screen.findAllByRole('button', { name }))[0] as Element);
 const section = () => valueOf(services.progress.row('section', 'two-harbours'));

@@ -9,9 +9,11 @@ import { notesOn } from '#screens/lesson/bookmarks.tsx';
 import { inTwoHalves } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { readStanding } from '#services/study/read-standing.ts';
-import { atStep, finish, gradeCards, logOf, openAnew, press, sectionIsSaved, store } from './reader.ts';
+import { append } from '#tests/support/studying.ts';
+import { atStep, finish, gradeCards, logOf, openAnew, sectionIsSaved } from './reader.ts';
 
 const content = fixtureContent(inTwoHalves);
 const module = (await content.module('9.1'))!;
@@ -31,7 +33,7 @@ beforeEach(() => {
 const sectionsRead = async () => moduleState(module.summary, await valueOf(readStanding(services))).done;
 
 test('whoever has finished the whole section has finished both halves, even while reading them again', async () => {
-  await store(services, { kind: 'sectionRead', ...whole });
+  await append(services, { kind: 'sectionRead', ...whole });
   expect(await sectionsRead()).toBe(2);
   await openAnew(services, '', 'deep-water');
   await press('Show answer', 'Next');
@@ -60,7 +62,7 @@ test.each([
   [{ screen: 3, step: 'letter-and-reply', stepIndex: 5 }, 2],
   [{ screen: 3 }, 1],
 ])('the place %j leads to its step in the second half, and only once', async (place, step) => {
-  await store(services, missedDial, { kind: 'sectionReached', ...whole, ...place });
+  await append(services, missedDial, { kind: 'sectionReached', ...whole, ...place });
   await openAnew(services);
   expect(services.visited).toEqual(['/learn/9.1/deep-water/']);
   await openAnew(services, '', 'deep-water');
@@ -72,7 +74,7 @@ test.each([
 });
 
 test('an answer, a link, a quotation and a note follow their step', async () => {
-  await store(services, missedDial);
+  await append(services, missedDial);
   await openAnew(services, '', 'deep-water');
   await screen.findByRole('button', { name: 'Go to step 1', description: 'Missed on the first try' });
   await openAnew(services, '#how-deep');
@@ -91,7 +93,7 @@ test('the cards of a first half are no place in the second, although a step ther
       fixture.deeper[0]!.steps![0]!.screen = 2;
     }),
   );
-  await store(services, { kind: 'sectionReached', ...whole, screen: 2, stepIndex: 4 });
+  await append(services, { kind: 'sectionReached', ...whole, screen: 2, stepIndex: 4 });
   await openAnew(services);
   await screen.findByText('From memory · 1 of 2');
   expect(services.visited).toEqual([]);
@@ -104,7 +106,7 @@ test('a second half that is a deeper section keeps the answers, but takes nobody
       fixture.module.deeper = fixture.module.sections.splice(1);
     }),
   );
-  await store(services, missedDial, { kind: 'sectionReached', ...whole, screen: 3, step: 'how-deep', stepIndex: 4 });
+  await append(services, missedDial, { kind: 'sectionReached', ...whole, screen: 3, step: 'how-deep', stepIndex: 4 });
   await openAnew(services);
   await screen.findByText('From memory · 1 of 2');
   expect(services.visited).toEqual([]);

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, render, screen } from '@testing-library/preact';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { PrintedSection } from '#features/print/printed-reading.tsx';
 import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
@@ -11,8 +11,6 @@ const content = fixtureContent(({ section }) => {
 });
 const module = (await content.module('9.1'))!;
 const section = module.sections[0]!;
-
-afterEach(cleanup);
 
 test('the drawing of a step stands below its title, in the lesson and in print', async () => {
   const { title, blocks } = section.steps[1]!.page!;

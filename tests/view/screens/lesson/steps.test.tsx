@@ -8,9 +8,9 @@ import { lessonScreen } from '#screens/lesson/lesson-screen.tsx';
 import { askIn, inSteps } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { findablesOf } from '#text-search/findable.ts';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 import { finish, unfold } from './reader.ts';
 
 const content = fixtureContent(inSteps);
@@ -22,7 +22,6 @@ const solution = (askIn({ section }, 'move').solution ?? []).map(({ sentence }) 
 let services: FakeServices;
 beforeEach(() => {
   services = fakeServices(content);
-  shortcutsEnabled.value = true;
 });
 
 /** Waits until the log has been read, which is when the step or the page takes the focus. */
@@ -32,7 +31,6 @@ async function open(hash = '', to: FakeServices = services): Promise<void> {
   await renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, to);
   await waitFor(() => expect(document.activeElement).not.toBe(document.body));
 }
-const press = async (name: string | RegExp) => fireEvent.click(await screen.findByRole('button', { name }));
 const isAt = (id: string) => screen.findByRole('img', { name: `Step ${ids.indexOf(id) + 1} of 8` });
 const shows = (name: string | RegExp) => screen.findByRole('img', { name });
 const verdict = () => document.querySelector('[data-verdict]');
@@ -51,10 +49,6 @@ async function openAt(id: string): Promise<void> {
   await isAt(id);
 }
 
-async function pressAll(...names: readonly (string | RegExp)[]): Promise<void> {
-  for (const name of names) await press(name);
-}
-
 async function dialTo(position: number): Promise<void> {
   fireEvent.click(screen.getAllByRole('radio')[position]!);
   await press('Submit');
@@ -71,7 +65,7 @@ test('one tap on the picture answers, and the step keeps its verdict until Next'
   await openAt('where-it-lands');
   await press('The island');
   await hasVerdict(/The island has no quay\./);
-  await pressAll('Ask me again', 'South');
+  await press('Ask me again', 'South');
   await hasVerdict(/^Correct\. The route ends there/);
   await waitFor(async () => expect(await answers()).toEqual(['two-harbours#step:where-it-lands false']));
   await open();
@@ -83,7 +77,7 @@ test('one tap on the picture answers, and the step keeps its verdict until Next'
 
 test('a second tap unmarks a target, and a partial answer says how much is missing', async () => {
   await openAt('who-has-a-quay');
-  await pressAll('The buoy', 'North', 'The buoy', 'Submit');
+  await press('The buoy', 'North', 'The buoy', 'Submit');
   await hasVerdict(/You’ve found 1 of 2\./);
 });
 
@@ -161,7 +155,7 @@ test('a mistake plays out in the picture, and marks survive a step back', async 
   await shows('North and South lie on two shores.');
   await press('Two');
   await shows('Both shores have a harbour.');
-  await pressAll('Go to step 4', 'North', 'Back');
+  await press('Go to step 4', 'North', 'Back');
   await isAt('where-it-lands');
   await press('Go to step 4');
   expect(await screen.findByRole('button', { name: 'North', pressed: true })).toBeTruthy();
@@ -176,7 +170,7 @@ test('several options that are only words are checkboxes, of which a miss names 
   await open('', { ...services, content: edited });
   const submit = async (...toggled: (string | RegExp)[]) => {
     for (const name of toggled) fireEvent.click(await screen.findByRole('checkbox', { name }));
-    await pressAll('Submit');
+    await press('Submit');
   };
   await submit('One', 'Two');
   await hasVerdict(/You selected “One”\. It has to land somewhere\./);

@@ -12,9 +12,10 @@ import { soundPuzzle } from '#tests/authoring/fixture.ts';
 import { withSummary } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { findablesOf } from '#text-search/findable.ts';
-import { atStep, finish, follow, openAnew, press, unfold } from './reader.ts';
+import { atStep, finish, follow, openAnew, unfold } from './reader.ts';
 
 const content = fixtureContent((fixture) => {
   withSummary(fixture);

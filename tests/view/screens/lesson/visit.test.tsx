@@ -6,7 +6,9 @@ import { deepen } from '#tests/authoring/fixture.ts';
 import { withSummary } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { atStep, finish, gradeCards, openAnew, press, reload, sectionIsSaved, store } from './reader.ts';
+import { press } from '#tests/support/press.ts';
+import { append } from '#tests/support/studying.ts';
+import { atStep, finish, gradeCards, openAnew, reload, sectionIsSaved } from './reader.ts';
 
 const content = fixtureContent(withSummary);
 const ids = { section: 'two-harbours', module: '9.1' };
@@ -66,9 +68,9 @@ test('a damaged record is ignored', async () => {
 
 test('a later place of another device counts, and its finish drops the visit even on a reload', async () => {
   await leaveHalfDone();
-  await store(services, { kind: 'sectionReached', ...ids, screen: 3, step: 'how-deep', stepIndex: 4 });
+  await append(services, { kind: 'sectionReached', ...ids, screen: 3, step: 'how-deep', stepIndex: 4 });
   expect((await opened()).state).toMatchObject({ at: 4, records: { 'who-has-a-quay': { draft: 'north' } } });
-  await store(services, { kind: 'sectionRead', ...ids });
+  await append(services, { kind: 'sectionRead', ...ids });
   await reload(services);
   await atStep(1);
   expect(document.querySelector('[data-hollow]')).toBeNull();
@@ -106,7 +108,7 @@ test.each([
 });
 
 test('a second reading survives a reload, but not opening the section anew', async () => {
-  await store(services, { kind: 'sectionRead', ...ids });
+  await append(services, { kind: 'sectionRead', ...ids });
   await openAnew(services);
   await press('Go to step 4');
   await reload(services);

@@ -1,11 +1,12 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
+import { cleanup, screen, waitFor } from '@testing-library/preact';
 import type { Window as HappyWindow } from 'happy-dom';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import { puzzleScreen } from '#screens/puzzles/puzzle-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, puzzleWithClaims } from '#tests/support/fixture-puzzle.ts';
+import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
 
 const [silence, twice, withKey] = puzzleWithClaims.rounds as [ProvenRound, ProvenRound, ProvenRound];
@@ -15,17 +16,14 @@ let services: FakeServices;
 beforeEach(() => {
   history.replaceState(null, '', '/puzzles/silent-shop/');
   localStorage.clear();
-  window.scrollTo = () => {};
   // A claim then asks at once, without playing its try first.
   device.prefersReducedMotion = 'reduce';
-  Element.prototype.scrollIntoView = () => {};
 });
 afterEach(() => {
   cleanup();
   device.prefersReducedMotion = 'no-preference';
 });
 
-const press = async (name: string | RegExp) => fireEvent.click(await screen.findByRole('button', { name }));
 const events = () => valueOf(services.progress.events());
 const focused = () => document.activeElement?.textContent;
 
@@ -81,7 +79,7 @@ test('in a possible round, a claim gives no move away, and the round ends with t
   await press('Keep trying');
   await screen.findByRole('button', { name: 'Hint' });
   expect(screen.queryByText(/^A good next move/)).toBeNull();
-  for (const move of [/^Customer pays 20/, /reaches Shop/, /times out/]) await press(move);
+  await press(/^Customer pays 20/, /reaches Shop/, /times out/);
   await screen.findByText(/It counts as solved with help/);
   expect(screen.getByRole('group', { name: 'The whole run' }).textContent).toContain('cannot know');
 });
@@ -118,7 +116,7 @@ test('an optional round can be skipped, and a round that has a stand-in is not l
     { ...withKey, id: 'new', replaces: withKey.id },
     { ...withKey, isExtra: true },
   );
-  for (const move of [/^Customer pays 20/, /reaches Shop/, /times out/]) await press(move);
+  await press(/^Customer pays 20/, /reaches Shop/, /times out/);
   await press('Skip next round');
   await screen.findByText('Round 3 of 3');
   await press('Story');

@@ -1,17 +1,11 @@
-import { beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
-import type { Game } from '#puzzles/game.ts';
-import { loadGame } from '#puzzles/load-game.ts';
 import { explainedPaths } from '#screens/puzzles/explained-paths.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
+import { loadedGame } from '#tests/support/loaded-game.ts';
 
 const [silence] = fixturePuzzle.rounds as [ProvenRound];
-let game: Game;
-beforeAll(async () => {
-  const loaded = await loadGame(silence.system);
-  if (!loaded.ok) throw new Error(loaded.error.reason);
-  game = loaded.value;
-});
+const game = await loadedGame(silence.system);
 
 test('the player’s own path is explained alone if everything that was written holds for it', () => {
   const { own, stored } = explainedPaths(game, silence, [0, 0, 1]);

@@ -6,6 +6,7 @@ import type { ProvenRound } from '#content/compiled.ts';
 import { puzzleScreen } from '#screens/puzzles/puzzle-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, guidedPuzzle } from '#tests/support/fixture-puzzle.ts';
+import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append } from '#tests/support/studying.ts';
 
@@ -15,8 +16,6 @@ const { device } = (window as unknown as HappyWindow).happyDOM.settings;
 let services: FakeServices;
 beforeEach(() => {
   history.replaceState(null, '', '/puzzles/silent-shop/');
-  window.scrollTo = () => {};
-  Element.prototype.scrollIntoView = () => {};
   device.prefersReducedMotion = 'reduce';
 });
 afterEach(() => {
@@ -25,7 +24,6 @@ afterEach(() => {
 });
 
 const show = () => renderScreen(puzzleScreen, { puzzle: 'silent-shop' }, services);
-const press = async (name: string | RegExp) => fireEvent.click(await screen.findByRole('button', { name }));
 const spoken = () => screen.getByRole('status').textContent;
 const caption = () => document.querySelector('[data-caption]')?.textContent;
 const listed = () =>
@@ -88,16 +86,16 @@ test.each([
   ['after being shown a move', ['Hint', 'Show me one move'], 'You took 4 moves.'],
 ])('a shortest solution is only praised if it was found unaided: %s', async (_, detour, verdict) => {
   await open({ ...twice, guide: { mistakes: twice.guide!.mistakes! } }, [0, 0]);
-  for (const name of [...detour, /^Customer’s request times out/, /\(try 2\) reaches Shop/]) await press(name);
+  await press(...detour, /^Customer’s request times out/, /\(try 2\) reaches Shop/);
   expect(await screen.findByText(verdict)).toBeTruthy();
 });
 
 test('a player who keeps playing after a mistake can still undo one move', async () => {
   await open(withKey);
-  for (const name of [/^Customer pays 20/, /^Customer’s request times out/, 'Keep playing']) await press(name);
+  await press(/^Customer pays 20/, /^Customer’s request times out/, 'Keep playing');
   fireEvent.click(await screen.findByText(/^pay 20, try 2/, { selector: 'button' }));
   await screen.findByText('3 moves');
-  for (const name of ['More', 'Undo the last move']) await press(name);
+  await press('More', 'Undo the last move');
   expect(await screen.findByText('2 moves')).toBeTruthy();
 });
 
@@ -158,7 +156,7 @@ test('Undo stops at the opening, and an older attempt that left the opening has 
 
 test('an ending highlights the events that its round names, below the lesson', async () => {
   await open({ ...twice, lesson: 'Retries repeat work.', timeline: { highlights: ['Customer: request times out'] } });
-  for (const name of [/^Pay/, /^Time out/, /\(try 2\) reaches Shop/]) await press(name);
+  await press(/^Pay/, /^Time out/, /\(try 2\) reaches Shop/);
   const cause = await screen.findByText(/this is what went wrong/);
   expect(cause.textContent).toContain('Customer: request times out (this is what went wrong)');
   expect(screen.getByText('Retries repeat work.').compareDocumentPosition(cause)).toBe(

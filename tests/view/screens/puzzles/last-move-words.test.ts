@@ -5,25 +5,15 @@ import { puzzle } from '#content/puzzles/puzzle.ts';
 import type { Game } from '#puzzles/game.ts';
 import { nearMissOf } from '#puzzles/start.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { loadGame } from '#puzzles/load-game.ts';
 import { lastMoveWords } from '#figures/play/last-move-words.ts';
 import { replayAll } from '#simulator/replay.ts';
-
-async function gameOf(system: PuzzleSystem): Promise<Game> {
-  const loaded = await loadGame(system);
-  if (!loaded.ok) throw new Error(loaded.error.reason);
-  return loaded.value;
-}
+import { playSaid } from '#tests/simulation/puzzles/game-of-shop.ts';
+import { loadedGame } from '#tests/support/loaded-game.ts';
 
 /** Plays the moves with these sentences, and returns what is said about the last of them. */
 async function wordsAfter(system: PuzzleSystem, sentences: readonly string[]): Promise<string> {
-  const game = await gameOf(system);
-  const path: number[] = [];
-  for (const sentence of sentences) {
-    const state = replayAll(game.system, path).replay.states.at(-1);
-    path.push(game.system.moves(state).findIndex((step) => game.say(state, step) === sentence));
-  }
-  return lastMoveWords(game, replayAll(game.system, path).replay);
+  const game = await loadedGame(system);
+  return lastMoveWords(game, playSaid(game, sentences));
 }
 
 test('a move that changes something is told in its own words', async () => {
@@ -77,7 +67,7 @@ function checkCaption(game: Game, path: readonly number[]): void {
 test.each(rounds)(
   '%s: each delivery is told as a decision with its reason, on the stored way and off it',
   async (_, round) => {
-    const game = await gameOf(round.system);
+    const game = await loadedGame(round.system);
     const way = round.truth?.kind === 'possible' ? round.truth.path : nearMissOf(game, round);
     for (let length = 1; length <= way.length; length++) checkCaption(game, way.slice(0, length));
     const wander = (choices: readonly number[]): void => {

@@ -11,9 +11,9 @@ import { wayAfterPuzzle } from '#screens/puzzles/way-on.ts';
 import { replayAll } from '#simulator/replay.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
+import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append } from '#tests/support/studying.ts';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 
 let services: FakeServices;
 const openWith = (puzzle: ProvenPuzzle) => {
@@ -22,15 +22,11 @@ const openWith = (puzzle: ProvenPuzzle) => {
 beforeEach(() => {
   history.replaceState(null, '', '/puzzles/silent-shop/');
   localStorage.clear();
-  shortcutsEnabled.value = true;
-  window.scrollTo = () => {};
-  Element.prototype.scrollIntoView = () => {};
   openWith(fixturePuzzle);
 });
 
 const show = () => renderScreen(puzzleScreen, { puzzle: 'silent-shop' }, services);
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
-const press = async (name: string | RegExp) => fireEvent.click(await screen.findByRole('button', { name }));
 const choose = async (name: string) => fireEvent.click(await screen.findByRole('radio', { name }));
 const events = async () => valueOf(services.progress.events());
 const lastEvent = async () => (await events()).at(-1);
@@ -458,7 +454,7 @@ describe('a round of the first release, which has no reasons', () => {
 
   test('gives all its hints', async () => {
     await play();
-    for (const name of ['Hint', 'Give me a nudge', 'Explain the approach', 'Give me another hint']) await press(name);
+    await press('Hint', 'Give me a nudge', 'Explain the approach', 'Give me another hint');
     expect(
       within(await dialog('Hints'))
         .getAllByRole('listitem')

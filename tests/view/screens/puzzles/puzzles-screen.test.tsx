@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { puzzlesScreen } from '#screens/puzzles/puzzles-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
+import { append } from '#tests/support/studying.ts';
 
 const row = () => screen.findByRole('link', { name: /The silent shop/ });
 const tried = { puzzle: 'silent-shop', rung: 'alone', hints: 0, wrongClaims: 0 } as const;
@@ -15,14 +16,11 @@ test('puzzles are listed by module, with their concept and how far the learner g
   const services = fakeServices(contentWithPuzzle());
   await renderScreen(puzzlesScreen, {}, services);
   expect((await row()).textContent).toMatch(/Crossing.*3 rounds/);
-  await services.progress.append(
-    [{ kind: 'puzzleAttempted', ...tried, round: 'silence', path: [] }],
-    services.clock.now(),
-  );
+  await append(services, { kind: 'puzzleAttempted', ...tried, round: 'silence', path: [] });
   expect(await screen.findByText('tried')).toBeTruthy();
-  await services.progress.append([solved('silence')], services.clock.now());
+  await append(services, solved('silence'));
   expect(await screen.findByText('1 of 3 solved')).toBeTruthy();
-  await services.progress.append([solved('twice'), solved('with-a-key')], services.clock.now());
+  await append(services, solved('twice'), solved('with-a-key'));
   expect(await screen.findByText('solved')).toBeTruthy();
 });
 
@@ -31,7 +29,7 @@ test('the easy puzzles come first until one puzzle is solved', async () => {
   await renderScreen(puzzlesScreen, {}, services);
   expect(await screen.findByRole('heading', { name: 'Start with these' })).toBeTruthy();
   expect(screen.getAllByRole('link', { name: /The silent shop/ })).toHaveLength(1);
-  await services.progress.append([solved('silence'), solved('twice'), solved('with-a-key')], services.clock.now());
+  await append(services, solved('silence'), solved('twice'), solved('with-a-key'));
   expect(await screen.findByText('solved')).toBeTruthy();
   expect(screen.queryByRole('heading', { name: 'Start with these' })).toBeNull();
   expect(await row()).toBeTruthy();
@@ -51,10 +49,10 @@ test('a repair counts as a round, and the next puzzle is offered once that is so
     { ...fixturePuzzle, id: 'other', title: 'Another' },
   ];
   const services = fakeServices({ ...contentWithPuzzle(), puzzles: async () => ({ puzzles }) });
-  await services.progress.append([solved('silence'), solved('twice'), solved('with-a-key')], services.clock.now());
+  await append(services, solved('silence'), solved('twice'), solved('with-a-key'));
   await renderScreen(puzzlesScreen, {}, services);
   expect(await screen.findByText('3 of 4 solved')).toBeTruthy();
-  await services.progress.append([read, solved('repair')], services.clock.now());
+  await append(services, read, solved('repair'));
   expect(await screen.findByText('solved')).toBeTruthy();
   expect(screen.getByRole('heading', { name: 'Up next' }).parentElement?.textContent).toContain('Another');
 });
@@ -69,10 +67,10 @@ test.each([
     { ...fixturePuzzle, id: 'other', title: 'Another' },
   ];
   const services = fakeServices({ ...contentWithPuzzle(), puzzles: async () => ({ puzzles }) });
-  await services.progress.append([solved('silence'), solved('twice'), solved('with-a-key')], services.clock.now());
+  await append(services, solved('silence'), solved('twice'), solved('with-a-key'));
   await renderScreen(puzzlesScreen, {}, services);
   await screen.findByText('solved');
   expect(screen.queryByRole('heading', { name: 'Up next' })).toBeNull();
-  await services.progress.append([event], services.clock.now());
+  await append(services, event);
   expect((await screen.findByRole('heading', { name: 'Up next' })).parentElement?.textContent).toContain('Another');
 });

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { hourWords, keptReminderHour } from '#features/reminder/reminder-hour.ts';
 import { reviewScreen } from '#screens/review/review-screen.tsx';
@@ -10,12 +10,8 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append, grade } from '#tests/support/studying.ts';
-import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
 
 let services: FakeServices;
-beforeEach(() => {
-  shortcutsEnabled.value = true;
-});
 
 const begin = async (change: (fixture: Fixture) => void = withManyCards(5)) => {
   services = fakeServices(fixtureContent(change));

@@ -6,6 +6,7 @@ import { readSettings } from '#services/study/settings.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
+import { append } from '#tests/support/studying.ts';
 
 /** Opens the settings on 22 November 2026, with 200 new cards. */
 async function open(services = fakeServices(fixtureContent(withManyCards(200)))) {
@@ -54,7 +55,7 @@ test('a deadline says which rhythm it assumes, and forecasts with it', async () 
   await screen.findByText(/you study every day\..*7 new cards a day/);
   cleanup();
   for (const section of ['one', 'two']) {
-    await services.progress.append([{ kind: 'sectionRead', module: '9.1', section }], services.clock.now());
+    await append(services, { kind: 'sectionRead', module: '9.1', section });
     services.pass({ days: 7 });
   }
   await open(services);

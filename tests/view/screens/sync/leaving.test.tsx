@@ -7,6 +7,7 @@ import { settingsScreen } from '#screens/settings/settings-screen.tsx';
 import { syncScreen } from '#screens/sync/sync-screen.tsx';
 import { readCode } from '#services/sync/pairing-code.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
+import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { fakeSync } from '#tests/support/sync/fake-sync.ts';
 import { memoryRemote } from '#tests/support/sync/memory-remote.ts';
@@ -40,25 +41,23 @@ async function deviceWithUnsent() {
   return { services: { ...base, sync }, storage, remote };
 }
 
-const tap = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
-
 test.each(['Delete everything…', 'Turn off sync…', 'Enter another code'])(
   '"%s" counts what is unsent, and offers to sync and to keep the code first',
   async (button) => {
     const { services, storage } = await deviceWithUnsent();
     if (button.startsWith('Delete')) await renderScreen(settingsScreen, {}, services);
     else await renderScreen(syncScreen, {}, services);
-    await tap(button);
+    await press(button);
     const dialog = within(await screen.findByRole('dialog'));
     await dialog.findByText('3 answers and changes on this device haven’t reached your storage.');
     dialog.getByText(/^Save your sync code first/);
     fireEvent.click(dialog.getByRole('button', { name: 'Save as a file' }));
     expect(readCode(services.savedFiles[0]?.text ?? '')).toEqual({ ok: true, value: pairing });
 
-    await tap('Sync first');
+    await press('Sync first');
     await dialog.findByText(/^3 answers and changes .* storage. github.com isn’t responding/);
     storage.isDown = false;
-    await tap('Sync first');
+    await press('Sync first');
     await dialog.findAllByText('Everything on this device has reached your storage.');
   },
 );

@@ -12,6 +12,7 @@ import type { Remote, RemoteError } from '#sync/remote.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { testImage } from '#tests/support/images.ts';
 import { importCards, incoming } from '#tests/support/own-cards.ts';
+import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { fakeSync } from '#tests/support/sync/fake-sync.ts';
 import { memoryRemote } from '#tests/support/sync/memory-remote.ts';
@@ -43,7 +44,6 @@ function device(remote = memoryRemote()) {
   return { ...base, sync, remote, storage, keep, connect, show };
 }
 
-const tap = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
 const type = async (label: string, value: string) =>
   fireEvent.input(await screen.findByLabelText(label), { target: { value } });
 const heard = (words: RegExp) => waitFor(() => expect(screen.getByRole('status').textContent).toMatch(words));
@@ -52,18 +52,18 @@ test('the first device is asked to keep its code until it says so, and the saved
   const { show, keep, savedFiles, sync } = device();
   await keep('lease');
   await show();
-  await tap('Test and enable');
+  await press('Test and enable');
   await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText('Repository')));
   await type('Repository', 'you/progress');
   await type('Token', 'good');
-  await tap('Test and enable');
+  await press('Test and enable');
   await heard(/^Synced today at 12:00. Sent 1 answer or change.$/);
   expect(document.body.innerHTML).not.toContain('QUORUM1');
   screen.getByText('Save the code in your password manager.');
-  await tap('Show code');
-  await tap('Save as a file');
+  await press('Show code');
+  await press('Save as a file');
   expect(readCode(savedFiles[0]?.text ?? '')).toEqual({ ok: true, value: sync.service.state.value.pairing });
-  await tap('I’ve saved it');
+  await press('I’ve saved it');
   await waitFor(() => expect(screen.queryByText('Save the code in your password manager.')).toBeNull());
 });
 
@@ -73,10 +73,10 @@ test('an old code whose token has expired still brings the progress back', async
   await lost.connect();
   await device(lost.remote).show();
   await type('Or paste the code', codeOf({ ...pairing, access: { ...access, token: 'expired' } }));
-  await tap('Join');
+  await press('Join');
   await heard(/rejected the token/);
   fireEvent.input(screen.getAllByLabelText('Token')[0] as Element, { target: { value: 'good' } });
-  await tap('Test and save');
+  await press('Test and save');
   await heard(/Received 1 answer or change/);
 });
 
@@ -87,7 +87,7 @@ test('setting up a storage a second time is refused, and leaves sync off', async
   await second.show();
   await type('Repository', 'you/progress');
   await type('Token', 'good');
-  await tap('Test and enable');
+  await press('Test and enable');
   await heard(/encrypted with another key. Join with the code/);
   expect([second.sync.isOn(), first.remote.files.size]).toEqual([false, 1]);
 });
@@ -98,7 +98,7 @@ test('a damaged file is named with its remedy', async () => {
   const name = [...remote.files.keys()][0]?.replace(/-\w+-/, '-other-') ?? '';
   remote.put(name, Uint8Array.of(1, 2, 3));
   await show();
-  await tap('Sync now');
+  await press('Sync now');
   await heard(/A file in the storage is damaged, but everything else was synced/);
   screen.getByText(`quorum/${name}`);
 });
@@ -108,7 +108,7 @@ test('during a rate limit nothing is sent, even on request, and sync goes on aft
   await connect();
   storage.error = { kind: 'rate-limit', waitMs: 600_000 };
   await show();
-  await tap('Sync now');
+  await press('Sync now');
   await heard(/asks for a pause of 10 minutes/);
   Object.assign(storage, { error: null, lists: 0 });
   await sync.service.syncNow();
@@ -219,8 +219,8 @@ test('switching off forgets the secrets, keeps the progress, and says so', async
   await keep('lease');
   await connect();
   await show();
-  await tap('Turn off sync…');
-  await tap('Turn off');
+  await press('Turn off sync…');
+  await press('Turn off');
   await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^Sync is off on this device/));
   expect([sync.kept.size, (await valueOf(progress.summary())).events]).toEqual([0, 1]);
 });
@@ -236,9 +236,9 @@ test('a renamed repository needs only its new address', async () => {
   const { connect, show, sync } = device();
   await connect();
   await show();
-  await tap('Change token or URL');
+  await press('Change token or URL');
   await type('Repository', 'https://github.com/you/renamed/settings');
-  await tap('Test and save');
+  await press('Test and save');
   await waitFor(() =>
     expect(sync.service.state.value.pairing?.access).toEqual({ ...access, repository: 'you/renamed' }),
   );
@@ -252,7 +252,7 @@ test('an unreadable answer is an outage if the storage has worked, and counts fr
   await sync.service.syncNow();
   pass({ ms: 60_000 });
   await show();
-  await tap('Sync now');
+  await press('Sync now');
   await heard(/^github.com may be down/);
   expect(sync.service.state.value.failed).toMatchObject({ since, at: since + 60_000 });
 });
@@ -263,7 +263,7 @@ test('another host under GitHub is questioned, and the words of a server are sho
   await show();
   await type('Repository', 'https://git.example/you/progress');
   await type('Token', 'good');
-  await tap('Test and enable');
+  await press('Test and enable');
   await heard(/^git.example isn’t github.com. If it runs Gitea or Forgejo/);
   expect(screen.getByText('<img src=x> is missing').children).toHaveLength(0);
 });

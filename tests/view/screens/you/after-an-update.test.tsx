@@ -10,6 +10,7 @@ import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { cardRow, eventAfter, gradeOf } from '#tests/support/histories.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { append } from '#tests/support/studying.ts';
 
 const at = Date.UTC(2026, 2, 1, 12);
 const reworded = (card: string): EventBody => ({ kind: 'cardReworded', card, prompt: 'My question?', answer: 'Mine.' });
@@ -23,9 +24,7 @@ test('a retired card is named to a learner who has studied it, with the reason a
     reason: `Too ${id}.`,
   }));
   const services = fakeServices({ ...content, deck: async () => ({ ...(await content.deck()), tombstones }) });
-  await valueOf(
-    services.progress.append([gradeOf([], 'graded', 'good', at), reworded('edited')], services.clock.now()),
-  );
+  await append(services, gradeOf([], 'graded', 'good', at), reworded('edited'));
   await renderScreen(youScreen, {}, services);
   const list = (await screen.findByText('An update has removed 2 cards from your reviews')).closest('details');
   expect(list?.textContent).toMatch(

@@ -1,0 +1,9 @@
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
+import type { Game } from '#puzzles/game.ts';
+import { loadGame } from '#puzzles/load-game.ts';
+
+export async function loadedGame(system: PuzzleSystem): Promise<Game> {
+  const loaded = await loadGame(system);
+  if (!loaded.ok) throw new Error(loaded.error.reason);
+  return loaded.value;
+}
