@@ -111,7 +111,7 @@ function holdingsSentence(heading: string, { facts, row }: Holdings, role: Phras
 export const rowWords = (row: RowView): string => (row.cells.length > MOST_RECITED ? rowSummary(row) : cellsText(row));
 
 /** The node without the facts that have these names, because a screen reader finds them in the table. */
-export function withoutFacts(view: NodeView, names: readonly (string | undefined)[]): NodeView {
+export function withoutFacts(view: NodeView, names: readonly string[]): NodeView {
   const rest = ({ facts, row }: Holdings): Holdings => ({
     facts: facts.filter(({ name }) => !names.includes(name)),
     row: row && names.includes(row.name) ? null : row,

@@ -6,7 +6,7 @@ import { nodeView, type RowView } from './node-view.ts';
 
 export interface Tag {
   readonly kind: 'name' | 'trouble' | 'role' | 'clock' | 'fact' | 'row' | 'timing';
-  readonly name?: string;
+  readonly name: string;
   readonly value?: string;
   /** Its row and its value in the table of facts, where these differ from its name and value. */
   readonly heading?: string;
@@ -43,7 +43,7 @@ export const tagWords = (owner: string | undefined, tag: Tag): string | undefine
   owner === undefined || tag.kind === 'name' ? undefined : `${owner}: ${tagPhrase(tag)}`;
 
 /** Such as "voted for A". */
-export function tagPhrase({ name = '', value, row }: Tag): string {
+export function tagPhrase({ name, value, row }: Tag): string {
   const said = row ? listWords(row) : [name, value ?? []].flat().join(' ');
   return said.replaceAll('\u00A0', ' ');
 }
@@ -109,7 +109,7 @@ const LETTERS_A_CELL = 4;
 
 /** About how much room these tags need, in letters. */
 export function bulkOf(tags: readonly Tag[]): number {
-  const lengthOf = ({ name = '', value = '', row }: Tag): number =>
+  const lengthOf = ({ name, value = '', row }: Tag): number =>
     (row?.cells ?? []).reduce(
       (sum, { text, tag = '' }) => sum + LETTERS_A_CELL + text.length + tag.length,
       name.length + value.length,

@@ -31,13 +31,8 @@ export function GrowingDiagram({ run, title }: GrowingDiagramProps) {
   );
 }
 
-/** The event that the last move has added. Messages that are still under way do not count. */
-function latestOf({ events }: Run): number | null {
-  const endOf = (event: Run['events'][number]): number => {
-    if (event.kind !== 'message') return event.at;
-    return event.isUnderWay ? -1 : event.arrives;
-  };
-  const ends = events.map(endOf);
-  const last = Math.max(...ends);
-  return last < 0 ? null : ends.lastIndexOf(last);
+/** The event that the last move has added. */
+function latestOf({ events }: Run): number {
+  const ends = events.map((event) => (event.kind === 'message' ? event.arrives : event.at));
+  return ends.lastIndexOf(Math.max(...ends));
 }

@@ -99,11 +99,9 @@ function Trail({ link, seats }: { readonly link: Link; readonly seats: readonly 
   );
 }
 
-/** The node at which the last move has happened. Without a move, a message that is gone counts as delivered. */
-function subjectOf({ state, before, lastMove }: BoardStageProps): number | undefined {
+/** The node at which the last move has happened. */
+function subjectOf({ before, lastMove }: BoardStageProps): number | undefined {
   if (lastMove?.on === 'node') return lastMove.node;
-  if (lastMove?.on === 'board' || lastMove?.kind === 'drop') return undefined;
-  const hasArrived = (key: string): boolean =>
-    lastMove ? key === lastMove.key : state.messages.every((now) => now.key !== key);
-  return before?.messages.find(({ key }) => hasArrived(key))?.to;
+  if (lastMove?.on !== 'message' || lastMove.kind === 'drop') return undefined;
+  return before?.messages.find(({ key }) => key === lastMove.key)?.to;
 }

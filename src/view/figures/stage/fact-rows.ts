@@ -39,7 +39,7 @@ function namesHeld(node: BoardNode | undefined): readonly string[] {
   return [...facts, ...(row ? [row] : [])].map(({ name }) => name);
 }
 
-export function headingOf({ kind, name = '', heading = name }: Tag): string {
+export function headingOf({ kind, name, heading = name }: Tag): string {
   if (kind === 'trouble' || kind === 'role') return STATE;
   return kind === 'timing' ? TIMING : heading;
 }
@@ -71,7 +71,7 @@ function placeOf(heading: string, afterPrevious: number, headings: readonly stri
 }
 
 /** What a tag says in its cell, where the heading stands for its name. A list has a text for each of its entries. */
-export function tagTexts({ name = '', value = name, brief = value, row }: Tag): readonly string[] {
+export function tagTexts({ name, value = name, brief = value, row }: Tag): readonly string[] {
   if (!row) return [brief];
   return row.cells.length === 0
     ? ['empty']

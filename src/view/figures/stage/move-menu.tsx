@@ -69,10 +69,10 @@ export function Forbidden({ moves }: { readonly moves: readonly ForbiddenMove[] 
   return (
     <>
       {[...new Set(moves.map(({ rule }) => rule))].map((rule) => {
-        const verbs = moves.flatMap((move) => (move.rule === rule && 'verb' in move.handle ? [move.handle.verb] : []));
+        const verbs = moves.filter((move) => move.rule === rule).map(({ handle }) => handle.verb);
         return (
           <p key={rule} class={css.forbidden} data-forbidden>
-            <b>Not allowed{verbs.length > 0 && `: ${verbs.join('; ')}`}.</b> {rule}
+            <b>Not allowed: {verbs.join('; ')}.</b> {rule}
           </p>
         );
       })}

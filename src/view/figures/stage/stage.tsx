@@ -30,7 +30,7 @@ interface StageProps {
   readonly wires: readonly Link[];
   readonly cuts: readonly Link[];
   /** Drawn below the wires. */
-  readonly ground?: ComponentChildren;
+  readonly ground: ComponentChildren;
   /** Drawn above the nodes. */
   readonly children?: ComponentChildren;
 }
