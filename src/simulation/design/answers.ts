@@ -48,8 +48,6 @@ export interface FindingStep {
 
 export interface DesignAnswers {
   readonly answers: readonly DesignAnswer[];
-  /** Whether the search tried lost zones. */
-  readonly hasZones: boolean;
   readonly states: number;
 }
 
@@ -59,7 +57,7 @@ export function answersFor(model: DesignModel, setUp: SetUp): DesignAnswers {
   const answers = model.questions
     .filter(({ id }) => Object.hasOwn(finder.searches, id))
     .map((question) => answerWithin(finder, question, MOST_FAULTS));
-  return { answers, hasZones: finder.faults.includes('lostZone'), states: finder.states() };
+  return { answers, states: finder.states() };
 }
 
 /** The answer if at most `most` faults strike, which must be at least one. Each further fault multiplies the work. */

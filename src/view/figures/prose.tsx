@@ -8,7 +8,7 @@ interface ProseProps {
   readonly text: string;
   readonly blank?: (text: string) => ComponentChildren;
   /** The element that holds only this text. Without it, the text stands inline. */
-  readonly as?: 'p' | 'li' | 'dd' | 'td' | 'span' | 'strong';
+  readonly as?: 'p' | 'li' | 'dd' | 'span' | 'strong';
   readonly class?: string | undefined;
   readonly id?: string | undefined;
 }

@@ -25,23 +25,17 @@ interface ShownRows<List> {
   readonly showMore: (added: number) => void;
 }
 
-/**
- * How many rows of a long list are drawn. Another query begins the list anew, and a second list on a page needs a `name`.
- * The list must not be prerendered.
- */
-export function useShownRows<List extends HTMLElement>(
-  query: string,
-  firstCount: number,
-  name = 'shownRows',
-): ShownRows<List> {
-  const key: EntryKey<{ readonly query: string; readonly count: number }> = { name };
+const SHOWN_ROWS: EntryKey<{ readonly query: string; readonly count: number }> = { name: 'shownRows' };
+
+/** How many rows of a long list are drawn. Another query begins the list anew. The list must not be prerendered. */
+export function useShownRows<List extends HTMLElement>(query: string, firstCount: number): ShownRows<List> {
   const { navigation } = useServices();
-  const [shown, setShown] = useState(() => navigation.entryState(key));
+  const [shown, setShown] = useState(() => navigation.entryState(SHOWN_ROWS));
   const list = useRef<List>(null);
   const firstAdded = useRef(0);
   if (shown && shown.query !== query) setShown(undefined);
   useLayoutEffect(() => {
-    navigation.setEntryState(key, shown);
+    navigation.setEntryState(SHOWN_ROWS, shown);
     if (shown && firstAdded.current > 0)
       list.current?.children[firstAdded.current]?.querySelector<HTMLElement>('a, button, input')?.focus();
   }, [shown]);

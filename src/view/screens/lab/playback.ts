@@ -28,8 +28,6 @@ export function createPlayback(state: LabState) {
     speed,
     /** The position among the kept happenings that is looked at. -1 is before the first. */
     cursor: computed(() => looked.value ?? (progress.value?.run.kept().length ?? 0) - 1),
-    /** Whether the run shows again what has happened already. */
-    isReplaying: computed(() => isPlaying.value && looked.value !== null),
     /** Goes on from the moment that is looked at. What has happened already is shown again. */
     play: (): void => {
       const shown = progress.peek();

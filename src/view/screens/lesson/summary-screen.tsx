@@ -28,7 +28,7 @@ export const summaryScreen: Screen<LessonData> = {
   description: ({ section }) => plainText(section.takeaway ?? section.title),
   View: ({ data: { content, section } }) => (
     <StudyFrame
-      class={`${styles.lesson} ${styles.worked}`}
+      class={styles.lesson}
       hue={content.module.hue}
       header={
         <PageHeader

@@ -20,15 +20,14 @@ import { roundTelling } from './telling.ts';
 
 interface MoreDialogProps extends StageProps {
   readonly allMoves: readonly BoardMove[];
-  readonly isOpen: boolean;
   readonly onClose: () => void;
 }
 
 /** Everything that the board leaves out: single moves, all messages and facts, and the ways back. */
-export function MoreDialog({ allMoves, isOpen, onClose, ...stage }: MoreDialogProps): VNode {
+export function MoreDialog({ allMoves, onClose, ...stage }: MoreDialogProps): VNode {
   const { model, roundInPlay, attempt } = stage;
   return (
-    <Dialog title="More" isOpen={isOpen} onClose={onClose}>
+    <Dialog title="More" isOpen onClose={onClose}>
       <StartAgain {...stage} onClose={onClose} />
       <UndoAfterMistake {...stage} onClose={onClose} />
       {hasTimeline(roundInPlay.game) && <SingleMoves {...stage} {...{ allMoves, onClose }} />}
@@ -57,13 +56,7 @@ function UndoAfterMistake({ model, attempt, onClose }: StageProps & Pick<MoreDia
   return <Button onClick={undo}>Undo the last move</Button>;
 }
 
-function SingleMoves({
-  model,
-  roundInPlay: { game },
-  attempt,
-  allMoves,
-  onClose,
-}: Omit<MoreDialogProps, 'isOpen'>): VNode {
+function SingleMoves({ model, roundInPlay: { game }, attempt, allMoves, onClose }: MoreDialogProps): VNode {
   const state = lastState(attempt.play.replay);
   const spent = faultsOf(game).filter((fault) => budgetIn(state)[FAULTS[fault].budget] === 0);
   const rules = new Set([

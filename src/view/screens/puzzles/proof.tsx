@@ -15,11 +15,11 @@ interface ProofProps {
   /** What the search looks for, in words. */
   readonly sought?: string;
   /** Whether this device begins to repeat the proof at once. */
-  readonly isStarted?: boolean;
+  readonly isStarted: boolean;
 }
 
 /** The proof as it was written down, and the same search again on this device. */
-export function Proof({ round, sought = 'the goal', isStarted = false }: ProofProps) {
+export function Proof({ round, sought = 'the goal', isStarted }: ProofProps) {
   const { truth, system, goal } = round;
   const { searches } = useServices();
   const { proof, start, stop } = useProof<ProofOutcome>(

@@ -7,7 +7,7 @@ interface TermProps {
   /** A definition that fits on one line. */
   readonly meaning: string;
   /** The page that says more about the term. */
-  readonly href?: string | undefined;
+  readonly href: string;
 }
 
 /** A key term in a text. A tap shows its meaning below the line. */
@@ -33,7 +33,7 @@ export function Term({ children, meaning, href }: TermProps) {
         {children}
       </button>
       <span class={css.meaning} id={meaningId} role="note" hidden={!isOpen}>
-        {meaning} {href !== undefined && <a href={href}>Learn more</a>}
+        {meaning} <a href={href}>Learn more</a>
       </span>
     </span>
   );

@@ -120,7 +120,7 @@ test('what has happened can be played again, move by move, and then the run goes
   model.seek(1);
   model.play();
   const seen = [model.cursor.value];
-  while (model.isReplaying.value) {
+  while (model.isPlaying.value && model.cursor.value < kept.length - 1) {
     model.frame(100, never);
     if (seen.at(-1) !== model.cursor.value) seen.push(model.cursor.value);
   }
@@ -141,7 +141,8 @@ test('a run that has ended can be played again', async () => {
   expect(model.isPlaying.value).toBe(false);
   model.seek(-1);
   model.play();
-  expect(model.isReplaying.value).toBe(true);
+  expect(model.isPlaying.value).toBe(true);
+  expect(model.cursor.value).toBe(-1);
   playToTheEnd(model);
   expect(model.cursor.value).toBe(runOf(model).kept().length - 1);
 });

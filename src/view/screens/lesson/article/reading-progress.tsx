@@ -14,5 +14,5 @@ export function ReadingProgress(): VNode {
     follow();
     return onWindowEvents({ scroll: follow });
   }, []);
-  return <div class={css.progress} ref={bar} data-reading-progress />;
+  return <div class={css.progress} ref={bar} />;
 }
