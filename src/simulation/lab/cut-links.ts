@@ -1,4 +1,5 @@
 /** The cut links of a world, put together in the way in which people speak about them. */
+import { groupedBy } from '#base/grouped-by.ts';
 import type { Move } from '#simulator/move.ts';
 import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
 import { isCut, type World } from '#simulator/world.ts';
@@ -48,11 +49,7 @@ export function reconnecting(world: Cuts, node: NodeId, nodes: readonly NodeId[]
  * belong together, so between two such groups either all links are cut or none is.
  */
 export function splitsAmong(world: Cuts, nodes: readonly NodeId[]): readonly Split[] {
-  const groups = new Map<string, NodeId[]>();
-  for (const node of nodes) {
-    const unreachable = nodes.filter((other) => isCut(world, node, other)).join();
-    groups.set(unreachable, [...(groups.get(unreachable) ?? []), node]);
-  }
+  const groups = groupedBy(nodes, (node) => nodes.filter((other) => isCut(world, node, other)).join());
   const all = [...groups.values()];
   return all.flatMap((ones, index) =>
     all.slice(index + 1).flatMap((others): Split[] => {

@@ -2,6 +2,7 @@
  * Carries the luck of one run over to another. A seed hands out its numbers in order, so a single extra message would
  * shift all later ones. Here each number belongs to its message, timer or request instead.
  */
+import { groupedBy } from '#base/grouped-by.ts';
 import { hashText, randomFrom } from '#base/random.ts';
 import type { AnyProtocol } from '#simulator/protocol.ts';
 import type { Planning, Purpose, ScheduleOptions } from '#simulator/schedule-options.ts';
@@ -34,8 +35,8 @@ export function recordingChance(names: readonly string[], drawn: RecordedDraw[])
 /** Gives everything the luck of its counterpart in `drawn`. What has no counterpart gets numbers made from `seed`. */
 export function followingChance(names: readonly string[], drawn: readonly RecordedDraw[], seed: string): Chance {
   const subjectOf = createSubjects(names);
-  const byTime = grouped(drawn, ({ series, at }) => `${series} ${at}`);
-  const byContent = grouped(drawn, ({ series, content }) => `${series} ${content}`);
+  const byTime = groupedBy(drawn, ({ series, at }) => `${series} ${at}`);
+  const byContent = groupedBy(drawn, ({ series, content }) => `${series} ${content}`);
   const used = new Set<RecordedDraw>();
   const counts = new Map<string, number>();
   return (planning) => {
@@ -107,19 +108,6 @@ function indexAt(sorted: readonly RecordedDraw[], at: number): number {
     else high = middle;
   }
   return low;
-}
-
-function grouped(
-  drawn: readonly RecordedDraw[],
-  keyOf: (draw: RecordedDraw) => string,
-): ReadonlyMap<string, RecordedDraw[]> {
-  const groups = new Map<string, RecordedDraw[]>();
-  for (const draw of drawn) {
-    const group = groups.get(keyOf(draw));
-    if (group) group.push(draw);
-    else groups.set(keyOf(draw), [draw]);
-  }
-  return groups;
 }
 
 function countUp(counts: Map<string, number>, key: string): number {

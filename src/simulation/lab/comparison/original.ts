@@ -1,4 +1,5 @@
 /** The reader's run, with everything that a changed run takes over from it. */
+import { groupedBy } from '#base/grouped-by.ts';
 import type { Move } from '#simulator/move.ts';
 import type { AnyProtocol, NodeId } from '#simulator/protocol.ts';
 import { createLabRun } from '../lab-run.ts';
@@ -58,15 +59,13 @@ function handMovesOf(setUp: LabSetUp, { made }: Past): readonly HandMove[] {
 
 /** The groups of nodes whose links are cut and repaired alike throughout the run. Without a cut, there is only one. */
 export function nodeGroupsOf({ setUp, faults }: Original): readonly (readonly NodeId[])[] {
-  const sides = new Map<string, readonly NodeId[]>();
-  for (const node of setUp.order) {
+  const sides = groupedBy(setUp.order, (node) => {
     const changes = faults.flatMap(({ at, move }) =>
       'between' in move && move.between.includes(node)
         ? [`${at} ${move.kind} ${move.between.find((end) => end !== node)}`]
         : [],
     );
-    const key = changes.toSorted().join();
-    sides.set(key, [...(sides.get(key) ?? []), node]);
-  }
+    return changes.toSorted().join();
+  });
   return [...sides.values()];
 }

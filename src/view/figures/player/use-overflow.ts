@@ -1,5 +1,6 @@
 import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { onWindowEvents } from '#ui/layout/window-event.ts';
 
 /**
  * Whether the element has more content than it can show at once. If nothing inside such an element can take the focus,
@@ -14,8 +15,7 @@ export function useOverflow(element: RefObject<HTMLElement | null>, content: rea
       setOverflows(scrollHeight > clientHeight);
     };
     measure();
-    addEventListener('resize', measure);
-    return () => removeEventListener('resize', measure);
+    return onWindowEvents({ resize: measure });
   }, content);
   return overflows;
 }

@@ -191,7 +191,7 @@ function Cards({ ids }: { readonly ids: readonly string[] }) {
   if (cards.length === 0) return null;
   return (
     <section class="stack">
-      <h2>{cards.length === 1 ? '1 card added to your reviews' : `${cards.length} cards added to your reviews`}</h2>
+      <h2>{formattedCount(cards.length, 'card')} added to your reviews</h2>
       <ul class={styles.whys}>
         {cards.map(({ id, prompt }) => (
           <li key={id}>
