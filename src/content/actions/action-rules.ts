@@ -1,8 +1,8 @@
 /** What pages have to know about an action, which is the thing that a reader does in a step. */
-import type { Run } from '../figures/figure.ts';
-import type { PictureChange } from '../figures/picture.ts';
-import type { Block } from '../lessons/section.ts';
-import type { Ask, Target } from '../lessons/step.ts';
+import type { Run } from '#content/figures/figure.ts';
+import type { PictureChange } from '#content/figures/picture.ts';
+import type { Block } from '#content/lessons/section.ts';
+import type { Ask, Target } from '#content/lessons/step.ts';
 
 /** `Answer` has whatever shape the action needs, because only its own files look into it. */
 export interface ActionRules<Asked extends Ask, Answer> {

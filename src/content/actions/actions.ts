@@ -6,7 +6,7 @@ import { moveRules } from './move.ts';
 import { ownWordsRules } from './own-words.ts';
 import { pointRules } from './point.ts';
 import { predictRules } from './predict.ts';
-import type { ActionKind, Ask, AskOf } from '../lessons/step.ts';
+import type { ActionKind, Ask, AskOf } from '#content/lessons/step.ts';
 
 /** The rules of an action, whatever its answer is. */
 type RulesFor<Asked extends Ask> = Omit<ActionRules<Asked, never>, 'marking'> & { readonly marking: object | null };

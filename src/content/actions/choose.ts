@@ -1,5 +1,5 @@
 import type { ActionRules } from './action-rules.ts';
-import type { AskOf } from '../lessons/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import { changesOfOptions, markingOfOptions, type Picked, rightOptionsInWords } from './options.ts';
 
 export const chooseRules: ActionRules<AskOf<'choose'>, Picked> = {

@@ -1,6 +1,6 @@
 import type { ActionRules, StepOption } from './action-rules.ts';
-import type { PictureChange } from '../figures/picture.ts';
-import type { AskOf } from '../lessons/step.ts';
+import type { PictureChange } from '#content/figures/picture.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 import { changesOfOptions, markingOfOptions, type Picked, rightOptionsInWords } from './options.ts';
 
 type Dial = AskOf<'dial'>;

@@ -1,5 +1,5 @@
 import type { ActionRules } from './action-rules.ts';
-import type { AskOf } from '../lessons/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 
 export interface MadeMoves {
   /** The number of each move among all that were possible. */

@@ -1,7 +1,7 @@
 /** What the actions share whose answer is picked from options, targets or positions. */
 import type { Marking, StepOption } from './action-rules.ts';
-import type { PictureChange } from '../figures/picture.ts';
-import type { Ask } from '../lessons/step.ts';
+import type { PictureChange } from '#content/figures/picture.ts';
+import type { Ask } from '#content/lessons/step.ts';
 
 /** The ids of what the reader has picked. */
 export type Picked = readonly string[];

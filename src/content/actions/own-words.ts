@@ -1,5 +1,5 @@
 import type { ActionRules } from './action-rules.ts';
-import type { AskOf } from '../lessons/step.ts';
+import type { AskOf } from '#content/lessons/step.ts';
 
 /** The question is the same block as in a text, which stores the typed answer and grades its card. */
 export const ownWordsRules: ActionRules<AskOf<'own-words'>, never> = {

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { markup, slug } from '../ids.ts';
-import { simulation } from '../simulations/simulation.ts';
+import { simulation } from '#content/simulations/simulation.ts';
 import { shared } from '../shared-keys.ts';
 
 export const runTime = z.int().min(0).max(400);

@@ -1,6 +1,6 @@
-import { rulesOf } from '../actions/actions.ts';
-import type { Figure } from '../figures/figure.ts';
-import { countWords } from '../text/markup.ts';
+import { rulesOf } from '#content/actions/actions.ts';
+import type { Figure } from '#content/figures/figure.ts';
+import { countWords } from '#content/text/markup.ts';
 import type { Block, Section, SectionScreen } from './section.ts';
 import { textsOfStep } from './step-answers.ts';
 import type { Step } from './step.ts';

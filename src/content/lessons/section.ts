@@ -1,11 +1,11 @@
 import * as z from 'zod';
-import { drawing } from '../figures/drawing.ts';
-import { figure, prediction } from '../figures/figure.ts';
-import { hashRingBlock } from '../figures/hash-ring.ts';
+import { drawing } from '#content/figures/drawing.ts';
+import { figure, prediction } from '#content/figures/figure.ts';
+import { hashRingBlock } from '#content/figures/hash-ring.ts';
 import { markup, recordIds, revised, schemaKey, slug } from '../ids.ts';
-import { modelsBlock } from '../reference/models.ts';
+import { modelsBlock } from '#content/reference/models.ts';
 import { ownWords } from './own-words.ts';
-import { stepPicture } from '../figures/picture.ts';
+import { stepPicture } from '#content/figures/picture.ts';
 import { shared } from '../shared-keys.ts';
 import { step, type Step } from './step.ts';
 

@@ -1,5 +1,5 @@
 /** What pages read from a step, whatever its action is. They load this without the schemas. */
-import { rulesOf } from '../actions/actions.ts';
+import { rulesOf } from '#content/actions/actions.ts';
 import type { Ask, Step } from './step.ts';
 
 /** The right answer with a full stop. */

@@ -1,7 +1,7 @@
 /** Puts the pictures of a step together from the changes that lead to them. */
-import { rulesOf } from '../actions/actions.ts';
-import { changedPicture, hasKind } from '../figures/picture-changes.ts';
-import type { StepPicture } from '../figures/picture.ts';
+import { rulesOf } from '#content/actions/actions.ts';
+import { changedPicture, hasKind } from '#content/figures/picture-changes.ts';
+import type { StepPicture } from '#content/figures/picture.ts';
 import type { Step } from './step.ts';
 
 /** The picture with which a step opens. */

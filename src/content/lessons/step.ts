@@ -1,13 +1,13 @@
 /** A step of the core has one picture, a few sentences and at most one thing to do. */
 import * as z from 'zod';
-import { run } from '../figures/figure.ts';
+import { run } from '#content/figures/figure.ts';
 import { markup, recordIds, slug } from '../ids.ts';
 import { ownWords } from './own-words.ts';
-import { pictureChange, stepPicture } from '../figures/picture.ts';
-import { condition, moveNames, puzzleSystem } from '../puzzles/puzzle-system.ts';
+import { pictureChange, stepPicture } from '#content/figures/picture.ts';
+import { condition, moveNames, puzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { shared } from '../shared-keys.ts';
-import { decidedBy, decidedKeys } from '../simulations/simulation.ts';
-import { runTimeline } from '../simulations/run-timeline.ts';
+import { decidedBy, decidedKeys } from '#content/simulations/simulation.ts';
+import { runTimeline } from '#content/simulations/run-timeline.ts';
 
 const answer = {
   id: shared.id,

@@ -1,8 +1,8 @@
 /** An outage as earlier releases told it. The build still accepts it, and converts it into the moments of `outage.ts`. */
 import * as z from 'zod';
-import { drawing } from '../figures/drawing.ts';
+import { drawing } from '#content/figures/drawing.ts';
 import { markup, schemaKey, slug } from '../ids.ts';
-import { frames, guess } from '../lessons/section.ts';
+import { frames, guess } from '#content/lessons/section.ts';
 
 const question = guess.omit({ answeredBy: true });
 

@@ -1,6 +1,6 @@
 /** A real outage, in which the reader is on call. One diagram stays through all of its moments and changes in place. */
 import * as z from 'zod';
-import { drawing } from '../figures/drawing.ts';
+import { drawing } from '#content/figures/drawing.ts';
 import { DIAGRAM_SIZE } from './outage-diagram.ts';
 import { markup, schemaKey, slug } from '../ids.ts';
 import { shared } from '../shared-keys.ts';

@@ -1,13 +1,13 @@
 import * as z from 'zod';
-import { drawing } from '../figures/drawing.ts';
-import { prediction } from '../figures/figure.ts';
+import { drawing } from '#content/figures/drawing.ts';
+import { prediction } from '#content/figures/figure.ts';
 import { markup, revised, schemaKey, slug } from '../ids.ts';
 import { claim, reasons } from './puzzle-claim.ts';
 import { guide, guideProof } from './puzzle-guide.ts';
 import { condition, moveNames, puzzleSystem, refusal } from './puzzle-system.ts';
 import { truth } from './puzzle-truth.ts';
 import { shared } from '../shared-keys.ts';
-import { runTimeline } from '../simulations/run-timeline.ts';
+import { runTimeline } from '#content/simulations/run-timeline.ts';
 
 /**
  * A strategy that looks promising but fails. It only makes certain moves, or avoids certain states. A search proves

@@ -1,7 +1,7 @@
 import * as z from 'zod';
-import { drawing } from '../figures/drawing.ts';
+import { drawing } from '#content/figures/drawing.ts';
 import { markup, paragraphRef, recordIds, revised, schemaKey, slug } from '../ids.ts';
-import { logs, sequence, table } from '../figures/picture.ts';
+import { logs, sequence, table } from '#content/figures/picture.ts';
 import { shared } from '../shared-keys.ts';
 
 export const cardFigure = z.discriminatedUnion('kind', [

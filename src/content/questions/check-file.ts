@@ -2,9 +2,9 @@
 import * as z from 'zod';
 import { markup, revised, schemaKey, slug } from '../ids.ts';
 import { item, kindsWithTwins } from './item.ts';
-import { picture, pictureChange } from '../figures/picture.ts';
+import { picture, pictureChange } from '#content/figures/picture.ts';
 import { shared } from '../shared-keys.ts';
-import { decidedBy, decidedKeys } from '../simulations/simulation.ts';
+import { decidedBy, decidedKeys } from '#content/simulations/simulation.ts';
 
 const { single, numeric } = kindsWithTwins;
 

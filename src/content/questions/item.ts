@@ -1,7 +1,7 @@
 import * as z from 'zod';
-import { run } from '../figures/figure.ts';
+import { run } from '#content/figures/figure.ts';
 import { markup, paragraphRef, recordIds, revised, slug } from '../ids.ts';
-import { picture, type Picture } from '../figures/picture.ts';
+import { picture, type Picture } from '#content/figures/picture.ts';
 import { shared } from '../shared-keys.ts';
 
 const option = z.strictObject({

@@ -1,6 +1,6 @@
 /** Drills, and the questions of earlier releases, are written as one paragraph and a grid. Screens know only the layout of a step. */
 import type { Grid, Item } from './item.ts';
-import type { PictureOf } from '../figures/picture.ts';
+import type { PictureOf } from '#content/figures/picture.ts';
 import { factsAndQuestion } from './question-words.ts';
 
 export function laidOut({ grid, solution, ...item }: Item, boundary: RegExp): Item {

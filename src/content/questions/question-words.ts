@@ -1,6 +1,6 @@
 /** The words of a question are its facts, and then the question itself. */
 import type { Item } from './item.ts';
-import { plainText } from '../text/markup.ts';
+import { plainText } from '#content/text/markup.ts';
 
 type Words = Pick<Item, 'text' | 'prompt'>;
 

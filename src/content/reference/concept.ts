@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { drawing } from '../figures/drawing.ts';
+import { drawing } from '#content/figures/drawing.ts';
 import { markup, recordIds, revised, schemaKey, slug } from '../ids.ts';
 import { shared } from '../shared-keys.ts';
 

@@ -1,6 +1,6 @@
 /** The prose of a design model. Its settings, its questions and its behaviour are code, in `src/simulation/design/models`. */
 import * as z from 'zod';
-import { drawing } from '../figures/drawing.ts';
+import { drawing } from '#content/figures/drawing.ts';
 import { markup, schemaKey, slug } from '../ids.ts';
 import { shared } from '../shared-keys.ts';
 

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { markup, schemaKey, slug } from '../ids.ts';
-import { condition } from '../puzzles/puzzle-system.ts';
+import { condition } from '#content/puzzles/puzzle-system.ts';
 import { clusterKeys, shared, timedKeys } from '../shared-keys.ts';
 
 /**

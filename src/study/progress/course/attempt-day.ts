@@ -1,5 +1,5 @@
 import { studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
-import type { CheckRow, DayRow } from '../projections/rows.ts';
+import type { CheckRow, DayRow } from '#progress/projections/rows.ts';
 
 export interface CheckHistory {
   /** The attempts of all modules. */

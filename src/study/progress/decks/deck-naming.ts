@@ -1,6 +1,6 @@
 /** What an import's deck is called. The name is kept apart from the label, because a newer file is matched by label. */
 import { capitalized } from '#base/capitalized.ts';
-import type { EventBody } from '../log/event.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { type Import, nameInLabel } from './imports.ts';
 
 type Nameable = Pick<Import, 'id' | 'label' | 'names'>;

@@ -4,10 +4,10 @@
  */
 import { checksumOf } from '#base/checksum.ts';
 import type { Instant } from '#scheduling/study-day.ts';
-import type { EventBody } from '../log/event.ts';
-import type { ImportsRow } from '../projections/rows.ts';
-import { inBatches } from '../writing/writing-edits.ts';
-import { IMPORT_FIELD, isPresent, type TextVersion, type WritingRow } from '../writing/writing.ts';
+import type { EventBody } from '#progress/log/event.ts';
+import type { ImportsRow } from '#progress/projections/rows.ts';
+import { inBatches } from '#progress/writing/writing-edits.ts';
+import { IMPORT_FIELD, isPresent, type TextVersion, type WritingRow } from '#progress/writing/writing.ts';
 
 export interface Import {
   readonly id: string;

@@ -8,7 +8,7 @@ import type { ImportedMemory } from '#scheduling/imported-memory.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import type { Instant, StudyDay } from '#scheduling/study-day.ts';
 import type { SettingName } from './settings.ts';
-import type { Texts, WritingKind } from '../writing/writing.ts';
+import type { Texts, WritingKind } from '#progress/writing/writing.ts';
 
 export interface EventHead extends Instant {
   /** `device-seq-nonce`. */

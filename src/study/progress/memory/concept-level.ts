@@ -5,7 +5,7 @@ import { majorOf } from '#content/revision.ts';
 import { measuredCards, memoryDays } from '#scheduling/concept-memory.ts';
 import { isDueBy } from '#scheduling/next-day.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
-import type { CardRow } from '../projections/rows.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
 import { isWeak } from './weak-card.ts';
 
 export const strengths = ['learning', 'familiar', 'strong', 'veryStrong'] as const;

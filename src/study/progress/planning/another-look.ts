@@ -1,8 +1,8 @@
 /** Finds the ideas that a learner keeps forgetting, or got wrong while sure. */
 import type { DeckCard } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
-import type { CardRow, CheckRow, MissedQuestion } from '../projections/rows.ts';
-import { isWeak } from '../memory/weak-card.ts';
+import type { CardRow, CheckRow, MissedQuestion } from '#progress/projections/rows.ts';
+import { isWeak } from '#progress/memory/weak-card.ts';
 
 interface Look {
   readonly card: DeckCard;

@@ -7,7 +7,7 @@ import { roomForOwnCards } from '#scheduling/own-cards-today.ts';
 import { slotsOf } from '#scheduling/queue.ts';
 import { SECONDS_PER_CARD } from '#scheduling/review-time.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
-import type { Settings } from '../log/settings.ts';
+import type { Settings } from '#progress/log/settings.ts';
 import { lastReviewDay, reviewMinutesOn } from './weekly-review.ts';
 
 const LONGEST_DAYS = 365;

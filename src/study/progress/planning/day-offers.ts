@@ -2,12 +2,12 @@
 import type { ModuleSummary, PuzzleSummary } from '#content/compiled.ts';
 import { studyDayOf, type Instant } from '#scheduling/study-day.ts';
 import type { DayPlan } from './day-plan.ts';
-import { familiarityOf } from '../course/familiarity.ts';
+import { familiarityOf } from '#progress/course/familiarity.ts';
 import { checkStep, sectionStep, type CourseStep } from './next-step.ts';
-import type { ListedOutage } from '../course/outages.ts';
+import type { ListedOutage } from '#progress/course/outages.ts';
 import { studiedDays } from './recent-days.ts';
-import type { DayRow } from '../projections/rows.ts';
-import { finishingPass, isListed, type Standing } from '../course/standing.ts';
+import type { DayRow } from '#progress/projections/rows.ts';
+import { finishingPass, isListed, type Standing } from '#progress/course/standing.ts';
 import { WEEK_DAYS } from './weekly-review.ts';
 
 export type Offer =

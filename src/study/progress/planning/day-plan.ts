@@ -8,7 +8,7 @@ import { studyDayOf } from '#scheduling/study-day.ts';
 import { deadlineOf, type Deadline, type DeadlineRequest } from './deadline.ts';
 import { nextStep, pathOfStep, sectionStep, type CourseStep } from './next-step.ts';
 import { isAfterLongBreak, isShortDay, isStudied } from './recent-days.ts';
-import type { DayRow, SettingsRow } from '../projections/rows.ts';
+import type { DayRow, SettingsRow } from '#progress/projections/rows.ts';
 
 interface PlanRequest extends DeadlineRequest {
   readonly settings: SettingsRow;

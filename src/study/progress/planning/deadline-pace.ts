@@ -1,7 +1,7 @@
 /** The pace of a deadline. Today's plan, its warning and the forecast in Settings all take it from here. */
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { earlierVisits } from './recent-days.ts';
-import type { DayRow, SettingsRow } from '../projections/rows.ts';
+import type { DayRow, SettingsRow } from '#progress/projections/rows.ts';
 
 export interface DeadlinePace {
   readonly readyBy: StudyDay;

@@ -4,8 +4,8 @@ import { studyDayOf, type Instant, type StudyDay } from '#scheduling/study-day.t
 import { deadlinePace, sharePerVisit, visitsLeft } from './deadline-pace.ts';
 import { checkStep, sectionStep, type CourseStep } from './next-step.ts';
 import { studiedDays } from './recent-days.ts';
-import type { DayRow, SettingsRow } from '../projections/rows.ts';
-import type { Standing } from '../course/standing.ts';
+import type { DayRow, SettingsRow } from '#progress/projections/rows.ts';
+import type { Standing } from '#progress/course/standing.ts';
 
 export interface Deadline {
   readonly day: StudyDay;

@@ -1,8 +1,8 @@
 /** Chooses the next step of the course, from what the learner has read and passed. */
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import { canStillPass } from '#assessment/check-result.ts';
-import type { CheckRow, SectionRow } from '../projections/rows.ts';
-import { byTurn, lastWorkIn, type Standing } from '../course/standing.ts';
+import type { CheckRow, SectionRow } from '#progress/projections/rows.ts';
+import { byTurn, lastWorkIn, type Standing } from '#progress/course/standing.ts';
 
 export type CourseStep =
   | {

@@ -1,6 +1,6 @@
 import { isAfterPause } from '#scheduling/queue.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
-import type { DayRow } from '../projections/rows.ts';
+import type { DayRow } from '#progress/projections/rows.ts';
 import { isWeekly, WEEK_DAYS, type Rhythm } from './weekly-review.ts';
 
 export const isStudied = ({ graded, questions, sectionsRead, checksFinished, puzzlesSolved }: DayRow): boolean =>

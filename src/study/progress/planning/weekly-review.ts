@@ -3,7 +3,7 @@
  * so the choice can be taken back, and a version that does not know it simply goes on asking daily.
  */
 import type { StudyDay } from '#scheduling/study-day.ts';
-import { weekdays, type Settings } from '../log/settings.ts';
+import { weekdays, type Settings } from '#progress/log/settings.ts';
 
 export type Rhythm = Pick<Settings, 'reviewOn' | 'readyBy'>;
 

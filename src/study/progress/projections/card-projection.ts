@@ -10,13 +10,13 @@ import type { Memory } from '#scheduling/memory.ts';
 import { isImpossible } from '#scheduling/next-day.ts';
 import { spansAfter } from '#scheduling/remembered-spans.ts';
 import { type StudyDay, studyDayOf } from '#scheduling/study-day.ts';
-import type { EventHead, EventOf, GradeOutcome } from '../log/event.ts';
+import type { EventHead, EventOf, GradeOutcome } from '#progress/log/event.ts';
 import { afterSchedulesImported } from './imported-schedules.ts';
-import { LONGEST_OWN_WORDS_CHARACTERS } from '../log/limits.ts';
+import { LONGEST_OWN_WORDS_CHARACTERS } from '#progress/log/limits.ts';
 import type { Projection } from './projection.ts';
 import type { CardRow } from './rows.ts';
 import { afterCardReworded, afterTextsWritten } from './writing-projection.ts';
-import { blankWriting, REVISION_FIELD, textOf, type WritingRow } from '../writing/writing.ts';
+import { blankWriting, REVISION_FIELD, textOf, type WritingRow } from '#progress/writing/writing.ts';
 
 /** To tell whether a card is still weak, we need the first grade of this many days. */
 const FIRST_GRADES_KEPT = 3;

@@ -1,7 +1,7 @@
 import { PASS_RIGHT } from '#assessment/check-result.ts';
-import type { EventOf } from '../log/event.ts';
+import type { EventOf } from '#progress/log/event.ts';
 import { finishingAnswers } from './finishing-answers.ts';
-import { positionOf } from '../log/log-position.ts';
+import { positionOf } from '#progress/log/log-position.ts';
 import type { Projection } from './projection.ts';
 import type { CheckRow, LoggedAnswer } from './rows.ts';
 

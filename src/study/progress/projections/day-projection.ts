@@ -1,6 +1,6 @@
 import { memoryDigest } from '#scheduling/card-schedule.ts';
 import { countedMs } from '#scheduling/review-time.ts';
-import type { EventHead, GradeOutcome } from '../log/event.ts';
+import type { EventHead, GradeOutcome } from '#progress/log/event.ts';
 import type { Projection } from './projection.ts';
 import type { DayRow } from './rows.ts';
 

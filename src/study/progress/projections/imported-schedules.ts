@@ -1,7 +1,7 @@
 /** Applies the schedules that an import has brought. They count as no study, so no day's row changes. */
 import { importedDueDay } from '#scheduling/imported-memory.ts';
 import { spansAfter } from '#scheduling/remembered-spans.ts';
-import type { EventOf, ImportedSchedule } from '../log/event.ts';
+import type { EventOf, ImportedSchedule } from '#progress/log/event.ts';
 import type { CardRow, OwnDeckRow } from './rows.ts';
 
 /** An event holds hundreds of cards and is applied to the row of each, so searching its list would be quadratic. */

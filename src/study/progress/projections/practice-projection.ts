@@ -1,5 +1,5 @@
 import { studyDayOf } from '#scheduling/study-day.ts';
-import type { EventOf } from '../log/event.ts';
+import type { EventOf } from '#progress/log/event.ts';
 import type { Projection } from './projection.ts';
 import type { PracticeRow } from './rows.ts';
 

@@ -1,5 +1,5 @@
 import type { Memory } from '#scheduling/memory.ts';
-import type { EventKind, EventOf } from '../log/event.ts';
+import type { EventKind, EventOf } from '#progress/log/event.ts';
 import type { Rows, SubjectKind } from './rows.ts';
 
 /**

@@ -3,7 +3,7 @@ import { cardProjection } from './card-projection.ts';
 import { calibrationProjection, checkProjection } from './check-projection.ts';
 import { courseOrderProjection } from './course-order-projection.ts';
 import { dayProjection } from './day-projection.ts';
-import type { ProgressEvent } from '../log/event.ts';
+import type { ProgressEvent } from '#progress/log/event.ts';
 import { importsProjection } from './imports-projection.ts';
 import { ownDeckProjection } from './own-deck-projection.ts';
 import { practiceProjection } from './practice-projection.ts';

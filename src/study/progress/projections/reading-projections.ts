@@ -1,5 +1,5 @@
 import { studyDayOf } from '#scheduling/study-day.ts';
-import { positionOf } from '../log/log-position.ts';
+import { positionOf } from '#progress/log/log-position.ts';
 import type { Projection } from './projection.ts';
 
 export const sectionProjection: Projection<'section'> = {

@@ -4,8 +4,8 @@
  */
 import type { Memory } from '#scheduling/memory.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
-import type { LogEvent, ProgressEvent } from '../log/event.ts';
-import { type Correction, correctionsIn, inOrder } from '../log/order.ts';
+import type { LogEvent, ProgressEvent } from '#progress/log/event.ts';
+import { type Correction, correctionsIn, inOrder } from '#progress/log/order.ts';
 import { advance } from './projections.ts';
 import type { Rows, Subject, SubjectKind } from './rows.ts';
 import { isKnown, partsOf, subjectsOf } from './subjects.ts';

@@ -10,10 +10,10 @@ import type { GrownCard } from '#scheduling/memory-growth.ts';
 import type { Misses } from '#scheduling/own-forgetting.ts';
 import type { ReviewCard } from '#scheduling/queue.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
-import type { EventOf } from '../log/event.ts';
-import type { LogPosition } from '../log/log-position.ts';
-import type { Settings } from '../log/settings.ts';
-import type { WritingKind, WritingRow } from '../writing/writing.ts';
+import type { EventOf } from '#progress/log/event.ts';
+import type { LogPosition } from '#progress/log/log-position.ts';
+import type { Settings } from '#progress/log/settings.ts';
+import type { WritingKind, WritingRow } from '#progress/writing/writing.ts';
 
 /** The interfaces from `scheduling` say what most of the fields mean. */
 export interface CardRow extends CardMemory, ReviewCard, GrownCard {

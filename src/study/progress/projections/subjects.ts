@@ -4,9 +4,9 @@
  */
 import { answerForms } from '#assessment/response.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
-import type { EventHead, EventKind, EventOf, LogEvent, ProgressEvent } from '../log/event.ts';
+import type { EventHead, EventKind, EventOf, LogEvent, ProgressEvent } from '#progress/log/event.ts';
 import type { Subject, SubjectKind } from './rows.ts';
-import { writingKinds } from '../writing/writing.ts';
+import { writingKinds } from '#progress/writing/writing.ts';
 
 type SubjectsOfKind = { readonly [Kind in EventKind]: (event: EventOf<Kind>) => readonly Subject[] };
 
