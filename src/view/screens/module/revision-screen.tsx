@@ -4,7 +4,9 @@ import type { Source } from '#content/reference/source.ts';
 import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Foot } from '#ui/layout/foot.tsx';
+import { LinkRow } from '#ui/controls/link-row.tsx';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
+import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
 import type { Screen } from '#features/page/screen.ts';
@@ -35,14 +37,16 @@ function RevisionView({ data: { content, sources } }: { readonly data: RevisionD
   const { id, title, hue, items } = content.summary;
   return (
     <References sources={sources} meanings={content.meanings}>
-      <div class={`page ${styles.sheet}`} data-hue={hue} data-columns data-beside>
-        <PageHeader title={`Revision sheet: ${title}`} back={{ path: `/learn/${id}/`, name: title }} />
+      <StudyFrame
+        hue={hue}
+        header={<PageHeader title={`Revision sheet: ${title}`} back={{ path: `/learn/${id}/`, name: title }} />}
+      >
         {content.sections.map((section, index) => (
-          <section key={section.id} class={`stack ${styles.section}`}>
+          <section key={section.id} class={`stack ${styles.section}`} data-beside>
             <h2>
-              <a href={href(`/learn/${id}/${section.id}/`)}>
+              <LinkRow href={href(`/learn/${id}/${section.id}/`)}>
                 {index + 1}. {section.title}
-              </a>
+              </LinkRow>
             </h2>
             <WholeIdea section={section} heading="h3" />
             {!section.summary && section.takeaway && <Prose as="p" class="read" text={section.takeaway} />}
@@ -54,17 +58,14 @@ function RevisionView({ data: { content, sources } }: { readonly data: RevisionD
             <SourceList sources={sources} />
           </section>
         )}
-        <Foot isOneRow>
-          <div class={`buttons ${styles.ways}`}>
-            <Button onClick={() => print()}>Print</Button>
-            {items > 0 && (
-              <Button variant="go" href={href(`/check/${id}/`)}>
-                Take the check
-              </Button>
-            )}
-          </div>
-        </Foot>
-      </div>
+        <StudyFoot secondary={<FootAction onClick={() => print()}>Print</FootAction>}>
+          {items > 0 && (
+            <Button variant="go" href={href(`/check/${id}/`)}>
+              Take the check
+            </Button>
+          )}
+        </StudyFoot>
+      </StudyFrame>
     </References>
   );
 }
