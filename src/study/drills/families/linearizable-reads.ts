@@ -1,4 +1,5 @@
 import { shuffled, type Random } from '#base/random.ts';
+import type { PictureOf } from '#content/figures/picture.ts';
 import { between, drawUntil } from '../chance.ts';
 import type { Level } from '#assessment/drill-head.ts';
 import type { Family } from '../family.ts';
@@ -39,27 +40,30 @@ export const linearizableReads: Family<History> = {
   ask({ first, writes, reads }) {
     const named = reads.map((read, reader) => ({ ...read, name: readers[reader] as string }));
     const stale = named.find((read) => isStale(writes, read)) as (typeof named)[number];
+    const missed = confirmedBefore(writes, stale);
+    const picture = pictureOf(writes, reads);
     return {
-      kind: 'hot-spot',
-      prompt: `A value starts at ${first}. Each bar runs from request to response. Which read breaks linearizability?`,
-      run: {
-        timeAxis: { unit: 'units', perStep: 1 },
-        nodes: ['Writer', ...readers].map((name) => ({ id: name.toLowerCase(), name })),
-        events: [
-          ...writes.map((write) => spanOf('Writer', 'writes', write)),
-          ...named.map((read) => spanOf(read.name, 'reads', read)),
-        ].toSorted((one, other) => one.at - other.at),
-      },
-      spots: named.map((read) => ({
+      kind: 'single',
+      text: `A value starts at ${first}. Each bar runs from request to response.`,
+      prompt: 'Which read breaks linearizability?',
+      picture,
+      options: named.map((read) => ({
         id: read.name.toLowerCase(),
-        node: read.name.toLowerCase(),
-        at: read.at,
         text: `${read.name}’s read`,
         isRight: read === stale,
         why: whyOf(writes, read),
       })),
       solution: {
-        text: `For each read, find the last write that was acknowledged before the read started. ${stale.name}’s read started after the write of ${confirmedBefore(writes, stale)} was acknowledged, but still returned ${stale.value}.`,
+        text: `For each read, find the last write that was acknowledged before the read started. ${stale.name}’s read started after the write of ${missed} was acknowledged, but still returned ${stale.value}.`,
+        picture: {
+          ...picture,
+          spans: picture.spans?.map((span) =>
+            span.row === stale.name.toLowerCase() ? { ...span, tone: 'bad' } : span,
+          ),
+          lines: writes
+            .filter(({ value }) => value === missed)
+            .map(({ until }) => ({ id: 'acknowledged', at: until, label: `${missed} acknowledged` })),
+        },
       },
     };
   },
@@ -102,11 +106,26 @@ function whyOf(writes: readonly Operation[], read: Operation): string {
     : `It overlaps the write of ${read.value}, which can take effect before it’s acknowledged.`;
 }
 
-const spanOf = (name: string, verb: string, { at, until, value }: Operation) => ({
-  kind: 'span' as const,
-  node: name.toLowerCase(),
-  at,
-  until,
-  label: `${verb} ${value}`,
-  text: `${name} ${verb} ${value}, from time ${at} to ${until}.`,
-});
+function pictureOf(writes: readonly Operation[], reads: readonly Operation[]): PictureOf<'timeline'> {
+  const bars = [
+    ...writes.map((write) => ({ ...write, name: 'Writer', verb: 'writes' })),
+    ...reads.map((read, reader) => ({ ...read, name: readers[reader] as string, verb: 'reads' })),
+  ].toSorted((one, other) => one.at - other.at);
+  return {
+    kind: 'timeline',
+    meaning: bars
+      .map(({ name, verb, value, at, until }) => `${name} ${verb} ${value}, from time ${at} to ${until}.`)
+      .join(' '),
+    rows: [
+      { id: 'writer', label: 'Writes' },
+      ...readers.map((name) => ({ id: name.toLowerCase(), label: `${name} reads` })),
+    ],
+    spans: bars.map(({ name, value, at, until }, index) => ({
+      id: `bar-${index}`,
+      row: name.toLowerCase(),
+      from: at,
+      to: until,
+      label: String(value),
+    })),
+  };
+}

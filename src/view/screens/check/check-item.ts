@@ -26,8 +26,14 @@ export function askedItem(attempt: CheckRow, item: Item, isVariant: boolean): Op
  * belongs to another kind of question.
  */
 export function answeredItem(attempt: CheckRow, item: Item, answer: CheckAnswer): OpenCheckItem | undefined {
-  if (answer.response.kind !== item.kind) return undefined;
-  const today = mark(item, answer.response);
+  // Up to 1.5.0, the drills about linearizable reads offered the same options as hot spots.
+  const stored = answer.response;
+  const response =
+    stored.kind === 'hot-spot' && item.kind === 'single' && item.id.startsWith('linearizable-reads/')
+      ? { ...stored, kind: item.kind }
+      : stored;
+  if (response.kind !== item.kind) return undefined;
+  const today = mark(item, response);
   const countsAs = answer.isRight ? 'right' : 'wrong';
   const given = today.isRight === answer.isRight ? answer : ({ ...answer, ...today, countsAs } as const);
   return { ...askedItem(attempt, item, false), draft: draftOf(answer.response), given };
