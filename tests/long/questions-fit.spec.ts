@@ -6,11 +6,13 @@ import type { Page } from '@playwright/test';
 import { refersToOthers } from '#assessment/last-options.ts';
 import type { Item } from '#content/questions/item.ts';
 import { families } from '#drills/catalog.ts';
+import { linearizableReads } from '#drills/families/linearizable-reads.ts';
 import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
 import { type Level, levels } from '#assessment/drill-head.ts';
 import type { Family } from '#drills/family.ts';
 import { sampleOf } from '#tests/support/sweep.ts';
 import { expect } from '../e2e/support/app-test.ts';
+import { answerItem } from '../e2e/support/check-taker.ts';
 import { checkBank, deeperBank } from '../e2e/support/course.ts';
 import { test } from '../e2e/support/looking-test.ts';
 import { askOnly } from '../e2e/support/one-question.ts';
@@ -108,4 +110,15 @@ test('after a miss, the verdict, the right option and the chosen one are in view
     expect(option!.y).toBeGreaterThan(0);
     expect(option!.y + option!.height).toBeLessThanOrEqual(foot!.y);
   }
+});
+
+test('after a miss, the solution’s picture stays above the question and in view', async ({ page }) => {
+  const drill = sampleDrill(linearizableReads, 1, 0);
+  await askOnly(page, checkBank('5.1'), drill);
+  await answerItem(page, drill, false, 'Sure');
+  const picture = page.locator('[data-diagram]');
+  await expect(picture).toContainText('acknowledged');
+  await expect(picture).toBeInViewport({ ratio: 0.9 });
+  await page.evaluate(() => scrollTo(0, 0));
+  expect((await picture.boundingBox())!.y).toBeLessThan((await page.locator('main h1').boundingBox())!.y);
 });

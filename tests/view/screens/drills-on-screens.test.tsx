@@ -55,10 +55,13 @@ async function answerDrill(level: Level, isRight: boolean) {
   await press('Submit');
 }
 
+const crosses = () => document.querySelectorAll('[data-progress] [data-missed]');
+
 async function answerSet(levels: readonly Level[], isRight: boolean) {
-  for (const level of levels) {
+  for (const [index, level] of levels.entries()) {
     expect(screen.getByText(`Level ${level} of 3`)).toBeTruthy();
     await answerDrill(level, isRight);
+    expect(crosses()).toHaveLength(isRight ? 0 : index + 1);
     await press('Next');
   }
 }
@@ -152,6 +155,7 @@ test('Mixed five offers a drill after a miss, and has drills among its questions
   await renderScreen(mixedScreen, {}, services);
   fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));
   await press('Submit');
+  expect(crosses()).toHaveLength(1);
   await press('Try a similar question');
   await answerDrill(1, false);
   await press('Next');

@@ -11,9 +11,7 @@ import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
-import { LinkRow } from '#ui/controls/link-row.tsx';
 import { QuestionBeads, RoundHead } from '#features/item/question-round.tsx';
-import { Sheet } from '#ui/layout/sheet.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
 import type { Screen } from '#features/page/screen.ts';
@@ -59,7 +57,7 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
         open && (
           <QuestionBeads
             count={DRILLS_PER_SET}
-            answers={answers.slice(setStart, setStart + open.number - 1).map(({ isRight }) => isRight)}
+            answers={answers.slice(setStart).map(({ isRight }) => isRight)}
             at={open.number - 1}
             label={`Question ${open.number} of ${DRILLS_PER_SET}`}
           />
@@ -124,13 +122,15 @@ function BetweenSets({ family, bank, model, comesBack }: BetweenSetsProps) {
         {advice(answers, model.level())}
         {comesBack && ` The card for this topic will come back ${comesBack}.`}
       </RoundHead>
-      <Sheet tone="list">
-        <LinkRow href={href(pathOfParagraph(family.teaches, family.module))}>
-          Read the rule in “{bank.places[family.teaches]}”
-        </LinkRow>
-      </Sheet>
       {drillOf === null && <DrillsUnavailable />}
-      <StudyFoot secondary={hasBegun && <FootAction {...(isDone ? more : done)} />} isCentred={!hasBegun}>
+      <StudyFoot
+        secondary={
+          <>
+            <FootAction href={href(pathOfParagraph(family.teaches, family.module))}>See the lesson</FootAction>
+            {hasBegun && <FootAction {...(isDone ? more : done)} />}
+          </>
+        }
+      >
         <Button variant="go" {...(isDone ? done : more)} />
       </StudyFoot>
     </>

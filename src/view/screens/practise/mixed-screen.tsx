@@ -50,7 +50,9 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
         questions && (
           <QuestionBeads
             count={questions.length}
-            answers={questions.slice(0, at).map((each) => !model.state.value.missed.includes(each))}
+            answers={questions
+              .slice(0, work?.given || extra ? at + 1 : at)
+              .map((each) => !model.state.value.missed.includes(each))}
             at={at}
             label={`Question ${at + 1} of ${questions.length}`}
           />
