@@ -57,7 +57,8 @@ test(
     await exchange(laptop, phone);
     await expect(status(phone)).not.toContainText(/damaged|newer version/);
     await open(laptop, 'check/5.1/');
-    await expect(button(laptop, 'Take it again')).toBeVisible();
+    await expect(button(laptop, 'New attempt')).toBeVisible();
+    await expect(button(laptop, 'Continue')).toBeHidden();
 
     await open(phone, 'check/5.1/');
     await expect(phone.getByRole('link', { name: /of 10 ·/ })).toHaveText([/^8 of 10 · passed/]);
@@ -68,8 +69,8 @@ test(
     expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
 
     await open(laptop, 'check/5.1/');
-    await laptop.getByRole('link', { name: '8 of 10 · not yet' }).click();
-    await expect(laptop.getByRole('heading', { name: 'Not yet: 8 of 10' })).toHaveAccessibleDescription(
+    await laptop.getByRole('link', { name: '8 of 10 · not passed yet' }).click();
+    await expect(laptop.getByRole('heading', { name: 'Not passed yet: 8 of 10' })).toHaveAccessibleDescription(
       /you also needed a correct answer for each objective/,
     );
     for (const page of [phone, laptop]) {

@@ -318,7 +318,7 @@ async function hearReview(url: string): Promise<void> {
 async function hearCheck(url: string): Promise<void> {
   const { page } = orca;
   await open(page, `${url}check/5.1/`);
-  await reach(page.getByRole('button', { name: /^(Start|Take it again)$/ }));
+  await reach(page.getByRole('button', { name: /^(Start|New attempt)$/ }));
   await orca.press('Return');
   await page.getByRole('button', { name: 'Sure', exact: true }).waitFor();
   await hear(await page.locator('main h1').innerText());

@@ -46,7 +46,7 @@ test('a double tap on how sure one is keeps the verdict of a check, and a later 
   await expectVerdict(page)();
   await readAnswer(page);
   await button(page, 'See results').tap();
-  await expect(page.getByRole('heading', { name: 'Not yet: 0 of 1' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Not passed yet: 0 of 1' })).toBeVisible();
 });
 
 test('a double click with a mouse keeps the verdict too', async ({ page }) => {

@@ -29,7 +29,7 @@ const misses = (page: Page) => page.getByRole('list', { name: 'What to remember'
 async function takeCheck(page: Page, module: string, mistakes = 0, isLast = false): Promise<readonly Item[]> {
   // The clock stands still, but the order of two checks matters.
   await page.context().clock.setFixedTime((await page.evaluate(() => Date.now())) + 60_000);
-  await tap(page, /^(Start|Take it again)$/);
+  await tap(page, /^(Start|New attempt)$/);
   await expect.poll(async () => (await itemsLeft(page, module)).length).toBe(10);
   const items = await itemsLeft(page, module);
   const missed = items

@@ -99,7 +99,7 @@ test('an outage is heard step by step, and its card returns in the next review',
   await press(page, 'Missed it');
   await expectFocusOn(page, 'This card will come back in your reviews.');
   await press(page, 'Next');
-  await page.getByRole('link', { name: /^Read why/ }).click();
+  await page.getByRole('link', { name: /^See the lesson:/ }).click();
   await expect(page).toHaveURL(/when-retries-make-it-worse/);
   await page.goBack();
   await press(page, 'Back');

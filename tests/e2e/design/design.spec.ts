@@ -154,7 +154,7 @@ test('going back keeps the step of the run and the place among the answers', asy
     await watch.click();
     await press(page, 'Next step');
     await press(page, 'Next step');
-    await page.getByRole('link', { name: /^Read why/ }).click();
+    await page.getByRole('link', { name: /^See the lesson:/ }).click();
     await expect(page).toHaveTitle(/^Locks that expire/);
     await page.goBack();
     await expect(page.locator('main').getByText(/^Step 2 of/)).toBeVisible();

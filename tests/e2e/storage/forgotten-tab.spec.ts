@@ -33,7 +33,7 @@ for (const isRight of [true, false]) {
     await answerNext(other, 2, isRight);
     await expect(page.getByRole('img', { name: 'Question 3 of 10, 2 answered' })).toBeVisible();
     for (let number = 3; number <= 10; number++) await answerNext(other, number, isRight);
-    const result = other.getByRole('heading', { name: isRight ? 'A perfect score: 10 of 10' : /^Not yet: / });
+    const result = other.getByRole('heading', { name: isRight ? 'A perfect score: 10 of 10' : /^Not passed yet: / });
 
     await expect(page.getByRole('heading', { name: await result.innerText() })).toBeVisible();
     await expect(page.locator('main').getByText('You finished this check in another tab')).toBeVisible();

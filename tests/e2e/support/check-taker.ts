@@ -91,7 +91,7 @@ export async function answerItem(page: Page, item: Item, isRight: boolean, suren
 
 /** Takes a check with nine right answers, and returns the item that was answered wrongly while being sure. */
 export async function takeCheckMissingOne(page: Page, module: string): Promise<Item> {
-  await page.getByRole('button', { name: /^(Start|Take it again)$/ }).click();
+  await page.getByRole('button', { name: /^(Start|New attempt)$/ }).click();
   await expect.poll(async () => (await storedRows(page, 'check')).some(({ result }) => result === null)).toBe(true);
   let missed: Item | undefined;
   for (let number = 1; number <= 10; number++) {

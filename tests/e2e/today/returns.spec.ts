@@ -30,7 +30,7 @@ test('with a weekly review, a missed question, the cards, You and Settings all n
   await restoreFinished(page, site.url);
   await chooseWeekly(page, 'On Mondays');
   await open(page, 'check/5.1/');
-  await button(page, 'Take it again').tap();
+  await button(page, 'New attempt').tap();
   await expect.poll(async () => (await storedRows(page, 'check')).some(({ result }) => result === null)).toBe(true);
   let item = await openItem(page, '5.1');
   while (!canBeMissed(item)) {

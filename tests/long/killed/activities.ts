@@ -89,7 +89,11 @@ const checking: Activity = {
   path: ({ events }) => `check/${modules[events.length % modules.length]}/`,
   promise: { selector: 'main [role=img]', words: /^Question/m },
   longestMs: 2000,
-  begin: (page) => page.getByRole('button', { name: /^(Start|Continue|Take it again)$/ }).click(),
+  begin: (page) =>
+    page
+      .getByRole('button', { name: /^(Start|Continue|New attempt)$/ })
+      .last()
+      .click(),
   go: ({ page, random }) => hurry(page, random),
   lost: ({ shown, before, after }) => {
     const module = modules[before.events.length % modules.length];

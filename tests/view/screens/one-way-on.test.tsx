@@ -261,7 +261,7 @@ test('an attempt without an answer is listed nowhere', async () => {
   await show(courseEndScreen);
   await screen.findByText('1 attempt');
   await show(checkScreen, { module: '5.1' });
-  await screen.findByRole('button', { name: 'Take it again' });
+  await screen.findByRole('button', { name: 'New attempt' });
   expect(text()).not.toContain('answered');
 });
 

@@ -32,7 +32,7 @@ export function AttemptResult(props: ResultProps): VNode {
             nodes: attempt.answers.map(({ isRight }) => ({ isLit: isRight })),
             centre: passed ? { seal: attempt.module } : { count: String(right) },
           }}
-          title={`${passed ? verdict : 'Not yet'}: ${right} of ${of}`}
+          title={`${passed ? verdict : 'Not passed yet'}: ${right} of ${of}`}
           headingRef={heading}
         >
           {passed && unread.length > 0 ? testedOutWords(attempt.module, unread) : resultWords(attempt.answers, passed)}

@@ -36,7 +36,7 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
   // An attempt without an answer is not mentioned, but its questions stay, with anything that was typed into the first.
   const open = drawn?.answers.length ? drawn : undefined;
   const finished = all.filter(({ result }) => result !== null);
-  const startLabel = finished.length > 0 ? 'Take it again' : 'Start';
+  const startLabel = finished.length > 0 ? 'New attempt' : 'Start';
   const passed = finished.some(({ result }) => result?.passed);
   const isLost = open !== undefined && !canStillPass(open);
   const isStuck = open !== undefined && !model.canResume(open);
@@ -128,7 +128,7 @@ function History({ attempts, history }: { readonly attempts: readonly CheckRow[]
       <Sheet tone="list">
         {attempts.map((row) => (
           <LinkRow key={row.attempt} href={`#${row.attempt}`} end={datedWords(attemptDay(row, history, offset))}>
-            {row.result?.right} of {row.result?.of} · {row.result?.passed ? 'passed' : 'not yet'}
+            {row.result?.right} of {row.result?.of} · {row.result?.passed ? 'passed' : 'not passed yet'}
           </LinkRow>
         ))}
       </Sheet>

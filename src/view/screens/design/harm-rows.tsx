@@ -92,7 +92,7 @@ function HarmRow({ design, setUp, answer }: RowProps): JSX.Element {
           <WithCode text={causeWords(answer)} />{' '}
           {!hasRun && lesson && (
             <a href={href(lesson.path)}>
-              Lesson<span class="hidden-text">: {lesson.title}</span>
+              See the lesson<span class="hidden-text">: {lesson.title}</span>
             </a>
           )}
         </p>

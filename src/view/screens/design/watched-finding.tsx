@@ -122,7 +122,7 @@ export function WatchedFinding({ design, setUp, report, answer, finding, id }: W
           </Notice>
         )}
         <p class={`${css.links} ${css.underBoard}`}>
-          {lesson && <a href={href(lesson.path)}>Read why: {lesson.title}</a>}
+          {lesson && <a href={href(lesson.path)}>See the lesson: {lesson.title}</a>}
           {runs.length > 0 && (
             <button type="button" class={layout.opener} onClick={() => setOpen('others')}>
               Other faults

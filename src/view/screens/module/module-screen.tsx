@@ -163,7 +163,7 @@ function testOutWords(check: string, state: ModuleState | undefined) {
   if (score)
     return (
       <>
-        Your best score so far is {score}. <a href={check}>Try it again</a> whenever you’re ready.
+        Your best score so far is {score}. Start a <a href={check}>new attempt</a> whenever you’re ready.
       </>
     );
   if (state?.state === 'read') return 'Every section is done, so only the check is left.';

@@ -41,7 +41,7 @@ export function Ending({ model: { outage, focusKey, play, goTo }, sources }: End
       >
         The link opens at the first alert. Your answers aren’t included, and no account is needed.
       </ShareDialog>
-      <Button href={href(outage.section.path)}>Read why: {outage.section.title}</Button>
+      <Button href={href(outage.section.path)}>See the lesson: {outage.section.title}</Button>
       <Sheet tone="list">
         {outage.model && (
           <Disclosure summary="Try it in a design model">

@@ -114,9 +114,9 @@ function CheckScore({
   if (module.items === 0) return null;
   if (!best) return <span>{isOpen ? 'Check in progress' : 'Check not taken yet'} </span>;
   return (
-    <b class={isPassed ? css.passed : css.failed}>
+    <b class={isPassed ? css.passed : undefined}>
       {isPassed && <Icon name="check" />}
-      {`Check ${isPassed ? 'passed' : 'not passed'}: ${best.right} of ${best.of} `}
+      {`Check ${isPassed ? 'passed' : 'not passed yet'}: ${best.right} of ${best.of} `}
     </b>
   );
 }

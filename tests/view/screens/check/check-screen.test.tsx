@@ -229,7 +229,7 @@ test('the pass that finishes the course leads to its end once it is saved, and a
   history.replaceState(null, '', '/check/9.1/');
   services.pass({ days: 1 });
   await show();
-  fireEvent.click(await screen.findByRole('button', { name: 'Take it again' }));
+  fireEvent.click(await screen.findByRole('button', { name: 'New attempt' }));
   await passAndGoOn();
   expect((await screen.findByRole('link', { name: 'See where you stand' })).getAttribute('href')).toBe(
     '/you/finished/',
@@ -262,7 +262,7 @@ test('the result appears only when it is saved', async () => {
 test('a learner who has not passed can take another check, with new items', async () => {
   await open();
   await takeAll(5);
-  expect(await screen.findByRole('heading', { name: 'Not yet: 5 of 10' })).toBeTruthy();
+  expect(await screen.findByRole('heading', { name: 'Not passed yet: 5 of 10' })).toBeTruthy();
   const misses = within(screen.getByRole('list', { name: 'What to remember' })).getAllByRole('link');
   expect(misses.map(({ textContent }) => textContent)).toEqual(
     Array.from({ length: 5 }, () => expect.stringMatching(/^Crossing\s(?!.*(wrong|missed))\w/)),
@@ -383,7 +383,7 @@ test('earlier attempts are listed, with links to their results', async () => {
   await show();
   const row = await screen.findByRole('link', { name: /10 of 10 · passed/ });
   expect(row.getAttribute('href')).toBe(address);
-  expect(button('Take it again')).toBeTruthy();
+  expect(button('New attempt')).toBeTruthy();
 });
 
 test('if an answer cannot be saved, the screen says so, and the learner can try again', async () => {

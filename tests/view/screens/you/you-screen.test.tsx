@@ -60,7 +60,7 @@ test('a new learner sees the whole course ahead, and no empty parts', async () =
 test.each([
   ['read', [read], 'Check not taken yet'],
   ['skipped', [skipped], 'Check not taken yet 1 skipped Next: the check'],
-  ['read before a failed check', [read, finished(6)], 'Check not passed: 6 of 10'],
+  ['read before a failed check', [read, finished(6)], 'Check not passed yet: 6 of 10'],
 ])('a section that was %s counts, starts its concept and leads on to the check', async (_how, events, note) => {
   await append(services, ...events);
   await open();
