@@ -1,41 +1,54 @@
 import type { Page } from '@playwright/test';
 import { drawCheck } from '#assessment/check-draw.ts';
-import type { CheckBank } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
 import { majorOf } from '#content/revision.ts';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { kinds } from '#tests/study/assessment/sample-items.ts';
 import { cardScenes } from './card-scenes.ts';
-import { asUsual, choose, press, type Scene } from './scene.ts';
+import { asUsual, choose, press, type Course, type Scene } from './scene.ts';
 
 const check = 'check/5.1/';
 
+/** Some kinds are only asked in deeper sections, so the check borrows a question from there. */
+async function itemOf(kind: Item['kind'], { bank, content }: Course): Promise<Item> {
+  const deeper = (await content.deeper('5.3'))?.bank?.items ?? [];
+  const item = [...bank.items, ...deeper].find((each) => each.kind === kind);
+  if (!item) throw new Error(`The course has no ${kind} question.`);
+  return item;
+}
+
+async function serveBankWith(kind: Item['kind'], page: Page, course: Course): Promise<void> {
+  const items = [...new Set([...course.bank.items, await itemOf(kind, course)])];
+  await page.route('**/content/check-5.1*.json', (route) => route.fulfill({ json: { ...course.bank, items } }));
+}
+
 /** Ten items, beginning with one of this kind. */
-function beginningWith(kind: Item['kind'], bank: CheckBank): readonly Item[] {
-  const drawn = drawCheck(bank, 2);
-  const first = bank.items.find((item) => item.kind === kind);
-  return first ? [first, ...drawn.filter((item) => item !== first)].slice(0, drawn.length) : drawn;
+async function beginningWith(kind: Item['kind'], course: Course): Promise<readonly Item[]> {
+  const drawn = drawCheck(course.bank, 2);
+  return [...new Set([await itemOf(kind, course), ...drawn])].slice(0, drawn.length);
 }
 
 const itemScenes = kinds.flatMap((kind): readonly Scene[] => [
   {
     name: `check-${kind}`,
     path: check,
-    study: async (learner, { bank }) => {
-      await learner.takeCheck(bank, { items: beginningWith(kind, bank), answered: 0 });
+    study: async (learner, course) => {
+      await learner.takeCheck(course.bank, { items: await beginningWith(kind, course), answered: 0 });
     },
+    prepare: (page, course) => serveBankWith(kind, page, course),
     // An attempt without an answer is not mentioned, but the button goes on with it.
-    act: (page) => press(page, 'Take it again'),
+    act: (page) => press(page, 'New attempt'),
     shows: /how sure (you are|are you)/i,
   },
   {
     name: `check-${kind}-missed`,
     path: check,
-    study: async (learner, { bank }) => {
-      const items = beginningWith(kind, bank);
-      await learner.takeCheck(bank, { items, answered: 1, missed: [0] });
+    study: async (learner, course) => {
+      const items = await beginningWith(kind, course);
+      await learner.takeCheck(course.bank, { items, answered: 1, missed: [0] });
       return `#${items[0]?.id}`;
     },
+    prepare: (page, course) => serveBankWith(kind, page, course),
     shows: 'See the lesson',
   },
 ]);
@@ -181,9 +194,9 @@ export const practiceScenes: readonly Scene[] = [
   {
     name: 'check-right',
     path: check,
-    study: async (learner, { bank }) => {
-      const items = beginningWith('single', bank);
-      await learner.takeCheck(bank, { items, answered: 1 });
+    study: async (learner, course) => {
+      const items = await beginningWith('single', course);
+      await learner.takeCheck(course.bank, { items, answered: 1 });
       return `#${items[0]?.id}`;
     },
     shows: 'See the lesson',

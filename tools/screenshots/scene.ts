@@ -20,6 +20,8 @@ export interface Scene {
    * visit.
    */
   readonly study?: (learner: Learner, course: Course) => Promise<string | void>;
+  /** What to do before the screen is opened. */
+  readonly prepare?: (page: Page, course: Course) => Promise<void>;
   /** What to do on the screen after it is open. */
   readonly act?: (page: Page, host: Host) => Promise<void>;
   /** Whether the scene needs a service worker. */

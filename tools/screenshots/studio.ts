@@ -42,6 +42,7 @@ export async function inScene(
       await restoreBackup(page, studio.url, studied.backup);
       devices.set(deviceName(studio, studied), await context.storageState({ indexedDB: true }));
     }
+    await scene.prepare?.(page, studio.course);
     await setScene(studio, scene, page, studied?.hash ?? '');
     await use(page);
   } finally {
