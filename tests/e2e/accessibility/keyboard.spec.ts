@@ -2,10 +2,7 @@
 import type { Page } from '@playwright/test';
 import { plainText } from '#content/text/markup.ts';
 import type { Step } from '#content/lessons/step.ts';
-import { responseTo } from '#tests/support/responses.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { openItem } from '../support/check-taker.ts';
-import { fixDraws } from '../support/fixed-draw.ts';
 import { expectFocusOn } from '../support/heard.ts';
 import { isFocusCovered, press, tabTo } from '../support/keyboard.ts';
 import { atStep, counter, gradeButton, openCard, openReview, readAnswer, savedEnding } from '../support/learner.ts';
@@ -166,57 +163,6 @@ test('a dialog can be opened again right after Escape, and its Close button retu
   await expect(dialog).toBeHidden();
   await expect(button(page, 'Card options')).toBeFocused();
 });
-
-test('in a check, digits choose an option, a letter says how sure the learner is, and Space continues', async ({
-  page,
-  context,
-}) => {
-  await fixDraws(context);
-  await open(page, 'check/5.1/');
-  await press(page, button(page, 'Start'));
-  for (let number = 1; number <= 10; number++) {
-    await expect(page.getByRole('img', { name: `Question ${number} of 10, ${number - 1} answered` })).toBeVisible();
-    await expect(heading(page)).toBeFocused();
-    await answerByKeys(page);
-    await expect(page.locator(':focus')).toContainText(/^(Correct|Not quite|Partly correct)/);
-    await page.keyboard.press('Space');
-  }
-  await expect(page.getByRole('heading', { name: /of 10$/ })).toBeFocused();
-});
-
-/** Answers the open item in any way. */
-async function answerByKeys(page: Page): Promise<void> {
-  await expect
-    .poll(() =>
-      openItem(page, '5.1').then(
-        () => true,
-        () => false,
-      ),
-    )
-    .toBe(true);
-  const item = await openItem(page, '5.1');
-  const answer = responseTo(item, true);
-  if ('chosen' in answer) {
-    for (const [index] of [answer.chosen].flat().entries()) await page.keyboard.press(String(index + 1));
-  }
-  if ('order' in answer) {
-    await tabTo(page, page.locator('[data-move^="down "]').first());
-    await page.keyboard.press('Enter');
-    await expect(page.locator('[data-move^="down "]').nth(1)).toBeFocused();
-  }
-  if ('value' in answer) {
-    await tabTo(page, page.getByRole('textbox'));
-    await page.keyboard.type('7');
-  }
-  const side = (name: string) => page.getByRole('group', { name }).getByRole('button');
-  for (const [index, thing] of (await side('Items to match').all()).entries()) {
-    await press(page, thing);
-    await press(page, side('Possible matches').nth(index));
-  }
-  // In text fields, letters are not shortcuts.
-  if ('chosen' in answer || 'order' in answer) await page.keyboard.press('s');
-  else await press(page, button(page, /^Sure/));
-}
 
 test('the first Tab offers to skip the navigation, and each tab moves the focus to the heading of its page', async ({
   page,

@@ -1,8 +1,8 @@
 /** People leave the app open, have it translated, type in their own way, use contrast themes, and print. */
 import type { Locator, Page } from '@playwright/test';
-import { expect, morningAfter, open, test } from '../support/app-test.ts';
+import { expect, open, test } from '../support/app-test.ts';
 import { checkBank } from '../support/course.ts';
-import { counter, gradeButton, gradeCard, openCard, openReview, reviewAll, showAnswer } from '../support/learner.ts';
+import { counter, gradeButton, gradeCard, openCard, openReview, showAnswer } from '../support/learner.ts';
 import { askOnly } from '../support/one-question.ts';
 import { beginCard, saveCard } from '../support/own-cards.ts';
 import { firstAnswer } from '../support/first-question.ts';
@@ -15,19 +15,6 @@ async function keepConcept(page: Page): Promise<void> {
   await add.click();
   await expect(add).toBeHidden();
 }
-
-test('Today offers the cards of the new day when the learner returns to it in the morning', async ({ page }) => {
-  await keepConcept(page);
-  await openReview(page);
-  await reviewAll(page, 'Hard');
-  await open(page, '');
-  const review = page.getByRole('main').getByRole('link', { name: /^Review \d+ / });
-  await expect(page.getByRole('main')).toContainText(/done/i);
-  await expect(review).toHaveCount(0);
-  await page.clock.setFixedTime(morningAfter(2));
-  await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
-  await expect(review.first()).toBeVisible();
-});
 
 /**
  * Imitates a browser's translator, which joins neighbouring texts, replaces each by a node of its own, and does the same

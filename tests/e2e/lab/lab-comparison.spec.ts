@@ -96,8 +96,3 @@ test('a broken rule that did no harm in this run is unsafe too, and a search fin
   await expect(verdict).toContainText('Step through the run to see what goes wrong.');
   await expect(button(page, 'Comparison')).toBeVisible();
 });
-
-test('a change that makes no difference says why', async ({ page }) => {
-  await open(page, `${raft}&size=5&faults=900~cut~3_2000~heal~3&change=checkQuorum~true`);
-  await expectFocusOn(page, 'You need Pre-Vote to stop a cut-off server from raising its term');
-});

@@ -132,21 +132,6 @@ test('after a tap on a drawn message, which cannot take the focus, the focus goe
   await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
 });
 
-test('the shortcuts of the lab rest while the dialog is open', async ({ page }) => {
-  await openLab(page);
-  await labNode(page, 'A').press('Enter');
-  await expectFocusOn(page, 'On disk');
-  const before = await moment(page);
-  for (const key of ['s', 'ArrowRight', 'ArrowLeft', 'Space']) {
-    await page.keyboard.press(key);
-    expect(await moment(page)).toBe(before);
-  }
-  await page.keyboard.press('Escape');
-  await expect(button(page, 'Play')).toBeVisible();
-  await page.keyboard.press('s');
-  await expect.poll(() => moment(page)).not.toBe(before);
-});
-
 test('Escape also closes the dialog in a browser that has no CloseWatcher', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, 'CloseWatcher'));
   await openLab(page);

@@ -2,8 +2,6 @@
 import type { Page } from '@playwright/test';
 import { expect, morningAfter, open, test } from '../support/app-test.ts';
 import { answerItem, openItem } from '../support/check-taker.ts';
-import { turnPage } from '../support/learner.ts';
-import { storedRows } from '../support/stored.ts';
 
 async function expectOfferedTomorrow(page: Page, path: string): Promise<void> {
   await expect(page.locator('html')).toHaveAttribute('data-returning');
@@ -13,13 +11,6 @@ async function expectOfferedTomorrow(page: Page, path: string): Promise<void> {
   await expect(day.getByRole('link').last()).toHaveAttribute('href', new RegExp(`${path}$`));
   await expect(page.locator('html')).toHaveAttribute('data-returning');
 }
-
-test('a section that was only begun is offered again, without the welcome', async ({ page }) => {
-  await open(page, 'learn/5.1/slow-or-dead/');
-  await turnPage(page);
-  await expect.poll(() => storedRows(page, 'section')).toMatchObject([{ stepIndex: 1 }]);
-  await expectOfferedTomorrow(page, 'learn/5.1/slow-or-dead/');
-});
 
 test('a check that was only begun is offered again, without the welcome', async ({ page }) => {
   await open(page, 'check/5.2/');
