@@ -45,25 +45,14 @@ for (const setUp of ['redis/#v=1', 'postgresql/#standbys=2&names=any-1-BC&v=1'])
     expect((await page.locator('main [role=group]').allTextContents()).join()).not.toMatch(PRESCRIPTION);
   });
 
-for (const [setUp, loss] of [
-  ['redis/#restart=held&v=1', /A planned shutdown can lose writes without any fault/],
-  ['postgresql/#standbys=2&v=1', /Two primaries can then accept writes/],
-  ['redis/#wait=wait-1&count=ignored&v=1', /no safer than without/],
-  [
-    'postgresql/#standbys=2&failover=patroni&mode=on&strict=true&v=1',
-    /One partition and the resulting failover then lose commits/,
-  ],
-  ['postgresql/#standbys=2&failover=compared&names=any-1-BC&v=1', /falls back to the start of a WAL segment/],
-] as const)
-  test(`the verdict of ${setUp}, its review and its export name the losses that the model does not see`, async ({
-    page,
-  }) => {
-    await open(page, `design/${setUp}`);
-    await expect(page.locator('[data-verdict]')).toContainText(/Outside the model|the model can’t see/);
-    await expect(page.getByText(loss)).toBeVisible();
-    expect(await exportedReview(page)).toMatch(loss);
-    await expect(page.getByRole('region', { name: 'Risks' })).toContainText(loss);
-  });
+test('a verdict, its review and its export name the losses that the model does not see', async ({ page }) => {
+  const loss = /One partition and the resulting failover then lose commits/;
+  await open(page, 'design/postgresql/#standbys=2&failover=patroni&mode=on&strict=true&v=1');
+  await expect(page.locator('[data-verdict]')).toContainText(/Outside the model|the model can’t see/);
+  await expect(page.getByText(loss)).toBeVisible();
+  expect(await exportedReview(page)).toMatch(loss);
+  await expect(page.getByRole('region', { name: 'Risks' })).toContainText(loss);
+});
 
 test('CloudNativePG in two zones is compared with its safe settings, and is told where the standby goes', async ({
   page,

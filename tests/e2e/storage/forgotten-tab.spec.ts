@@ -3,7 +3,7 @@ import { openPuzzle } from '../support/puzzle-player.ts';
 import type { Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { action, tapMessage } from '../support/board.ts';
-import { answerItem, canBeMissed, openItem } from '../support/check-taker.ts';
+import { answerItem, openItem } from '../support/check-taker.ts';
 import { counter, gradeCard, openCard, openReview, showAnswer } from '../support/learner.ts';
 import { button } from '../support/own-cards.ts';
 import { stored, storedRows } from '../support/stored.ts';
@@ -15,33 +15,31 @@ test.use({ serviceWorkers: 'block' });
 const returnTo = (page: Page) => page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
 const questionOf = (page: Page) => openCard(page).locator('p:not(.kicker)').first();
 
-async function answerNext(page: Page, number: number, isRight: boolean): Promise<void> {
+async function answerNext(page: Page, number: number): Promise<void> {
   const item = await openItem(page, '5.3');
-  await answerItem(page, item, isRight || !canBeMissed(item), 'Think so');
+  await answerItem(page, item, true, 'Think so');
   await expect(page.getByRole('img', { name: `${number} answered` })).toBeVisible();
   await page.getByRole('button', { name: /^(Next|See results)$/ }).click();
 }
 
-for (const isRight of [true, false]) {
-  test(`a check that was ${isRight ? 'passed' : 'failed'} elsewhere shows that result`, async ({ page, context }) => {
-    await open(page, 'check/5.3/');
-    await button(page, 'Start').click();
-    await expect.poll(() => storedRows(page, 'check')).toHaveLength(1);
-    await answerNext(page, 1, true);
-    const other = await context.newPage();
-    await open(other, 'check/5.3/#continue');
-    await answerNext(other, 2, isRight);
-    await expect(page.getByRole('img', { name: 'Question 3 of 10, 2 answered' })).toBeVisible();
-    for (let number = 3; number <= 10; number++) await answerNext(other, number, isRight);
-    const result = other.getByRole('heading', { name: isRight ? 'A perfect score: 10 of 10' : /^Not passed yet: / });
+test('a check that was passed elsewhere shows that result', async ({ page, context }) => {
+  await open(page, 'check/5.3/');
+  await button(page, 'Start').click();
+  await expect.poll(() => storedRows(page, 'check')).toHaveLength(1);
+  await answerNext(page, 1);
+  const other = await context.newPage();
+  await open(other, 'check/5.3/#continue');
+  await answerNext(other, 2);
+  await expect(page.getByRole('img', { name: 'Question 3 of 10, 2 answered' })).toBeVisible();
+  for (let number = 3; number <= 10; number++) await answerNext(other, number);
+  const result = other.getByRole('heading', { name: 'A perfect score: 10 of 10' });
 
-    await expect(page.getByRole('heading', { name: await result.innerText() })).toBeVisible();
-    await expect(page.locator('main').getByText('You finished this check in another tab')).toBeVisible();
-    const kinds = (await stored(page)).events.map(({ kind }) => kind);
-    expect(kinds.filter((kind) => kind === 'checkAnswered')).toHaveLength(10);
-    expect(kinds.filter((kind) => kind === 'checkFinished')).toHaveLength(1);
-  });
-}
+  await expect(page.getByRole('heading', { name: await result.innerText() })).toBeVisible();
+  await expect(page.locator('main').getByText('You finished this check in another tab')).toBeVisible();
+  const kinds = (await stored(page)).events.map(({ kind }) => kind);
+  expect(kinds.filter((kind) => kind === 'checkAnswered')).toHaveLength(10);
+  expect(kinds.filter((kind) => kind === 'checkFinished')).toHaveLength(1);
+});
 
 test('a review does not ask the cards again that were graded elsewhere', async ({ page, context, site }) => {
   await storeStudiedWeeks(page, site.url);

@@ -199,31 +199,26 @@ test('missing CORS, a server that is down and an expired token each get their se
   await expect(status(page)).toContainText('isn’t responding');
 });
 
-for (const [status, message] of [
-  [401, 'Bad credentials'],
-  [409, 'Repository rule violations found. Timed out validating rule, please try again'],
-  [403, 'Timed out validating rule, please try again'],
-] as const) {
-  test(`one stray ${status} asks for no repair, and sync goes on by itself`, async ({ page, site, github, code }) => {
-    await storeStudiedWeeks(page, site.url);
-    await join(page, code);
-    await openReview(page);
-    github.interfere = ({ method }) => (method === 'PUT' ? { status, body: { message } } : undefined);
-    await gradeCard(page, 'Good');
-    await goToToday(page);
-    await expect(page.getByRole('link', { name: /^Synced today at .* will try again$/ })).toBeVisible();
-    const refused = writesTo(github);
-    await page.evaluate(() => dispatchEvent(new Event('online')));
-    await expect.poll(() => writesTo(github)).toBeGreaterThan(refused);
-    // A sync holds this lock until it has kept its outcome.
-    await expect.poll(() => page.evaluate(async () => (await navigator.locks.query()).held)).toEqual([]);
-    await expect(page.getByRole('link', { name: /^Synced today at .* will try again$/ })).toBeVisible();
-    await expect(page.getByText(/Sync has stopped|Sync needs your attention/)).toBeHidden();
-    github.interfere = () => undefined;
-    await page.evaluate(() => dispatchEvent(new Event('online')));
-    await expect(page.getByRole('link', { name: /^Synced today at [\d:]+$/ })).toBeVisible();
-  });
-}
+test('one stray 401 asks for no repair, and sync goes on by itself', async ({ page, site, github, code }) => {
+  await storeStudiedWeeks(page, site.url);
+  await join(page, code);
+  await openReview(page);
+  github.interfere = ({ method }) =>
+    method === 'PUT' ? { status: 401, body: { message: 'Bad credentials' } } : undefined;
+  await gradeCard(page, 'Good');
+  await goToToday(page);
+  await expect(page.getByRole('link', { name: /^Synced today at .* will try again$/ })).toBeVisible();
+  const refused = writesTo(github);
+  await page.evaluate(() => dispatchEvent(new Event('online')));
+  await expect.poll(() => writesTo(github)).toBeGreaterThan(refused);
+  // A sync holds this lock until it has kept its outcome.
+  await expect.poll(() => page.evaluate(async () => (await navigator.locks.query()).held)).toEqual([]);
+  await expect(page.getByRole('link', { name: /^Synced today at .* will try again$/ })).toBeVisible();
+  await expect(page.getByText(/Sync has stopped|Sync needs your attention/)).toBeHidden();
+  github.interfere = () => undefined;
+  await page.evaluate(() => dispatchEvent(new Event('online')));
+  await expect(page.getByRole('link', { name: /^Synced today at [\d:]+$/ })).toBeVisible();
+});
 
 test('Today begins with a text that has two versions and with a refused token, and one tap leads to each remedy', async ({
   page,

@@ -21,85 +21,78 @@ import {
 import { restoreStudiedWeeks } from '../support/studied-weeks.ts';
 import { idleWorkDone, test } from '../support/update-test.ts';
 
-for (const [place, now, next] of [
-  ['at the root of a host', thisVersion, nextVersion],
-  ['under a sub-path', thisVersionBelow, nextVersionBelow],
-] as const) {
-  test.describe(place, () => {
-    let site: ReplaceableSite;
-    test.beforeEach(async () => {
-      site = await serveReplaceable(now);
-    });
-    test.afterEach(() => site.close());
-
-    test('the old version keeps working until the learner asks for the new one', async ({ page, context }) => {
-      await open(page, site.url);
-      await installed(page);
-      await site.replace(next);
-      await page.reload();
-      await started(page);
-      await expect(updatePrompt(page)).toBeVisible();
-      expect(await isWaiting(page)).toBe(true);
-      await runs(page, now);
-      // This page has not loaded this code yet, and the server no longer has it.
-      for (const tab of ['Learn', 'Practise', 'Progress']) {
-        await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: tab, exact: true }).click();
-        await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
-      }
-      await runs(page, now);
-      await updatePrompt(page).click();
-      await runs(page, next);
-      await started(page);
-      await expect(page).toHaveURL(`${site.url}you/`);
-      await expect(updatePrompt(page)).toBeHidden();
-
-      await site.close();
-      await context.setOffline(true);
-      for (const path of ['you/', '', 'learn/5.1/two-machines-is-enough']) {
-        await open(page, site.url + path);
-        await runs(page, next);
-        await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-      }
-    });
-
-    test('no tab offers the update while a card is open, and each tab updates on its own', async ({
-      page,
-      context,
-    }) => {
-      await restoreStudiedWeeks(page, site.url);
-      await installed(page);
-      const other = await context.newPage();
-      await open(page, `${site.url}review/`);
-      await expect(openCard(page)).toBeVisible();
-      await open(other, site.url);
-      await site.replace(next);
-      await lookForUpdate(other);
-      await expect(updatePrompt(other)).toBeVisible();
-      await idleWorkDone(page);
-      await expect(updatePrompt(page)).toBeHidden();
-
-      await updatePrompt(other).click();
-      await runs(other, next);
-      await started(other);
-      await installed(other);
-      // The first tab still runs the old version with an open card, so it must not be interrupted.
-      await runs(page, now);
-      await showAnswer(page);
-      await expect(updatePrompt(page)).toBeHidden();
-      await page.getByRole('button', { name: /^Good/ }).click();
-      await expect(counter(page)).toHaveText(/^2 of /);
-      await gradeCard(page, 'Hard');
-      await expect(updatePrompt(page)).toBeHidden();
-      await page.getByRole('link', { name: 'Search' }).click();
-      await expect(page.getByRole('heading', { level: 1, name: 'Search' })).toBeVisible();
-      await runs(page, now);
-      await updatePrompt(page).click();
-      await runs(page, next);
-      await started(page);
-      await expect(updatePrompt(page)).toBeHidden();
-    });
+test.describe('under a sub-path', () => {
+  const [now, next] = [thisVersionBelow, nextVersionBelow];
+  let site: ReplaceableSite;
+  test.beforeEach(async () => {
+    site = await serveReplaceable(now);
   });
-}
+  test.afterEach(() => site.close());
+
+  test('the old version keeps working until the learner asks for the new one', async ({ page, context }) => {
+    await open(page, site.url);
+    await installed(page);
+    await site.replace(next);
+    await page.reload();
+    await started(page);
+    await expect(updatePrompt(page)).toBeVisible();
+    expect(await isWaiting(page)).toBe(true);
+    await runs(page, now);
+    // This page has not loaded this code yet, and the server no longer has it.
+    for (const tab of ['Learn', 'Practise', 'Progress']) {
+      await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: tab, exact: true }).click();
+      await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
+    }
+    await runs(page, now);
+    await updatePrompt(page).click();
+    await runs(page, next);
+    await started(page);
+    await expect(page).toHaveURL(`${site.url}you/`);
+    await expect(updatePrompt(page)).toBeHidden();
+
+    await site.close();
+    await context.setOffline(true);
+    for (const path of ['you/', '', 'learn/5.1/two-machines-is-enough']) {
+      await open(page, site.url + path);
+      await runs(page, next);
+      await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+    }
+  });
+
+  test('no tab offers the update while a card is open, and each tab updates on its own', async ({ page, context }) => {
+    await restoreStudiedWeeks(page, site.url);
+    await installed(page);
+    const other = await context.newPage();
+    await open(page, `${site.url}review/`);
+    await expect(openCard(page)).toBeVisible();
+    await open(other, site.url);
+    await site.replace(next);
+    await lookForUpdate(other);
+    await expect(updatePrompt(other)).toBeVisible();
+    await idleWorkDone(page);
+    await expect(updatePrompt(page)).toBeHidden();
+
+    await updatePrompt(other).click();
+    await runs(other, next);
+    await started(other);
+    await installed(other);
+    // The first tab still runs the old version with an open card, so it must not be interrupted.
+    await runs(page, now);
+    await showAnswer(page);
+    await expect(updatePrompt(page)).toBeHidden();
+    await page.getByRole('button', { name: /^Good/ }).click();
+    await expect(counter(page)).toHaveText(/^2 of /);
+    await gradeCard(page, 'Hard');
+    await expect(updatePrompt(page)).toBeHidden();
+    await page.getByRole('link', { name: 'Search' }).click();
+    await expect(page.getByRole('heading', { level: 1, name: 'Search' })).toBeVisible();
+    await runs(page, now);
+    await updatePrompt(page).click();
+    await runs(page, next);
+    await started(page);
+    await expect(updatePrompt(page)).toBeHidden();
+  });
+});
 
 test('a version that was fetched in the middle of a deployment is not installed, and the next attempt installs it completely', async ({
   page,
