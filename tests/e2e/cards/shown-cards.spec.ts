@@ -117,17 +117,20 @@ test('Hebrew runs from the right, and the search finds words inside Chinese, Jap
     page,
     '为什么Raft多数派可以避免脑裂问题？\t一\nリーダーはハートビートを送るか？\t二\nמהו הָאַלְגּוֹרִיתְם?\tשלוש',
   );
-  for (const [word, found] of [
-    ['脑裂', '为什么'],
-    ['Raft 脑裂', '为什么'],
-    ['ハートビート', 'リーダー'],
-    ['אלגוריתם', 'מהו'],
+  // Consecutive searches find different cards, so an old result can't pass for the new one.
+  const searches = { 脑裂: '为什么', ハートビート: 'リーダー', 'Raft 脑裂': '为什么', אלגוריתם: 'מהו' };
+  for (const [path, result] of [
+    ['search/', page.getByRole('list', { name: 'Results' }).getByRole('link').first()],
+    ['cards/', page.getByRole('list', { name: 'Cards' })],
   ] as const) {
-    await open(page, `search/?q=${word}`);
-    await expect(page.getByRole('list', { name: 'Results' }).getByRole('link').first()).toContainText(found);
-    await open(page, `cards/?q=${word}`);
-    await expect(page.getByRole('list', { name: 'Cards' })).toContainText(found);
+    await open(page, `${path}?q=אלגוריתם`);
+    await expect(result).toContainText('מהו');
+    for (const [word, found] of Object.entries(searches)) {
+      await page.getByRole('searchbox').fill(word);
+      await expect(result).toContainText(found);
+    }
   }
+
   await beginCard(page, 'Paxos הוא אלגוריתם הסכמה', '| שם | ערך |\n|-|-|\n| Raft | שלוש |');
   await askForMarkdown(page);
   await saveCard(page);

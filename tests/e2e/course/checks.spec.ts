@@ -178,13 +178,23 @@ test('somebody fails a check, works through the mistakes, meets them again next 
   await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', /learn\/5\.2\//);
 });
 
-test('the result names the idea of a missed twin, and leads to the step that teaches it', async ({ page }) => {
+test('the list of misses keeps its place, names the idea of a twin, and leads to the step that teaches it', async ({
+  page,
+}) => {
   await open(page, 'check/5.2/');
-  const [missed] = await takeCheck(page, '5.2', 1);
-  const { idea, teaches, twin } = missed!;
-  expect(twin).toBeDefined();
+  const missed = await takeCheck(page, '5.2', 8);
+  const link = misses(page).last();
+  await expect(link).not.toBeInViewport();
+  await link.tap();
+  await tap(page, 'Back to results');
+  await expect(link).toBeFocused();
+  await expect(link).toBeInViewport();
+
+  const { idea, teaches } = missed.find(({ twin }) => twin)!;
   await expect(page.getByText(`${idea}.`)).toBeVisible();
-  await misses(page).tap();
+  await misses(page)
+    .filter({ hasText: `${idea}.` })
+    .tap();
   await tap(page, 'See the lesson');
   const [section, id] = teaches.split('#');
   const step = stepNamed(moduleContent('5.2').sections.find((each) => each.id === section)?.steps, id!);
@@ -192,16 +202,5 @@ test('the result names the idea of a missed twin, and leads to the step that tea
   await tap(page, 'Back to the check');
   await expect(page.getByText('Not quite.')).toBeVisible();
   await page.goBack();
-  await expect(heading(page, 'Passed: 9 of 10')).toBeVisible();
-});
-
-test('after looking up a miss, the learner is back at that place in the list of misses', async ({ page }) => {
-  await open(page, 'check/5.1/');
-  await takeCheck(page, '5.1', 8);
-  const link = misses(page).last();
-  await expect(link).not.toBeInViewport();
-  await link.tap();
-  await tap(page, 'Back to results');
-  await expect(link).toBeFocused();
-  await expect(link).toBeInViewport();
+  await expect(heading(page, 'Not passed yet: 2 of 10')).toBeVisible();
 });

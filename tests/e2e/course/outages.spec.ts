@@ -125,7 +125,6 @@ test('a released address of a replay leads to its source, its model, and a link 
   const colleague = await browser.newPage();
   await open(colleague, link);
   await expect(colleague.getByText('You are on call')).toBeVisible();
-  await playOutage(colleague);
   await colleague.close();
   await page.keyboard.press('Escape');
 

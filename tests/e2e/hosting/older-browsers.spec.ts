@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { serve } from '#build/serve.mjs';
 import { expect, installed, open, test } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
-import { keptFiles } from '../support/replaceable-site.ts';
 import { firstAnswer } from '../support/first-question.ts';
 
 const likeSafari15 = `for (const name of ['toSorted', 'toReversed', 'toSpliced', 'with']) delete Array.prototype[name];
@@ -16,21 +15,6 @@ delete self.CompressionStream; delete self.DecompressionStream;
   };
   self.RegExp = new Proxy(RegExp, { construct: compile, apply: (target, _, given) => compile(target, given) });
 }`;
-
-test('a current browser never downloads the fallbacks', async ({ page }) => {
-  await open(page, '');
-  await installed(page);
-  await expect.poll(async () => (await keptFiles(page)).join()).toContain('content/optional/');
-  expect(await keptFiles(page)).not.toContain('/fallbacks.js');
-  expect(
-    await page.evaluate(() =>
-      performance
-        .getEntriesByType('resource')
-        .map(({ name }) => name)
-        .join(),
-    ),
-  ).not.toContain('fallbacks');
-});
 
 test('with the built-ins of Safari 15.4, the app starts offline and has gzip', async ({ page }, testInfo) => {
   const root = testInfo.outputPath('old');

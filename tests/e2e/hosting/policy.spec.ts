@@ -6,35 +6,16 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { matchRoute, routes } from '#app/routes.ts';
-import { expect, installed, open, test } from '../support/app-test.ts';
+import { expect, open, test } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
-import { answerHook, gradeCard, openReview, readSection } from '../support/learner.ts';
+import { gradeCard, openReview } from '../support/learner.ts';
 import { overflow } from '../support/overflow.ts';
 import { addresses } from '../support/routes.ts';
 import { restoreStudiedWeeks, storeStudiedWeeks } from '../support/studied-weeks.ts';
 import { allowServiceWorker } from '../support/late-worker.ts';
+import { troubleOn } from '../support/trouble.ts';
 
 test.beforeEach(({ context }) => allowServiceWorker(context));
-
-/** Collects everything that goes wrong on a page from now on. The list grows while the page is open. */
-async function troubleOn(page: Page, site: string): Promise<readonly string[]> {
-  const trouble: string[] = [];
-  const { origin } = new URL(site);
-  page.on('console', (message) => {
-    if (message.type() === 'error' || message.type() === 'warning') trouble.push(`console: ${message.text()}`);
-  });
-  page.on('pageerror', (error) => trouble.push(`error: ${error.message}`));
-  page.on('request', (request) => {
-    if (!request.url().startsWith(origin)) trouble.push(`asks elsewhere: ${request.url()}`);
-  });
-  await page.exposeFunction('reportViolation', (words: string) => trouble.push(words));
-  await page.addInitScript(() => {
-    document.addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI, sample }) => {
-      Reflect.get(window, 'reportViolation')(`policy: ${violatedDirective} ${blockedURI} ${sample}`);
-    });
-  });
-  return trouble;
-}
 
 /**
  * Collects the names of all scripts that the page requests from now on, but not those that the service worker requests.
@@ -112,17 +93,6 @@ test('nor does one after three weeks of study, and nothing moves if the learner 
   await tab.getByRole('button', { name: 'Edit' }).click();
   await expect(tab.getByRole('dialog')).toBeVisible();
   expect(await moved()).toEqual([]);
-});
-
-test('reading and reviewing do not violate the policy either', async ({ page, site }) => {
-  const trouble = await troubleOn(page, site.url);
-  await open(page, '');
-  await answerHook(page, false);
-  await readSection(page);
-  await openReview(page);
-  await page.getByRole('button', { name: 'Show answer' }).click();
-  await installed(page);
-  expect(trouble).toEqual([]);
 });
 
 test('the code that checks a backup is loaded when a backup is restored', async ({ page, site }) => {

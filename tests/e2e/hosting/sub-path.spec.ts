@@ -6,6 +6,7 @@ import { expect, installed, open, started, test } from '../support/app-test.ts';
 import { thisVersionBelow } from '../support/builds.ts';
 import { answerHook, gradeCard, openCard, readSection } from '../support/learner.ts';
 import { keptFiles } from '../support/replaceable-site.ts';
+import { troubleOn } from '../support/trouble.ts';
 
 const { base } = thisVersionBelow;
 
@@ -22,14 +23,11 @@ test.use({
   ],
 });
 
-test('a learner gets from the first question to a review, and every request stays inside the folder', async ({
+test('a learner gets from the first question to a review, within the folder and the security policy', async ({
   page,
   site,
 }) => {
-  const outside: string[] = [];
-  page.on('request', (request) => {
-    if (!request.url().startsWith(site.url)) outside.push(request.url());
-  });
+  const trouble = await troubleOn(page, site.url);
   await open(page, '');
   await answerHook(page, false);
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
@@ -41,7 +39,9 @@ test('a learner gets from the first question to a review, and every request stay
   await expect(page).toHaveURL(`${site.url}review/`);
   await expect(openCard(page)).toBeVisible();
   await gradeCard(page, 'Good');
-  expect(outside).toEqual([]);
+  await installed(page);
+  expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).scope)).toBe(site.url);
+  expect(trouble).toEqual([]);
 });
 
 test('every link and every file of a page is inside the folder', async ({ page, site }) => {
@@ -72,7 +72,7 @@ test('every link and every file of a page is inside the folder', async ({ page, 
   }
 });
 
-test('the manifest and the service worker are limited to the folder', async ({ page, site, request }) => {
+test('the manifest is limited to the folder', async ({ page, site, request }) => {
   await open(page, '');
   const manifestUrl = await page.locator('link[rel=manifest]').evaluate((link: HTMLLinkElement) => link.href);
   expect(manifestUrl.startsWith(site.url)).toBe(true);
@@ -85,9 +85,6 @@ test('the manifest and the service worker are limited to the folder', async ({ p
   ]) {
     expect(new URL(address, manifestUrl).href.startsWith(site.url)).toBe(true);
   }
-  await installed(page);
-  const scope = await page.evaluate(async () => (await navigator.serviceWorker.ready).scope);
-  expect(scope).toBe(site.url);
 });
 
 test('an address that does not exist shows an error page, both online and offline', async ({ page, site, request }) => {

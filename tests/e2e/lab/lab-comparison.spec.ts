@@ -74,11 +74,9 @@ test('an unsafe change says so first, shows the run that breaks it, and leads ba
   await expect(button(page, 'Show the run that breaks it')).toBeInViewport({ ratio: 1 });
   await button(page, 'Show the run that breaks it').tap();
   await expectAnnounced(page, 'The run that breaks it starts here.');
-  await button(page, 'Play').tap();
-  await expect(page.getByRole('region', { name: 'Safety check' })).toContainText(
-    'A read returned nothing, although an earlier read had already returned x.',
-    { timeout: 60_000 },
-  );
+  const verdict = page.getByRole('region', { name: 'Safety check' });
+  while ((await verdict.getByText(/That violates/).count()) === 0) await button(page, 'Next step').tap();
+  await expect(verdict).toContainText('A read returned nothing, although an earlier read had already returned x.');
   await button(page, 'Comparison').tap();
   await expectFocusOn(page, 'Unsafe: Reads do not write back');
   await button(page, 'Another change').tap();

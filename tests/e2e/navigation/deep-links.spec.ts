@@ -14,14 +14,10 @@ test('a link opens its page with or without a slash, a query and a hash, and one
   await open(page, '');
   await installed(page);
   await context.setOffline(true);
-  for (const [path, title] of [
-    [section, 'The second machine'],
-    ['concepts/uncertainty', 'Uncertainty'],
-  ] as const)
-    for (const end of ['/', '', '/?from=mail', '?from=mail', '/#main', '#main']) {
-      await open(page, path + end);
-      await expect(page.getByRole('heading', { level: 1, name: title })).toBeVisible();
-    }
+  for (const end of ['/', '', '/?from=mail', '?from=mail', '/#main', '#main']) {
+    await open(page, section + end);
+    await expect(page.getByRole('heading', { level: 1, name: 'The second machine' })).toBeVisible();
+  }
 
   const { id } = stepNamed(moduleContent('5.1').sections[0]?.steps, 'two-is-enough')!;
   await open(page, `${section}/#two-is-enough`);

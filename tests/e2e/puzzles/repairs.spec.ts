@@ -44,6 +44,7 @@ for (const { puzzle, dear, cheap } of [
   { puzzle: 'acknowledged-and-lost', dear: [/all three/], cheap: [/two of three/, /its own rack/] },
 ])
   test(`the obvious repair of ${puzzle} holds, and leads on to a cheaper one`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await open(page, `puzzles/${puzzle}/`);
     await button(page, 'Story').tap();
     await page.getByRole('dialog').getByRole('button', { name: 'Fix', exact: true }).tap();

@@ -1,5 +1,4 @@
 /** What the screens say about the coming reviews is what those reviews bring. */
-import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#scheduling/study-day.ts';
 import { now } from '#tools/screenshots/studied-weeks.ts';
@@ -51,15 +50,6 @@ test('with a weekly review, a missed question, the cards, You and Settings all n
   await context.clock.setFixedTime(now.at + 5 * DAY_MS);
   await open(page, '');
   await expect(page.getByRole('link', { name: new RegExp(`^Review ${announced} cards`) })).toBeVisible();
-});
-
-test('with a weekly review, the reminder comes only on its day', async ({ page, site }) => {
-  await restoreFinished(page, site.url);
-  await chooseWeekly(page, 'On Mondays');
-  await page.locator('summary', { hasText: 'reminder' }).tap();
-  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Create calendar file').tap()]);
-  expect(readFileSync(await file.path(), 'utf8')).toMatch(/DTSTART:20260323T190000\r\n.*\r\nRRULE:FREQ=WEEKLY/);
-  await expect(page.getByLabel('On Mondays at')).toBeVisible();
 });
 
 test('the limit of new cards holds under a second filter, and the review says so', async ({ page }) => {

@@ -1,4 +1,5 @@
 /** Today follows a learner who has finished the course and reviews once a week. */
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#scheduling/study-day.ts';
 import { now } from '#tools/screenshots/studied-weeks.ts';
@@ -17,6 +18,13 @@ test('a finished learner sees what a weekly review costs, chooses it, and is lef
   await restoreFinished(page, site.url);
   await chooseWeekly(page, 'On Mondays');
   await expect(page.getByText(/you would recall about \d+ of your \d+ cards/)).toBeVisible();
+  await page.locator('summary', { hasText: 'reminder' }).tap();
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Create calendar file' }).tap(),
+  ]);
+  expect(readFileSync(await file.path(), 'utf8')).toMatch(/DTSTART:20260323T190000\r\n.*\r\nRRULE:FREQ=WEEKLY/);
+  await expect(page.getByLabel('On Mondays at')).toBeVisible();
 
   await page.context().clock.setFixedTime(now.at + 3 * DAY_MS);
   await open(page, '');
