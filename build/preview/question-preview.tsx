@@ -3,7 +3,6 @@ import type { CheckBank } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
 import { ItemView } from '#screens/check/item-view.tsx';
 import { createCheckModel } from '#screens/check/check-model.ts';
-import styles from '#screens/check/check-screen.module.css';
 import { draftOf } from '#features/item/draft.ts';
 import type { Services } from '#services/services.ts';
 import { responseTo } from '#tests/support/responses.ts';
@@ -33,7 +32,7 @@ export function QuestionPreview({ services, bank, item, isRight }: QuestionPrevi
   return (
     open && (
       // The check moves the focus to each verdict. Here the page would scroll to it, so what is answered is inert.
-      <div class={styles.page} data-hue={bank.module.hue} inert={isRight !== undefined}>
+      <div data-hue={bank.module.hue} inert={isRight !== undefined}>
         <ItemView bank={only} model={model} open={open} onNext={model.next} />
       </div>
     )

@@ -124,7 +124,7 @@ describe.each(unique.map((entry) => [entry.id, entry] as const))(
       }
     });
 
-    it('names each message in at most 12 characters, and describes each move in a sentence without gaps', () => {
+    it('names each message in at most 24 characters, and describes each move in a sentence without gaps', () => {
       for (const one of examples) {
         const { config } = one;
         checkRuns(one, (world) => {
