@@ -48,7 +48,7 @@ function offerWords(offer: Offer, day: Day): OfferWords {
       const isBegun = step.kind === 'check' ? step.open !== undefined : step.at !== null;
       const kind = step.kind === 'section' && step.number !== null ? 'Next section' : note;
       const kicker = `${isBegun ? 'Continue' : kind} · ${minutesForStep(step)} min`;
-      return { module: step.module.id, sight: stepSight(step), kicker, title, path };
+      return { module: step.module.id, sight: stepSight(step, day.rows), kicker, title, path };
     }
     case 'newCards': {
       const cards = day.queue ? withRetries(day.queue).entries : [];
