@@ -118,6 +118,7 @@ test.describe(`the course of ${RELEASE_WITH_STEPS}`, otherCourses, () => {
     page,
   }) => {
     await open(page, 'learn/records/');
+    await page.getByRole('heading', { name: 'etcd' }).click();
     await expect(page.locator('a[href$="/records/cut-leader/"]')).toBeVisible();
     await expect(page.locator('a[href$="/records/redis-wait-for-failover/"]')).toHaveCount(0);
 

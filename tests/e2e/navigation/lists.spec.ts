@@ -24,6 +24,7 @@ interface List {
 const lists: readonly List[] = [
   { path: 'learn/', to: '/learn/records/' },
   { path: 'learn/5.1/', to: '/learn/5.1/' },
+  { path: 'learn/records/', to: '/learn/records/' },
   { path: 'learn/records/', to: '/learn/records/', words: 'leader' },
   { path: 'practise/', to: '/outages/' },
   { path: 'practise/questions/', to: '/drills/' },

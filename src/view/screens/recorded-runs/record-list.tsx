@@ -1,8 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
-import type { RecordPage } from '#content/compiled.ts';
+import type { Drawings, RecordPage } from '#content/compiled.ts';
 import { plainText } from '#content/text/markup.ts';
-import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';
 import { hasWordBeginning, normalized, wordsIn } from '#text-search/find-words.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -11,12 +10,18 @@ import { announce } from '#ui/layout/live-region.tsx';
 import { FindField } from '#features/page/find-field.tsx';
 import { useFindWords } from '#features/page/list-state.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
-import styles from './record-list.module.css';
+import { SystemRuns } from './system-runs.tsx';
+
+interface RecordListProps {
+  readonly records: readonly RecordPage[];
+  readonly drawings: Drawings;
+}
 
 /** All runs that were recorded on real servers, for people who look something up at work. */
-export function RecordList({ records }: { readonly records: readonly RecordPage[] }) {
+export function RecordList({ records, drawings }: RecordListProps) {
   const [query, setQuery] = useFindWords();
   const found = useMemo(() => matchingRecords(records, query), [records, query]);
+  const isFiltered = query.trim() !== '';
   const find = (words: string) => {
     setQuery(words);
     const count = matchingRecords(records, words).length;
@@ -25,32 +30,22 @@ export function RecordList({ records }: { readonly records: readonly RecordPage[
   return (
     <div class="page">
       <PageHeader title="Recorded on real servers" back={{ path: '/learn/', name: 'Learn' }} />
-      <p class="read">
-        We ran small clusters on one machine, cut their links and killed their processes, and wrote down what they
-        answered. Each run lists the commands, so you can repeat it on scratch servers.
+      <p class="quiet">
+        We ran small clusters on one machine, cut their links, killed their processes and recorded the responses. Each
+        run lists its commands, so you can repeat it on scratch servers.
       </p>
       <FindField
-        label="Find an error message, a command or a problem"
+        label="Find an error, command or problem"
         value={query}
         onInput={find}
-        count={query.trim() === '' ? undefined : `${found.length} of ${records.length}`}
+        count={isFiltered ? `${found.length} of ${records.length}` : undefined}
       />
-      {bySystem(found).map(({ system, versions, own }) => (
-        <section key={system} class={styles.system}>
-          <h2>
-            {system} <span class="quiet">{versions.join(', ')}</span>
-          </h2>
-          <ul>
-            {own.map(({ id, title, summary }) => (
-              <li key={id} class="entry">
-                <a href={href(`/learn/records/${id}/`)}>{title}</a>
-                <p class="quiet">
-                  <Prose text={summary} />
-                </p>
-              </li>
-            ))}
-          </ul>
-        </section>
+      {[...new Set(found.map(({ system }) => system))].map((system) => (
+        <SystemRuns
+          key={system}
+          runs={found.filter((run) => run.system === system)}
+          {...{ system, drawings, isFiltered }}
+        />
       ))}
       {found.length === 0 && (
         <EmptyState
@@ -84,18 +79,4 @@ function textOf({ title, system, version, summary, words = [], steps }: RecordPa
     plainText(says),
   ]);
   return [title, system, version, plainText(summary), ...words, ...typed].join('\n');
-}
-
-interface SystemRecords {
-  readonly system: RecordPage['system'];
-  readonly versions: readonly string[];
-  readonly own: readonly RecordPage[];
-}
-
-/** Groups the records by system, in the order in which the systems first appear. */
-function bySystem(records: readonly RecordPage[]): readonly SystemRecords[] {
-  return [...new Set(records.map(({ system }) => system))].map((system) => {
-    const own = records.filter((record) => record.system === system);
-    return { system, versions: [...new Set(own.map(({ version }) => version))], own };
-  });
 }

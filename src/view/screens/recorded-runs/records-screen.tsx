@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { RecordPage, RecordPages, RemovedRecord } from '#content/compiled.ts';
+import type { Drawings, RecordPage, RecordPages, RemovedRecord } from '#content/compiled.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
 import type { Screen } from '#features/page/screen.ts';
 import { href } from '#services/device/navigation-service.ts';
@@ -11,13 +11,15 @@ interface RecordsData {
   /** Both are absent on the page that lists them all. */
   readonly record?: RecordPage;
   readonly removed?: RemovedRecord;
+  /** Only loaded for the list. */
+  readonly drawings?: Drawings;
 }
 
 /** The runs that were recorded on real servers: the list of them all, or the one that the address names. */
 export const recordsScreen: Screen<RecordsData> = {
   load: async ({ record: id }, content) => {
-    const pages = await content.records();
-    if (id === undefined) return { pages };
+    const [pages, drawings] = await Promise.all([content.records(), id === undefined && content.drawings()]);
+    if (drawings) return { pages, drawings };
     const record = pages.records.find((each) => each.id === id);
     if (record) return { pages, record };
     const removed = pages.removed.find((each) => each.id === id);
@@ -27,9 +29,13 @@ export const recordsScreen: Screen<RecordsData> = {
     if (removed) return `The run ${removed.id} was removed`;
     return record?.title ?? 'Recorded on real servers';
   },
-  View: ({ data: { pages, record, removed } }) => {
+  View: ({ data: { pages, record, removed, drawings = {} } }) => {
     if (removed) return <RemovedRun model={removed.model} />;
-    return record ? <RecordDetails record={record} pages={pages} /> : <RecordList records={pages.records} />;
+    return record ? (
+      <RecordDetails record={record} pages={pages} />
+    ) : (
+      <RecordList records={pages.records} drawings={drawings} />
+    );
   },
 };
 

@@ -28,16 +28,18 @@ const find = (words: string) => fireEvent.input(screen.getByRole('searchbox'), {
 
 test('the runs are listed by system, with the version that they were seen on', async () => {
   await openList();
-  expect(screen.getAllByRole('heading', { level: 2 }).map((heading) => heading.textContent)).toEqual([
-    'etcd 3.4.23',
-    'PostgreSQL 15.18',
+  expect(screen.getAllByRole('heading', { level: 2 }).map((heading) => heading.parentElement?.textContent)).toEqual([
+    '2 runs etcd 3.4.23',
+    '1 run PostgreSQL 15.18',
   ]);
   expect(titles()).toEqual(['An election', 'The harbour is cut off', 'A row is lost']);
 });
 
 test('a run is found by an error message, a command, or a word that people use for the problem', async () => {
   await openList();
+  expect(document.querySelectorAll('details[open]')).toHaveLength(0);
   find('deadline exceeded');
+  expect(document.querySelectorAll('details[open]')).toHaveLength(2);
   expect(titles()).toHaveLength(3);
   find('failover');
   expect(titles()).toEqual(['A row is lost']);

@@ -1,0 +1,64 @@
+import type { VNode } from 'preact';
+import { counted } from '#base/counted.ts';
+import type { Drawings, RecordPage } from '#content/compiled.ts';
+import type { Drawing } from '#content/figures/drawing.ts';
+import { Prose } from '#figures/prose.tsx';
+import { href } from '#services/device/navigation-service.ts';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
+import { Banner } from '#ui/drawing/banner.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
+import type { Hue } from '#ui/styles/hue.ts';
+import styles from './system-runs.module.css';
+
+interface SystemRunsProps {
+  readonly system: RecordPage['system'];
+  readonly runs: readonly RecordPage[];
+  readonly drawings: Drawings;
+  /** Search results are expanded, and include their summaries. */
+  readonly isFiltered: boolean;
+}
+
+const hues: Record<RecordPage['system'], Hue> = {
+  etcd: 'indigo',
+  PostgreSQL: 'teal',
+  Redis: 'amber',
+  ZooKeeper: 'indigo',
+};
+
+export function SystemRuns({ system, runs, drawings, isFiltered }: SystemRunsProps): VNode {
+  const drawing = drawingOf(system, drawings);
+  const versions = [...new Set(runs.map(({ version }) => version))].sort();
+  const head = (
+    <>
+      {drawing && (
+        <Banner>
+          <DrawingView drawing={drawing} isDecorative />
+        </Banner>
+      )}
+      <hgroup>
+        <p class="kicker">{counted(runs.length, 'run')}</p> <h2>{system}</h2>{' '}
+        <p class="quiet">{versions.join(' and ')}</p>
+      </hgroup>
+    </>
+  );
+  return (
+    <section class={`box ${styles.system}`} data-hue={hues[system]}>
+      <Disclosure summary={head} isOpen={isFiltered}>
+        <ul class="lines">
+          {runs.map(({ id, title, summary }) => (
+            <li key={id} class="entry">
+              <a href={href(`/learn/records/${id}/`)}>{title}</a>
+              {isFiltered && <Prose as="p" class="quiet" text={summary} />}
+            </li>
+          ))}
+        </ul>
+      </Disclosure>
+    </section>
+  );
+}
+
+/** The drawing of the system's design model, or else of a section that's named after it. */
+function drawingOf(system: string, drawings: Drawings): Drawing | undefined {
+  const id = system.toLowerCase();
+  return drawings[`design:${id}`] ?? Object.entries(drawings).find(([key]) => key.startsWith(`section:${id}`))?.[1];
+}
