@@ -22,6 +22,7 @@ import { bankOf, familySummaries, keyConceptsOf } from './check-bank.ts';
 import { allCards, allItems, allSections, type Course, type CourseModule } from '../course.ts';
 import { designLinks, designPages } from './design-pages.ts';
 import { drawingsOf } from './drawings.ts';
+import { introducingSections } from './introducing-sections.ts';
 import type { Located } from '../issue.ts';
 import { blocksOf } from '#content/lessons/minutes.ts';
 import { extraStepsOf, isExtraIn } from '../main-steps.ts';
@@ -292,6 +293,7 @@ function conceptPages(course: Course): ConceptPages {
   return {
     concepts,
     questions: questionSummaries(course),
+    introducedIn: introducingSections(course),
     sources: citedBy(concepts, course),
     records: recordSummaries(named, course),
   };

@@ -21,9 +21,9 @@ const page = (path: string, title: string, about: string, words: string): Search
 const pages: readonly SearchEntry[] = [
   page(
     '/learn/',
-    'The track',
+    'Learn',
     'The whole course on one page.',
-    'learn path modules books papers start go deeper extra steps optional sections',
+    'track path modules books papers start go deeper extra steps optional sections',
   ),
   page('/review/', 'Review', 'The cards that are due today.', 'cards flashcards due practise practice recall'),
   page(
@@ -39,7 +39,7 @@ const pages: readonly SearchEntry[] = [
     'bring your decks apkg quizlet obsidian paste flashcards',
   ),
   page('/practise/questions/', 'Quiz and checks', 'Questions on what you’ve read.', 'mixed five drill topic one rule'),
-  page('/concepts/', 'Concepts', 'The key concepts and the glossary.', 'glossary terms words definitions'),
+  page('/concepts/', 'Key concepts', 'The main ideas and the glossary.', 'glossary terms words definitions'),
   page('/questions/', 'Questions to ask', 'The table of questions for any design.', 'your system design'),
   page(
     '/questions/review/',
@@ -125,8 +125,8 @@ function moduleEntries(each: CourseModule, course: Course): readonly SearchEntry
       ),
       about: deeper.includes(section) ? `${id} ${title} · deeper` : `${id} ${title}`,
     })),
-    ...(canMakeRevisionSheet(sections.map(({ value }) => value)) ? [sheet] : []),
-    ...(items.length > 0 ? [check] : []),
+    ...(canMakeRevisionSheet(sections.map(({ value }) => value)) ? [{ ...sheet, kind: 'sheet' } as const] : []),
+    ...(items.length > 0 ? [{ ...check, kind: 'check' } as const] : []),
   ];
 }
 
@@ -241,7 +241,7 @@ function outageEntries(course: Course): readonly SearchEntry[] {
     'incidents postmortems',
   );
   const own = toldOutages(course).map((outage): SearchEntry => ({
-    kind: 'page',
+    kind: 'outage',
     title: outage.title,
     path: `/outages/${outage.id}/`,
     keywords: outage.words,

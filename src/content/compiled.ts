@@ -302,6 +302,8 @@ export interface ConceptPages {
   readonly concepts: readonly Concept[];
   readonly questions: readonly QuestionSummary[];
   readonly sources: readonly Source[];
+  /** For each glossary term, the id of the section that introduces it. */
+  readonly introducedIn: Readonly<Record<string, string>>;
   /** The recorded runs that the concepts name. */
   readonly records: readonly RecordSummary[];
 }
@@ -369,6 +371,9 @@ export interface SearchEntry {
     | 'record'
     | 'whatIf'
     | 'design'
+    | 'outage'
+    | 'check'
+    | 'sheet'
     | 'page';
   readonly title: string;
   readonly path: string;

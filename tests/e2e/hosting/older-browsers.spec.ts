@@ -30,7 +30,7 @@ test('with the built-ins of Safari 15.4, the app starts offline and has gzip', a
   }
   await open(page, `${site.url}concepts/`);
   await expect(page.getByRole('link', { name: /CAP Theorem/ })).toBeVisible();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Concepts');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Key concepts');
   const text = await page.evaluate(() => {
     const packed = new Blob(['lease '.repeat(50_000)]).stream().pipeThrough(new CompressionStream('gzip'));
     return new Response(packed.pipeThrough(new DecompressionStream('gzip'))).text();

@@ -22,7 +22,7 @@ const personal = /<b>\d|November|role="switch"|type="range"|bytes/;
 
 test.each<[string, string, readonly string[], RegExp | null]>([
   ['/check/9.1/', 'Check 9.1: Crossing', ['Start'], /Your attempts/],
-  ['/concepts/', 'Concepts', ['href="/concepts/bridge/"'], /\bnew\b|learning/],
+  ['/concepts/', 'Key concepts', ['href="/concepts/bridge/"'], /\bnew\b|learning/],
   ['/concepts/crossing/', 'Crossing', ['There is water between.'], /\d cards?\b|next review|North hears nothing/],
   ['/questions/review/', 'Design review', [], /<textarea/],
   ['/search/', 'Search', ['type="search"'], null],

@@ -1,4 +1,5 @@
 import type { FamilySummary, ModuleSummary, QuestionSummary, RecordSummary } from '#content/compiled.ts';
+import type { Drawing } from '#content/figures/drawing.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import type { Source } from '#content/reference/source.ts';
 import type { ContentService } from '#services/content/content-service.ts';
@@ -12,6 +13,8 @@ export interface ConceptData {
   readonly modules: readonly ModuleSummary[];
   /** The ids of the sections that teach one of its cards. */
   readonly taughtIn: readonly (string | undefined)[];
+  /** The section that introduces a glossary term. */
+  readonly lesson: { readonly id: string; readonly drawing: Drawing | undefined } | undefined;
   /** The key concepts, in the order of their cards. */
   readonly keys: readonly Concept[];
   readonly questions: readonly QuestionSummary[];
@@ -29,13 +32,15 @@ export interface ConceptData {
 }
 
 export async function loadConcept({ concept: id }: Params, content: ContentService): Promise<ConceptData | undefined> {
-  const [{ concepts, questions, sources, records }, { modules }, { cards, drills }] = await Promise.all([
+  const [{ concepts, questions, sources, records, introducedIn }, { modules }, { cards, drills }] = await Promise.all([
     content.concepts(),
     content.track(),
     content.deck(),
   ]);
   const concept = concepts.find((each) => each.id === id);
   const own = cards.filter((card) => card.concept === id || card.keyConcept === id);
+  const lessonId =
+    concept?.isKey === false && (introducedIn[concept.id] ?? own.find(({ section }) => section)?.section);
   const isPractisedBy = (family: FamilySummary) =>
     family.concept === id ||
     cards.some((card) => card.concept === id && family.cards.includes(card.id)) ||
@@ -46,6 +51,7 @@ export async function loadConcept({ concept: id }: Params, content: ContentServi
       module: modules.find((each) => each.id === concept.module),
       modules,
       taughtIn: own.map(({ section }) => section),
+      lesson: lessonId ? { id: lessonId, drawing: (await content.drawings())[`section:${lessonId}`] } : undefined,
       keys: concepts.filter(({ isKey }) => isKey),
       questions,
       below: concepts.filter((each) => each.below === id),

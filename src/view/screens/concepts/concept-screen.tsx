@@ -1,5 +1,4 @@
 import type { VNode } from 'preact';
-import { Prose } from '#figures/prose.tsx';
 import { CAME_FROM, href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { StudyFrame } from '#ui/layout/study-frame.tsx';
@@ -16,10 +15,11 @@ import { loadConcept, type ConceptData } from './concept-data.ts';
 import { ConceptFolds, type ConceptProps } from './concept-folds.tsx';
 import { createConceptModel } from './concept-model.ts';
 import styles from './concept-screen.module.css';
+import { Definition } from './definition.tsx';
 import { KeyCard } from '#features/reading/key-card.tsx';
 import { useSwipe } from './use-swipe.ts';
 
-const BACK = { path: '/concepts/', name: 'Concepts' };
+const BACK = { path: '/concepts/', name: 'Key concepts' };
 
 export const conceptScreen: Screen<ConceptData> = {
   isFocused: true,
@@ -37,7 +37,14 @@ function ConceptView({ data }: { readonly data: ConceptData }) {
       <StudyFrame
         class={styles.page}
         hue={module?.hue}
-        header={<PageHeader title="Concepts" isHeading={false} back={BACK} end={turning.buttons} />}
+        header={
+          <PageHeader
+            title={concept.isKey ? BACK.name : 'Glossary'}
+            isHeading={false}
+            back={BACK}
+            end={turning.buttons}
+          />
+        }
       >
         {concept.isKey ? (
           <div {...turning.swipe}>
@@ -78,19 +85,6 @@ function useTurning({ concept, keys }: ConceptData): {
     </span>
   );
   return { buttons, swipe: useSwipe(turn) };
-}
-
-function Definition({ concept: { name, meaning, below = '' }, module, names }: ConceptData) {
-  return (
-    <header class={`stack ${styles.head}`}>
-      <p class="kicker">{module && <a href={href(`/learn/${module.id}/`)}>{`${module.id} ${module.title}`}</a>}</p>
-      <h1 tabIndex={-1}>{name}</h1>
-      <Prose as="p" class={styles.meaning} text={meaning} />
-      <p class="quiet">
-        Listed under <a href={href(`/concepts/${below}/`)}>{names[below] ?? below}</a>
-      </p>
-    </header>
-  );
 }
 
 function MainButton({ model }: Pick<ConceptProps, 'model'>) {

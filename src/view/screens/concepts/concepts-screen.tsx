@@ -30,7 +30,7 @@ export const conceptsScreen: Screen<ConceptsData> = {
     const [{ concepts, questions }, { modules }] = await Promise.all([content.concepts(), content.track()]);
     return { concepts, questions, modules };
   },
-  title: () => 'Concepts',
+  title: () => 'Key concepts',
   View: ConceptsView,
 };
 
@@ -50,7 +50,7 @@ function ConceptsView({ data }: { readonly data: ConceptsData }) {
     <>
       <div class={`page ${styles.page}`} data-columns>
         <PageHeader
-          title="Concepts"
+          title="Key concepts"
           back={{ path: '/practise/', name: 'Practise' }}
           end={
             <Button variant="quiet" onClick={() => print()}>
@@ -113,7 +113,7 @@ function Glossary({ found, all, modules, state }: GlossaryProps) {
   const names = new Map(all.map(({ id, name }) => [id, name]));
   const hues = new Map(modules.map(({ id, hue }) => [id, hue]));
   return (
-    <div>
+    <div id="glossary" class={styles.glossary} tabIndex={-1}>
       {byLetter(found).map(({ letter, concepts }) => (
         <section key={letter} class={styles.letter}>
           <h3>{letter}</h3>

@@ -1,11 +1,14 @@
 import type { ReferencePages } from '#content/compiled.ts';
+import type { Drawing } from '#content/figures/drawing.ts';
 import type { Source } from '#content/reference/source.ts';
 import { labLinkOfProtocol } from '#figures/player/lab-link.ts';
 import { Prose } from '#figures/prose.tsx';
 import { href } from '#services/device/navigation-service.ts';
 import type { Hue } from '#ui/styles/hue.ts';
 import { LinkRow } from '#ui/controls/link-row.tsx';
-import { Sheet } from '#ui/layout/sheet.tsx';
+import { Banner } from '#ui/drawing/banner.tsx';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
+import { Rows } from '#features/page/fold-row.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';
 import { citedOrder } from '#features/reading/cited-order.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
@@ -23,17 +26,24 @@ interface ReferenceData {
   readonly sources: readonly Source[];
   /** The colour of the module that teaches the protocol. */
   readonly hue: Hue | undefined;
+  /** From the first section that teaches the protocol. */
+  readonly drawing: Drawing | undefined;
 }
 
 export const referenceScreen: Screen<ReferenceData> = {
   load: async ({ protocol }, content) => {
-    const [{ pages, meanings, sources }, { modules }] = await Promise.all([content.reference(), content.track()]);
+    const [{ pages, meanings, sources }, { modules }, drawings] = await Promise.all([
+      content.reference(),
+      content.track(),
+      content.drawings(),
+    ]);
     const page = pages.find((each) => each.protocol === protocol);
     return (
       page && {
         page,
         others: pages.filter((each) => each !== page),
         meanings,
+        drawing: drawings[`section:${page.sections[0]}`],
         sources: citedOrder(page, sources),
         hue: modules.find(({ sections, deeper }) =>
           [...sections, ...deeper].some(({ id }) => page.sections.includes(id)),
@@ -45,7 +55,7 @@ export const referenceScreen: Screen<ReferenceData> = {
   View: ReferenceView,
 };
 
-function ReferenceView({ data: { page, others, meanings, sources, hue } }: { readonly data: ReferenceData }) {
+function ReferenceView({ data: { page, others, meanings, sources, hue, drawing } }: { readonly data: ReferenceData }) {
   const { protocol, name, summary, inLab, places } = page;
   return (
     <References sources={sources} meanings={meanings}>
@@ -53,6 +63,14 @@ function ReferenceView({ data: { page, others, meanings, sources, hue } }: { rea
         <PageHeader title="Reference" isHeading={false} back={{ path: '/learn/', name: 'Learn' }} />
         <header class="stack">
           <h1>{name}</h1>
+          {drawing && (
+            <figure class="stack tight" data-print="no">
+              <Banner>
+                <DrawingView drawing={drawing} isDecorative />
+              </Banner>
+              <figcaption class="quiet">{drawing.meaning}</figcaption>
+            </figure>
+          )}
           <Prose as="p" class="read" text={summary} />
         </header>
         <nav class={styles.contents} aria-label="On this page">
@@ -67,19 +85,19 @@ function ReferenceView({ data: { page, others, meanings, sources, hue } }: { rea
           <section class={styles.after} data-print="no">
             <h2 class="subhead">Try it</h2>
             <Prose as="p" class="read" text={inLab} />
-            <Sheet tone="list">
+            <Rows>
               <LinkRow href={labLinkOfProtocol(protocol)}>{name} in the lab</LinkRow>
-            </Sheet>
+            </Rows>
           </section>
           <section class={styles.after} data-print="no">
             <h2 class="subhead">Where the course explains it</h2>
-            <Sheet tone="list">
+            <Rows>
               {places.map(({ path, title }) => (
                 <LinkRow key={path} href={href(path)}>
                   {title}
                 </LinkRow>
               ))}
-            </Sheet>
+            </Rows>
           </section>
           <section class={styles.after}>
             <h2 class="subhead">Sources</h2>

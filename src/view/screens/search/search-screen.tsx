@@ -126,7 +126,7 @@ function AllCardsLink({ cards, query }: { readonly cards: CardList; readonly que
 function Beginning() {
   return (
     <p class="quiet">
-      Search the whole course, even offline, or browse the <a href={href('/concepts/')}>glossary</a>.
+      Search the whole course, even offline, or browse the <a href={href('/concepts/#glossary')}>glossary</a>.
     </p>
   );
 }
@@ -135,7 +135,7 @@ function NothingFound({ query }: { readonly query: string }) {
   return (
     <EmptyState
       title={`Nothing found for “${query}”`}
-      action={<Button href={href('/concepts/')}>Open the glossary</Button>}
+      action={<Button href={href('/concepts/#glossary')}>Open the glossary</Button>}
     >
       Try a different or shorter word, or browse the glossary.
     </EmptyState>

@@ -16,7 +16,7 @@ const entry = (name: string) => screen.getByRole('link', { name: new RegExp(name
 
 test('key concepts are in view and the others in the folded glossary, each with its meaning', async () => {
   await show();
-  expect(screen.getByRole('heading', { level: 1, name: 'Concepts' })).toBeTruthy();
+  expect(screen.getByRole('heading', { level: 1, name: 'Key concepts' })).toBeTruthy();
   expect(entry('Bridge')?.closest('details')?.open).toBe(false);
   expect(entry('Crossing')?.textContent).toContain('Going over water');
   expect(entry('Bridge')?.textContent).toContain('Going over water on foot');

@@ -98,3 +98,11 @@ test.each([
   ['backup', '/you/settings/#backup'],
   ['sync', '/you/sync/'],
 ])('“%s” finds the app’s page %s first', (query, path) => expect(searchCourse(index, query).found[0]?.path).toBe(path));
+
+test.each([
+  ['Twilio', '/outages/', 'outage'],
+  ['check 5.1', '/check/', 'check'],
+  ['revision sheet', '/revise/', 'sheet'],
+])('“%s” finds a result under %s whose kind is %s', (query, folder, kind) =>
+  expect(searchCourse(index, query).found.find(({ path }) => path.startsWith(folder))?.kind).toBe(kind),
+);

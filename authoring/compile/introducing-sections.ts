@@ -1,0 +1,13 @@
+import type { ConceptPages } from '#content/compiled.ts';
+import { allSections, type Course } from '../course.ts';
+
+/** A section in the term's own module is preferred to an earlier one that only touches on it. */
+export function introducingSections(course: Course): ConceptPages['introducedIn'] {
+  return Object.fromEntries(
+    course.concepts.flatMap(({ value: { id, isKey, module } }) => {
+      const sections = allSections(course).filter(({ value }) => value.concepts.includes(id));
+      const section = sections.find(({ value }) => value.module === module) ?? sections[0];
+      return section && !isKey ? [[id, section.value.id]] : [];
+    }),
+  );
+}
