@@ -38,7 +38,7 @@ test('typed text shows before its results are worked out', async () => {
 test('with an empty query, the search field has the focus, and there is a link to the glossary', async () => {
   await show();
   await waitFor(() => expect(document.activeElement).toBe(field()));
-  expect(screen.getByRole('link', { name: 'glossary' }).getAttribute('href')).toBe('/concepts/');
+  expect(screen.getByRole('link', { name: 'glossary' }).getAttribute('href')).toBe('/concepts/#glossary');
 });
 
 test('the address contains the query, so going back leads to the same results', async () => {
@@ -58,7 +58,7 @@ test('if nothing is found, the page says so and offers the glossary', async () =
   await show();
   find('submarine');
   expect(await screen.findByText('Nothing found for “submarine”')).toBeTruthy();
-  expect(screen.getByRole('link', { name: 'Open the glossary' }).getAttribute('href')).toBe('/concepts/');
+  expect(screen.getByRole('link', { name: 'Open the glossary' }).getAttribute('href')).toBe('/concepts/#glossary');
   await waitFor(() => expect(said()).toBe('“submarine” was not found anywhere. 0 results'));
 });
 

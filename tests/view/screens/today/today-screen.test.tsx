@@ -238,8 +238,8 @@ test('a check that is still to be passed shows its last score', async () => {
   services.pass({ days: 1 });
   await show();
   await screen.findByRole('link', { name: /^Try check 9.1 again Last time 3 of 10/ });
-  expect(screen.getByText('3', { selector: 'svg text' })).toBeTruthy();
-  expect(screen.queryByText('10', { selector: 'svg text' })).toBeNull();
+  for (const { id } of (await services.content.deck()).cards) await grade(services, id, 'good');
+  expect((await screen.findByText('of 10')).previousSibling?.textContent).toBe('3');
 });
 
 test.each([
