@@ -22,6 +22,7 @@ export function designPages(course: Course): DesignPages {
     return {
       ...shown,
       ...(shown.advice && { advice: shown.advice.map(withoutSteps) }),
+      hue: course.modules.find(({ module }) => module.value.id === moduleOf(lessons, course))?.module.value.hue,
       lessons: Object.fromEntries(places),
       records: recordsOf(shown.id, course),
       outages: toldOutages(course)
@@ -37,11 +38,11 @@ const offeredDesigns = ({ designs }: Course): Course['designs'] =>
   Object.keys(designModels).flatMap((id) => designs.filter(({ value }) => value.id === id));
 
 /** A model belongs to the module of the section that explains its first answer. */
+const moduleOf = (lessons: Readonly<Record<string, string>>, course: Course): string =>
+  allSections(course).find(({ value }) => value.id === Object.values(lessons)[0])?.value.module ?? '';
+
 export const modelSummaries = (course: Course): QuestionPages['models'] =>
-  offeredDesigns(course).map(({ value: { id, title, lessons } }) => {
-    const section = allSections(course).find(({ value }) => value.id === Object.values(lessons)[0])?.value;
-    return { id, title, module: section?.module ?? '' };
-  });
+  offeredDesigns(course).map(({ value: { id, title, lessons } }) => ({ id, title, module: moduleOf(lessons, course) }));
 
 const recordsOf = (model: string, { records }: Course): DesignPage['records'] =>
   records.flatMap(({ value: { id, system, version, design } }) => {

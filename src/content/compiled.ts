@@ -92,6 +92,7 @@ export interface ReferencePages extends WithReferences {
 
 /** The prose of one design model. */
 export interface DesignPage extends Omit<DesignText, '$schema' | 'words' | 'lessons' | 'removedRecords' | 'incidents'> {
+  readonly hue?: Module['hue'] | undefined;
   /** The outages whose endings link to this model. */
   readonly outages?: readonly Pick<Outage, 'id' | 'title' | 'summary'>[];
   /** For each question of the model, the section that explains its answer. */

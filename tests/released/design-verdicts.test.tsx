@@ -30,6 +30,10 @@ interface ReleasedVerdict {
 
 const notes = { excluded: 'You excluded', operations: 'restart, promote or fence' };
 const atMost = [/without (a|any) fault|nothing fails/, /without (a|any) fault|nothing fails|one fault/] as const;
+const inWords: Record<number, RegExp> = {
+  2: /takes (two faults|a [a-z ]+ and a )/,
+  3: /takes (three faults|a [a-z ]+(, a | and two )|two [a-z ]+ and a )/,
+};
 const released = linesOf(sample('verdicts-7d2b3e56.jsonl')).map((line) => JSON.parse(line) as ReleasedVerdict);
 
 /** Renders the verdict, and removes whatever takes a tap to see. */
@@ -40,14 +44,7 @@ function show(model: DesignModel, setUp: SetUp): readonly DesignAnswer[] {
   const words = verdictWords(design.page, setUp, answers.answers);
   const report = { answers, singles: null, combinations: null, hasFailed: false };
   const panel = { words, headline: words.headline, kicker: '', cause: '', headingRef: null };
-  render(
-    <Verdict
-      {...{ design, report, ...panel }}
-      visit={{ setUp, view: 'verdict', tried: [] }}
-      onShow={() => {}}
-      hasForm
-    />,
-  );
+  render(<Verdict {...{ design, report, ...panel }} visit={{ setUp, view: 'verdict', tried: [] }} onShow={() => {}} />);
   for (const hidden of document.querySelectorAll('details, dialog, .hidden-text')) hidden.remove();
   return answers.answers;
 }
@@ -58,12 +55,13 @@ const textsOf = (selector: string): string[] =>
 function expectCounts({ question: { id, title }, servers, zone }: DesignAnswer, was: ReleasedVerdict): void {
   const counts = [servers, zone].map((finding) => finding?.faults.length ?? null);
   expect(counts).toEqual(was.counts[id]);
-  const badge = textsOf(`#risk-${id} [data-severity]`).join();
+  const badge = textsOf(`#risk-${id} [data-found]`).join();
+  const fewest = Math.min(...counts.map((count) => count ?? Infinity));
   const shown = badge === 'Not found' ? Infinity : Number(/\d/.exec(badge) ?? 0) + Number(badge.includes('zone +'));
-  expect(shown).toBe(Math.min(...counts.map((count) => count ?? Infinity)));
+  if (badge === 'At risk') expect(textsOf(`#risk-${id} .quiet`).join()).toMatch(inWords[fewest] ?? /^Not found/);
+  else expect(shown).toBe(fewest);
   const outside = was.outsideCounts[id];
-  const isOutlined = textsOf(`#risk-${id} [data-understated=true]`).length > 0;
-  if (outside !== undefined) expect(isOutlined).toBe(shown > 1);
+  if (outside !== undefined) expect(badge).toMatch(fewest > 1 ? /^At risk$/ : /^Yes/);
   const labels = [...textsOf(`#risk-${id} strong`), ...textsOf('h4').filter((text) => text.startsWith(title))];
   if (outside !== undefined) expect(labels.join()).toMatch(atMost[outside]);
 }

@@ -8,8 +8,8 @@ const showAnswers = (page: Page): Promise<void> => press(page, 'Show the answers
 
 /** Steps through a finding until its last step offers the alternatives. */
 export async function watchToEnd(page: Page): Promise<void> {
-  const main = page.getByRole('button', { name: /^(Next step|Compare)$/ });
-  while ((await main.textContent()) === 'Next step') await main.click();
+  const main = page.getByRole('button', { name: /^(Next|Compare)$/ });
+  while ((await main.textContent()) === 'Next') await main.click();
 }
 
 const atEnd =
@@ -48,7 +48,7 @@ export const designScenes: readonly Scene[] = [
   {
     name: 'design-zones',
     path: 'design/etcd/run/?question=lostWrite&with=zone#members=7&zones=3%2B2%2B2&v=1',
-    act: (page) => press(page, 'Next step'),
+    act: (page) => press(page, 'Next'),
     shows: 'Zone 3',
   },
   {

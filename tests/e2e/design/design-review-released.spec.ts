@@ -70,14 +70,16 @@ test('a review keeps its answers, ticks and accepted risks, from the last releas
   await expect(page.getByText('Answered · 1 trap applies · 1 trap to check')).toBeVisible();
   await expect(page.locator('textarea').first()).toHaveValue(TYPED);
   await expect(page.locator('li:has(:checked) a[href*="/run/"]')).toHaveAttribute('href', accepted);
-  await expect(page.locator('#risk-1').getByRole('link', { name: 'option A' })).toBeVisible();
+  await page.locator('#risk-1 summary').click();
+  await expect(page.locator('#risk-1').getByRole('link', { name: 'Option A' })).toBeVisible();
 
   await addToReview(page, `${site.url}design/etcd/#v=1`, 'Checkout');
   const added = page.locator('[id^=risk-]:has(a[href*="etcd/run/"])');
   await added.first().getByLabel('Accept').check();
   await expect(page.getByText('Saved on this device')).toBeVisible();
-  const headlines = await added.getByRole('heading').allInnerTexts();
-  const caveat = await added.last().locator('[id$=caveat]').innerText();
+  const texts = await added.locator('[id$=caveat]').allInnerTexts();
+  const headlines = texts.map((text) => text.replace(/\. .*/, '.'));
+  const caveat = texts.at(-1)?.replace(/^.*?\. /, '');
 
   await site.replace(lastRelease);
   const old = await onAnotherDevice(page, browser, site.url);

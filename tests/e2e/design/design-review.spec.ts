@@ -31,9 +31,10 @@ test('a review lists each risk once, links it to its options, and is exported an
 
   const risks = page.getByRole('region', { name: 'Risks' });
   const worst = page.locator('#risk-1');
-  const headline = await worst.getByRole('heading').innerText();
+  const headline = (await worst.locator('[id$=caveat]').innerText()).split('. ')[0]!;
   await expect(page.getByText(headline)).toHaveCount(1);
-  await worst.getByRole('link', { name: 'option A' }).tap();
+  await worst.locator('summary').tap();
+  await worst.getByRole('link', { name: 'Option A: An idempotency key' }).tap();
   await expect(page.locator('#option-A')).toBeFocused();
   await expect(page.locator('#option-A h4').first()).toBeInViewport();
 
@@ -48,7 +49,6 @@ test('a review lists each risk once, links it to its options, and is exported an
   expect(Math.abs((await trap.boundingBox())!.y - before!.y)).toBeLessThan(2);
 
   await worst.getByLabel('Accept').tap();
-  await worst.locator('summary').tap();
   await worst.getByRole('link', { name: 'Watch it happen' }).tap();
   await expect(page).toHaveURL(/design\/retry\/run\/\?question=doneTwice/);
   await expect(risks).toBeHidden();

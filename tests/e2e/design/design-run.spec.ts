@@ -41,7 +41,7 @@ test('with seven members or two data centres, the zones, the last step and every
 
 test('picking the last step closes the list, announces the outcome and moves no button', async ({ page }) => {
   await open(page, 'design/retry/run/?question=doneTwice');
-  const back = page.getByRole('button', { name: 'Step back' });
+  const back = page.getByRole('button', { name: 'Back' });
   const box = await back.boundingBox();
   await press(page, 'All steps');
   await page.getByRole('dialog').getByRole('listitem').last().click();

@@ -38,7 +38,7 @@ test('offline, an engineer gets from Practise to the run, tries the change and t
   await expect(verdict(page)).toHaveText(DONE_TWICE);
   await expect(verdict(page)).toBeFocused();
   await twice(page).click();
-  await press(page, 'Next step');
+  await press(page, 'Next');
   await expectAnnounced(page, /^Step 1 of \d+: Customer pays/);
   await watchToEnd(page);
   await expectAnnounced(page, /has paid twice.*The main button is now “Compare”/);
@@ -51,7 +51,6 @@ test('offline, an engineer gets from Practise to the run, tries the change and t
   await press(page, 'Compare');
   await expectFocusOn(page, 'In the model, 1 other configuration does better');
   await expect(page.getByRole('dialog').getByRole('status')).not.toContainText('better');
-  await alternative.locator('summary').click();
   await press(page, 'Test this configuration');
   await expectAnnounced(page, /^With the change.*no single fault.*only as long as.*not every kind of fault/);
   await expect(twice(page)).toContainText('Not found');
@@ -65,11 +64,11 @@ test('nothing is given away before the guess, which then leads to the verdict', 
   const searched = page.waitForEvent('worker').then((worker) => worker.waitForEvent('close'));
   await open(page, 'design/retry/');
   await searched;
-  await expect(page.locator('[data-verdict], [data-severity]')).toHaveCount(0);
+  await expect(page.locator('[data-verdict], [data-found]')).toHaveCount(0);
   await press(page, 'Two faults');
   await expectFocusOn(page, DONE_TWICE);
-  await expectAnnounced(page, 'Wrong: You guessed two faults. In the model, it takes one fault');
-  await expect(page.locator('[data-right=false]')).toContainText('You guessed two faults.');
+  await expectAnnounced(page, 'Not quite: you guessed two faults. In the model, it takes one fault');
+  await expect(page.locator('main')).toContainText('you guessed two faults.');
   await expect(page.getByRole('button', { name: 'Test this configuration' })).toBeVisible();
 });
 
@@ -141,7 +140,7 @@ test('a link to a run that does not exist is refused aloud, and gets no answers'
   await open(page, 'design/retry/run/?question=doneTwice#work=own&retries=0&key=none&v=1');
   await expectAnnounced(page, 'no such run');
   await expect(page.locator('main')).toContainText('no such run');
-  await expect(page.locator('[data-severity]')).toHaveCount(0);
+  await expect(page.locator('[data-found]')).toHaveCount(0);
 });
 
 test('going back keeps the step of the run and the place among the answers', async ({ page }) => {
@@ -152,8 +151,8 @@ test('going back keeps the step of the run and the place among the answers', asy
   const top = (await watch.boundingBox())?.y;
   for (const goBack of [() => page.goBack(), () => page.getByRole('link', { name: 'Back to the verdict' }).click()]) {
     await watch.click();
-    await press(page, 'Next step');
-    await press(page, 'Next step');
+    await press(page, 'Next');
+    await press(page, 'Next');
     await page.getByRole('link', { name: /^See the lesson:/ }).click();
     await expect(page).toHaveTitle(/^Locks that expire/);
     await page.goBack();
@@ -174,10 +173,9 @@ test('changes that only help together are named on the page and in the export, a
   await watchToEnd(page);
   await press(page, 'Compare');
   const together = page.getByRole('dialog').getByRole('group', { name: /zones \+ Three controllers/ });
-  await together.locator('summary').click();
   await expect(together).toContainText('not even a lost zone, that can stop writes');
   await together.getByRole('button', { name: 'Test this configuration' }).click();
-  await expect(page.locator('#risk-writesStop')).toContainText('2 faults');
+  await expect(page.locator('#risk-writesStop')).toContainText('takes two faults');
 
   await press(page, 'Undo the change');
   await press(page, 'Add to a review');
@@ -193,10 +191,11 @@ test('a textbook Kafka cluster gets good news with a warning, which leads to its
   await expect(page.locator('[data-verdict=amber]')).toHaveText(
     /^The search found no single fault.*only as long as.*one fault can be enough.*One network partition can stop writes/,
   );
+  await expect(page.locator('#risk-splitStops')).toContainText('The in-sync set');
   const url = page.url();
   await page.getByRole('link', { name: 'See how' }).click();
   await expect(page.locator('#risk-lostWrite')).toBeFocused();
-  await expect(page.locator('#risk-lostWrite')).toContainText(/Takes 3 faults.*In practice, one fault/);
+  await expect(page.locator('#risk-lostWrite')).toContainText(/At risk.*In practice, one fault.*takes three faults/);
   await expect(page).toHaveURL(url);
 });
 

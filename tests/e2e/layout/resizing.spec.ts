@@ -62,10 +62,10 @@ test('folds stay open, and the place is kept when a column stops scrolling by it
   await placeIsKept(page);
   for (const name of ['Show the answers', 'Change settings']) await page.getByRole('button', { name }).press('Enter');
   for (const title of [/^Rules and sources/, /^Faults: /]) await page.getByText(title).click();
-  await page.setViewportSize({ width: 1000, height: 400 });
+  await page.setViewportSize({ width: 1000, height: 600 });
   const folds = page.locator('details[open] > summary');
   await expect(page.getByRole('button', { name: 'Show the answers' })).toHaveCount(0);
-  await expect(folds).toHaveText([/Aimed at/, /^Rules/, /^Faults/]);
+  await expect(folds).toHaveText([/Aimed at/, /^Faults/, /^Rules/]);
   await settle(page);
   const setting = page.getByRole('combobox').nth(2);
   await setting.evaluate((element) => {

@@ -79,7 +79,7 @@ test('the first step of a finding is not drowned out by the opening words', asyn
   await open(page, 'design/retry/');
   await page.getByRole('button', { name: 'Show the answers' }).click();
   await followWithoutFrames(page.locator('#risk-doneTwice a'));
-  await page.getByRole('button', { name: 'Next step' }).press('Enter');
+  await page.getByRole('button', { name: 'Next' }).press('Enter');
   await page.clock.resume();
   await expect(page.locator('main').getByText(/^Step 1 of/)).toBeVisible();
   await expectAnnounced(page, /^Step 1 of/);

@@ -29,7 +29,7 @@ function DesignReviewView({ data: pages }: { readonly data: QuestionPages }) {
   useAddress({ onChange: model.followAddress });
   const back =
     opened && kept?.length
-      ? { path: '/questions/review/', name: 'Your reviews' }
+      ? { path: '/questions/review/', name: 'Your design reviews' }
       : { path: '/questions/', name: 'Questions to ask' };
   return (
     <div class="page">

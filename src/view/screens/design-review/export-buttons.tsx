@@ -6,7 +6,6 @@ import { Button } from '#ui/controls/button.tsx';
 import { CopyButton } from '#ui/controls/copy-button.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import type { Writing } from '#features/writing/use-writing.ts';
-import styles from './design-review-screen.module.css';
 
 interface ExportButtonsProps {
   readonly review: Writing;
@@ -23,14 +22,16 @@ export function ExportButtons({ review, questions, isOff }: ExportButtonsProps) 
     announce('Review exported.');
   };
   return (
-    <div class={styles.exports}>
+    <>
       <CopyButton isOff={isOff} text={text} instead="Export the file instead.">
         Copy
       </CopyButton>
       <Button variant="go" isOff={isOff} onClick={save}>
-        Export as Markdown
+        <span>
+          Export<span class="hidden-text"> as Markdown</span>
+        </span>
       </Button>
-    </div>
+    </>
   );
 }
 

@@ -28,7 +28,7 @@ export function KeptReviews({ reviews, model, questions }: KeptReviewsProps) {
   return (
     <>
       <h2 class={styles.listTitle} tabIndex={-1}>
-        Your reviews
+        Your design reviews
       </h2>
       {reviews.length === 0 ? (
         <EmptyState title="No reviews yet">

@@ -14,7 +14,7 @@ import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { useHeldPlace } from '#ui/layout/use-held-place.ts';
 import { showWholeField } from '#ui/controls/show-whole-field.ts';
 import styles from './design-review-screen.module.css';
-import { Bullets, CrossLinks, FoldTitle } from './review-parts.tsx';
+import { Bullets, FoldTitle, RelatedRisks } from './review-parts.tsx';
 
 interface QuestionPartProps {
   readonly question: Question;
@@ -38,7 +38,7 @@ export function QuestionPart({ question, number, summary, risks, review, startsO
       summary={<FoldTitle id={`${answerFieldId(id)}-label`} title={`${number}. ${text}`} note={status} />}
     >
       <AnswerField question={question} review={review} />
-      <CrossLinks label="Related risks" to="risk" names={related.map((risk) => risk.number)} />
+      <RelatedRisks numbers={related.map((risk) => risk.number)} />
       {traps.length > 0 && <h4 class="kicker">Traps</h4>}
       {traps.map((trap) => (
         <TrapChoice key={trap.id} trap={trap} review={review} />

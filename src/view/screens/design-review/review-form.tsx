@@ -75,8 +75,11 @@ export function ReviewForm({ opened, model, questions }: ReviewFormProps) {
           </p>
         ))}
       </section>
-      <Foot isOneRow hint={savingWords(review)}>
-        <ExportButtons review={review} questions={questions} isOff={isBlank} />
+      <Foot isOneRow>
+        <div class={styles.exports}>
+          <p class="quiet">{savingWords(review)}</p>
+          <ExportButtons review={review} questions={questions} isOff={isBlank} />
+        </div>
       </Foot>
     </form>
   );

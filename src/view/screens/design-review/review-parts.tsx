@@ -30,28 +30,21 @@ export const FoldTitle = ({ id, title, note }: FoldTitleProps): VNode => (
   </span>
 );
 
-interface CrossLinksProps {
-  readonly label: string;
-  /** Each link leads to the element with an ID such as `option-A` or `risk-1`. */
-  readonly to: 'option' | 'risk';
-  readonly names: readonly (string | number)[];
-}
-
-export function CrossLinks({ label, to, names }: CrossLinksProps): VNode | null {
-  if (names.length === 0) return null;
+export function RelatedRisks({ numbers }: { readonly numbers: readonly number[] }): VNode | null {
+  if (numbers.length === 0) return null;
   return (
     <p class={`quiet ${styles.crossLinks}`}>
-      {label}
+      Related risks
       {WORD_GAP}
-      {names.map((name) => (
-        <a key={name} href={`#${to}-${name}`} aria-label={`${to} ${name}`} onClick={() => unfold(`${to}-${name}`)}>
-          <span>{name}</span>
+      {numbers.map((number) => (
+        <a key={number} href={`#risk-${number}`} aria-label={`risk ${number}`} onClick={() => unfold(`risk-${number}`)}>
+          <span>{number}</span>
         </a>
       ))}
     </p>
   );
 }
 
-function unfold(id: string): void {
+export function unfold(id: string): void {
   document.getElementById(id)?.querySelector('details')?.toggleAttribute('open', true);
 }

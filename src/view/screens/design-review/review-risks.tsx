@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { counted } from '#base/counted.ts';
 import type { Writing } from '#features/writing/use-writing.ts';
 import { ACCEPTED, acceptedField } from '#services/design-review/review-fields.ts';
 import type { ReviewSummary, Risk } from '#services/design-review/review-summary.ts';
@@ -12,7 +13,7 @@ import {
 import { href } from '#services/device/navigation-service.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { Bullets, CrossLinks } from './review-parts.tsx';
+import { Bullets, unfold } from './review-parts.tsx';
 import styles from './review-risks.module.css';
 
 /** Lists each risk once. Caveats and the risks outside the model are never collapsed. */
@@ -36,7 +37,7 @@ export function ReviewRisks({ summary, review }: { readonly summary: ReviewSumma
         </p>
       )}
       {uncountedRisks(summary).map(({ heading, lines }) => (
-        <div key={heading} class={`stack ${styles.outside} ${styles.text}`}>
+        <div key={heading} class={`stack ${styles.text}`}>
           <h3>{heading}</h3>
           <Bullets texts={lines} />
         </div>
@@ -59,11 +60,11 @@ function RiskRow({ risk, review }: { readonly risk: Risk; readonly review: Writi
           {number}. {riskLabel(risk)}
         </p>
         <h4>
-          <WithCode text={text} />
+          <WithCode text={finding?.title || text} />
         </h4>
       </div>
       <p id={`${id}-caveat`} class={styles.text}>
-        <WithCode text={caveat} />
+        <WithCode text={finding?.title ? finding.headline : caveat} />
       </p>
       {finding && (
         <label class={`quiet ${styles.accept}`}>
@@ -85,15 +86,11 @@ function RiskDetails({ risk: { number, finding, options } }: { readonly risk: Ri
   if (!finding) return null;
   return (
     <div class={`${styles.details} ${styles.text}`}>
-      <CrossLinks
-        label={options.length > 1 ? 'Options' : 'Option'}
-        to="option"
-        names={options.map(({ letter }) => letter)}
-      />
       <Disclosure
         summary={
           <span>
-            Details<span class="hidden-text"> of risk {number}</span>
+            Details{options.length > 0 && ` and ${counted(options.length, 'option')}`}
+            <span class="hidden-text"> for risk {number}</span>
           </span>
         }
       >
@@ -102,9 +99,14 @@ function RiskDetails({ risk: { number, finding, options } }: { readonly risk: Ri
             <WithCode text={detail} />
           </p>
         ))}
-        <a class={styles.watch} href={href(finding.path)} aria-describedby={`risk-${number}-title`} data-print="no">
+        <a class={styles.link} href={href(finding.path)} aria-describedby={`risk-${number}-title`} data-print="no">
           Watch it happen
         </a>
+        {options.map(({ letter, title }) => (
+          <a key={letter} class={styles.link} href={`#option-${letter}`} onClick={() => unfold(`option-${letter}`)}>
+            Option {letter}: <WithCode text={title} />
+          </a>
+        ))}
       </Disclosure>
     </div>
   );

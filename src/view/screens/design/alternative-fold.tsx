@@ -67,7 +67,7 @@ export function AlternativeFold(props: AlternativeFoldProps): JSX.Element {
 function Differences({ differences }: { readonly differences: readonly Difference[] }): JSX.Element {
   const assumed = assumedWords(differences);
   return (
-    <div class={`stack tight ${styles.differences}`} data-hue="teal">
+    <div class={`stack tight ${styles.differences}`}>
       <p class="quiet end" aria-hidden="true">
         yours → <b>alternative</b>
       </p>
@@ -79,8 +79,11 @@ function Differences({ differences }: { readonly differences: readonly Differenc
               {isCode ? <code>{label}</code> : label}{' '}
               <span class="end">
                 {yours && <span class="hidden-text">from your </span>}
-                {yours} <span aria-hidden="true">→</span>
-                <span class="hidden-text">to</span> <b>{other}</b>
+                {yours}{' '}
+                <b>
+                  <span aria-hidden="true">→</span>
+                  <span class="hidden-text">to</span> {other}
+                </b>
               </span>
             </li>
           ))}

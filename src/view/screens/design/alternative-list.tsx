@@ -13,23 +13,30 @@ import { SEARCH_FAILED, type DesignReport } from './use-design-report.ts';
 
 interface ReportProps extends ComparedProps {
   readonly report: DesignReport;
+  readonly answer: DesignAnswer;
 }
-
-export const COMPARED_WITH = 'With another setting or placement';
 
 const noSources: Design['sources'] = [];
 const idOf = ({ changes }: Alternative): string => changes.join();
 
-/** The alternatives against one risk. */
-export function AlternativeList({ report, risk, ...props }: ReportProps & { readonly risk: Risk }): JSX.Element {
+/** The alternatives against one risk. The one that's open in the verdict is open here too, or else the first. */
+export function AlternativeList({
+  report,
+  answer,
+  risk,
+  ...props
+}: ReportProps & { readonly risk: Risk }): JSX.Element {
   const alternatives = alternativesUnder(report, risk);
   if (alternatives.length === 0)
     return <p class={styles.none}>{noAlternativeWords(props.design.page, report, risk)}</p>;
-  return <Folds {...props} alternatives={alternatives} />;
+  const inVerdict = openedAlternative(report, answer);
+  const fallback = isComparing(report) ? undefined : alternatives[0];
+  const opened = alternatives.find((each) => inVerdict && idOf(each) === idOf(inVerdict)) ?? fallback;
+  return <Folds {...props} {...{ alternatives, opened }} />;
 }
 
 /** Every alternative, starting with an open one against the harm in the verdict's headline. */
-export function Comparison({ report, answer, ...props }: ReportProps & { readonly answer: DesignAnswer }): JSX.Element {
+export function Comparison({ report, answer, ...props }: ReportProps): JSX.Element {
   const { model, page } = props.design;
   const opened = openedAlternative(report, answer);
   const operations = operationsWords(model, props.setUp.settings);

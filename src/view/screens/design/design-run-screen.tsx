@@ -8,7 +8,7 @@ import { useAddress } from '#features/page/use-address.ts';
 import { href, type Address } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
-import css from './design-run.module.css';
+import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { LinkRefusal } from './link-refusal.tsx';
 import { loadDesign, type Design } from './load-design.ts';
 import { SEARCH_FAILED, useDesignReport } from './use-design-report.ts';
@@ -37,23 +37,21 @@ function DesignRunView({ data: design }: { readonly data: Design }) {
   const reason =
     linkError ?? (report.answers && !finding ? 'The search found no such run for this configuration.' : null);
   const answersPath = name && linkError === null ? setUpPath(model, setUp) : `/design/${model.id}/`;
-  const runOrStatus = () => {
-    if (reason !== null)
-      return (
+  const header = (
+    <PageHeader title={question?.text ?? page.title} back={{ path: answersPath, name: 'Back to the verdict' }} />
+  );
+  return (
+    <StudyFrame class={layout.page} hue={page.hue} header={header}>
+      {reason !== null && (
         <LinkRefusal reason={reason}>
           <Button href={href(answersPath)}>Open the model</Button>
         </LinkRefusal>
-      );
-    if (!finding || !answer) return <p class="quiet">{report.hasFailed ? SEARCH_FAILED : 'Searching…'}</p>;
-    return (
-      <WatchedFinding key={answersPath + address?.query} {...{ design, setUp, report, answer, finding }} id={name} />
-    );
-  };
-  return (
-    <div class={`${layout.page} ${css.run}`} data-hue="indigo" data-wide>
-      <PageHeader title={question?.text ?? page.title} back={{ path: answersPath, name: 'Back to the verdict' }} />
-      {runOrStatus()}
-    </div>
+      )}
+      {reason === null && !finding && <p class="quiet">{report.hasFailed ? SEARCH_FAILED : 'Searching…'}</p>}
+      {reason === null && finding && (
+        <WatchedFinding key={answersPath + address?.query} {...{ design, setUp, report, answer, finding }} id={name} />
+      )}
+    </StudyFrame>
   );
 }
 

@@ -6,12 +6,14 @@ import { References } from '#features/reading/references.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { moveFocus } from '#ui/layout/focus.ts';
 import { announce } from '#ui/layout/live-region.tsx';
-import { useIsWide } from '#ui/layout/use-media.ts';
+import { StudyFrame } from '#ui/layout/study-frame.tsx';
+import { useIsSplit } from '#ui/layout/use-media.ts';
 import { withoutBackticks } from '#ui/text/with-code.tsx';
 import { causingSettings } from './causing-settings.ts';
+import { FormFoot, Refusal, VerdictFoot } from './design-foot.tsx';
 import styles from './design-screen.module.css';
 import { sentences } from './finding-words.ts';
-import { spokenGuess } from './guess.tsx';
+import { Guess, guessFeedback } from './guess.tsx';
 import { LinkRefusal } from './link-refusal.tsx';
 import { loadDesign, type Design } from './load-design.ts';
 import { ModelNotes } from './model-notes.tsx';
@@ -22,7 +24,7 @@ import { useVisit } from './use-visit.ts';
 import type { VerdictPanelProps } from './verdict-panel.tsx';
 import { verdictDetails, verdictWords } from './verdict-words.ts';
 import { Verdict } from './verdict.tsx';
-import { firstVisit, type Visit } from './visit.ts';
+import { afterEdit, firstVisit, type Visit } from './visit.ts';
 
 export const designScreen: Screen<Design> = {
   isFocused: true,
@@ -36,10 +38,10 @@ function DesignView({ design }: { readonly design: Design }) {
   const { model, page, sources, meanings } = design;
   const { visit, linkError, isAddressRead, setVisit } = useVisit(model);
   const { setUp, view } = visit;
-  const isWide = useIsWide();
+  const isSplit = useIsSplit();
   // Either part may be in use when the window narrows, so both stay until the learner asks for one.
   const showsBoth = useRef(false);
-  showsBoth.current ||= isWide;
+  showsBoth.current ||= isSplit;
   const refusal = useMemo(() => model.refusal?.(setUp.settings) ?? null, [setUp]);
   const isUsable = linkError === null && refusal === null;
   const report = useDesignReport(isAddressRead && isUsable ? setUp : null, page.advice);
@@ -53,27 +55,25 @@ function DesignView({ design }: { readonly design: Design }) {
     hasVerdict,
   });
   const show = (next: Visit): void => {
-    showsBoth.current = isWide;
+    showsBoth.current = isSplit;
     setVisit(next);
     requestFocus();
   };
   const hasForm = !hasVerdict || showsBoth.current;
-  const headline = refusal === null ? (result ?? 'Searching…') : 'These settings can’t be tested.';
+  const headline = headlineOf(refusal, result);
+  const share = isUsable && <ShareSetUp path={path} title={page.title} />;
+  const header = <PageHeader title={page.title} back={{ path: '/design/', name: 'All models' }} end={share} />;
   return (
     <References sources={sources} meanings={meanings}>
       {/* Orca jumps to any `select` that appears, unless it shares a block of text with the focus, which `main` is not. */}
-      <article class="page" data-hue="indigo" data-columns>
-        <PageHeader
-          title={page.title}
-          back={{ path: '/design/', name: 'All models' }}
-          end={isUsable && <ShareSetUp path={path} title={page.title} />}
-        />
+      <StudyFrame role="article" class={styles.design} hue={page.hue} header={header}>
         {linkError === null ? (
-          <div class={styles.columns} data-has-verdict={hasVerdict}>
+          <>
             {hasVerdict && (
               <Verdict
                 key="verdict"
-                {...{ design, visit, report, words, headline, kicker, cause, hasForm }}
+                {...{ design, visit, report, words, headline, kicker }}
+                cause={refusal ?? cause}
                 headingRef={heading}
                 onShow={show}
               />
@@ -81,23 +81,41 @@ function DesignView({ design }: { readonly design: Design }) {
             {hasForm && (
               <SettingsPart
                 key="settings"
-                {...{ design, visit, refusal, words, headline, hasVerdict }}
+                {...{ design, setUp }}
                 headingRef={hasVerdict ? null : heading}
-                onEdit={setVisit}
-                onShow={show}
+                onChange={(next) => setVisit(afterEdit(visit, next))}
               />
             )}
-            {!hasVerdict && <ModelNotes design={design} />}
-          </div>
+            {view === 'first' && (
+              <Guess
+                model={model}
+                settings={setUp.settings}
+                onGuess={(guess) => show({ ...visit, view: 'verdict', guess })}
+              />
+            )}
+            {!hasVerdict && isSplit && <Refusal {...{ refusal, headline }} />}
+            {(!hasVerdict || words) && <ModelNotes key="notes" design={design} />}
+            {hasVerdict ? (
+              <VerdictFoot isOff={!words} isSplit={isSplit} onEdit={() => show({ ...visit, view: 'form' })} />
+            ) : (
+              <FormFoot
+                {...{ view, refusal, words, headline, isSplit }}
+                onShow={() => show({ ...visit, view: 'verdict' })}
+              />
+            )}
+          </>
         ) : (
           <LinkRefusal reason={linkError}>
             <Button onClick={() => show(firstVisit(model))}>Start from the defaults</Button>
           </LinkRefusal>
         )}
-      </article>
+      </StudyFrame>
     </References>
   );
 }
+
+const headlineOf = (refusal: string | null, result: string | null): string =>
+  refusal === null ? (result ?? 'Searching…') : 'These settings can’t be tested.';
 
 interface PanelContent extends Pick<VerdictPanelProps, 'words' | 'kicker' | 'cause'>, Pick<Announcement, 'details'> {
   /** The headline or the search's failure, or `null` while it's running. */
@@ -112,7 +130,7 @@ function panelContent(design: Design, visit: Visit, report: DesignReport): Panel
   const { answers } = report.answers;
   const words = verdictWords(design.page, visit.setUp, answers);
   const cause = words.tone === 'red' ? causingSettings(design, visit.setUp.settings, report, words.answer) : '';
-  const details = sentences(cause ?? '', verdictDetails(words), spokenGuess({ model: design.model, visit, answers }));
+  const details = sentences(cause ?? '', verdictDetails(words), guessFeedback({ model: design.model, visit, answers }));
   return { words, result: words.headline, kicker, cause, details };
 }
 

@@ -2,10 +2,13 @@ import type { ComponentChildren } from 'preact';
 import { counted } from '#base/counted.ts';
 import type { Finding } from '#design/answers.ts';
 import page from '#features/page/board-page.module.css';
+import { StepList } from '#figures/player/step-list.tsx';
 import type { RunPlayer } from '#figures/player/use-run-player.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
+import { Beads } from '#ui/drawing/beads.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import styles from './design-run.module.css';
 import { FindingTimeline } from './finding-timeline.tsx';
 import { faultCount } from './finding-words.ts';
@@ -23,50 +26,58 @@ interface FindingPlayerProps extends Playback {
   readonly children?: ComponentChildren;
   /** What the main button becomes at the end of the run. */
   readonly atEnd: { readonly label: string; readonly onClick: () => void };
-  /** The button in the middle. */
-  readonly between: ComponentChildren;
+  readonly onMakeCard: () => void;
 }
 
-/** Plays a finding on the timeline, one step for each tap. Its parts are meant for a column such as `board-page`'s `page`. */
-export function FindingPlayer({ harm, children, atEnd, between, ...playback }: FindingPlayerProps) {
+/** Plays a finding on the timeline, one step for each tap. Its parts are meant for a `StudyFrame`. */
+export function FindingPlayer({ harm, children, atEnd, onMakeCard, ...playback }: FindingPlayerProps) {
   const { finding } = playback;
   const step = playback.player.until;
   const isOver = step === finding.steps.length;
   const back = () => goToStep(playback, step - 1);
   // A screen reader does not notice that the focused button has got another job.
   const next = () => goToStep(playback, step + 1, ` The main button is now “${atEnd.label}”.`);
-  useShortcuts({ ArrowLeft: back, ArrowRight: next });
-  const main = isOver ? atEnd : undefined;
+  useShortcuts({ ArrowLeft: back, ArrowRight: next, ' ': next });
+  const main = isOver ? atEnd : { label: 'Next', onClick: next };
+  const moments = [...finding.steps.keys(), finding.steps.length];
   return (
     <>
-      <div class={`${page.board} ${styles.diagram}`}>
+      <div data-progress>
+        <Beads beads={moments.map((each) => ({ isLit: each <= step }))} at={step} />
+      </div>
+      <div class={page.board} data-diagram="board">
         <FindingTimeline {...{ finding, step, harm }} />{' '}
       </div>
-      <div class={styles.banner} data-over={isOver}>
-        <p class={styles.count}>{countWords(finding, step)}</p>
-        <div class={styles.sentences}>
-          <p>
-            <strong>
-              <WithCode text={stepSentence(finding, step)} />
-            </strong>{' '}
-            {isOver && <WithCode text={finding.outcome} />}
-          </p>
-          {Array.from({ length: finding.steps.length + 1 }, (_, each) => (
-            <span key={each} data-sentence={stepSentence(finding, each)} />
-          ))}
+      <div class={styles.words}>
+        <div>
+          <p class="kicker">{countWords(finding, step)}</p>
+          <div class={styles.sentences}>
+            <p>
+              <strong>
+                <WithCode text={stepSentence(finding, step)} />
+              </strong>{' '}
+              {isOver && <WithCode text={finding.outcome} />}
+            </p>
+            {moments.map((each) => (
+              <span key={each} data-sentence={stepSentence(finding, each)} />
+            ))}
+          </div>
         </div>
-      </div>
-      <div class={page.bottom}>
         {children}
-        <div class={`${page.actions} ${styles.buttons}`}>
-          <Button isOff={step === 0} onClick={back} shortcut="ArrowLeft">
-            Step back
+        <StudyFoot
+          secondary={
+            <>
+              <FootAction isOff={step === 0} onClick={back} shortcut="ArrowLeft">
+                Back
+              </FootAction>
+              <FootAction onClick={onMakeCard}>Make a card</FootAction>
+            </>
+          }
+        >
+          <Button variant="go" onClick={main.onClick}>
+            {main.label}
           </Button>
-          {between}
-          <Button variant="go" onClick={main?.onClick ?? next} shortcut={main ? undefined : 'ArrowRight'}>
-            {main?.label ?? 'Next step'}
-          </Button>
-        </div>
+        </StudyFoot>
       </div>
     </>
   );
@@ -74,24 +85,19 @@ export function FindingPlayer({ harm, children, atEnd, between, ...playback }: F
 
 /** All steps of a finding as sentences, each of which leads to its moment. */
 export function FindingSteps(playback: Playback) {
+  const { until } = playback.player;
+  const steps = playback.finding.steps.map(({ sentence, fault }, index) => (
+    <span key={index}>
+      {fault && <strong class={styles.harm}>Fault: </strong>}
+      <WithCode text={`${sentence}.`} />
+    </span>
+  ));
   return (
-    <ol class={styles.steps}>
-      {playback.finding.steps.map(({ sentence, fault }, index) => (
-        <li key={index}>
-          <button
-            type="button"
-            data-print="yes"
-            aria-current={index + 1 === playback.player.until ? 'step' : undefined}
-            onClick={() => goToStep(playback, index + 1)}
-          >
-            <span>
-              {fault && <strong class={styles.harm}>Fault: </strong>}
-              <WithCode text={`${sentence}.`} />
-            </span>
-          </button>
-        </li>
-      ))}
-    </ol>
+    <StepList
+      steps={steps}
+      current={until > 0 ? until - 1 : null}
+      onChoose={(index) => goToStep(playback, index + 1)}
+    />
   );
 }
 

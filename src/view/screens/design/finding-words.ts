@@ -65,6 +65,8 @@ export const sentences = (...texts: readonly string[]): string => texts.filter(B
 export const outsideClause = (faults: number): string =>
   faults === 0 ? 'it can happen without any fault' : 'one fault can be enough';
 
+export const practiceWords = ({ faults }: OutsideRisk): string => `In practice, ${outsideClause(faults)}.`;
+
 /** The sentence that follows a count of the model, which is about the question `named`. Empty without such a risk. */
 export function outsideWords(risk: OutsideRisk | null, named: DesignQuestion | undefined): string {
   if (risk === null) return '';
@@ -110,10 +112,17 @@ export function causeList(answer: DesignAnswer): string {
 }
 
 /** The line under a question. It never lists a fault as harmless, because the search may not have tried that kind. */
-export const causeWords = (answer: DesignAnswer): string =>
-  answer.servers?.faults.length === 0
-    ? answer.servers.outcome
-    : asSentence(causeList(answer) || `searched with ${UP_TO}`);
+export function causeWords(answer: DesignAnswer): string {
+  const { question, servers } = answer;
+  const causes = causeList(answer);
+  // If no fault is needed, or the question already names it, the outcome says more.
+  if (servers && (servers.faults.length === 0 || question.text.includes(causes))) return servers.outcome;
+  return asSentence(causes || `searched with ${UP_TO}`);
+}
+
+/** The line under a question whose badge doesn't give the model's count. */
+export const modelCountWords = (answer: DesignAnswer): string =>
+  causeList(answer) ? `In the model, it takes ${causeList(answer)}.` : `Not found in the model, with ${UP_TO}.`;
 
 /** What could lower the count of an answer, as markup. Nothing can if the harm takes no fault. */
 export function assumptionOf(page: DesignPage, settings: SettingValues, { question, servers }: DesignAnswer): string {

@@ -12,7 +12,8 @@ import {
   assumptionOf,
   causeWords,
   countLabel,
-  outsideClause,
+  modelCountWords,
+  practiceWords,
   SEARCH_SCOPE,
   sentences,
   sufficientFaults,
@@ -22,7 +23,7 @@ import { wasComparedWithServers } from './model-notes.tsx';
 import { isReassuring, outsideRiskOf } from './outside-counts.ts';
 import { easiestFindingId } from './risk-alternatives.ts';
 import { rowId } from './show-part.ts';
-import { takesAtMostOneFault } from './verdict-words.ts';
+import { takesAtMostOneFault, UNSEEN } from './verdict-words.ts';
 import styles from './verdict.module.css';
 import { withCodeOnly } from './with-code-only.ts';
 
@@ -51,20 +52,19 @@ export function HarmRows({ design, setUp, answers }: AnswersProps): JSX.Element 
 type RowProps = Omit<AnswersProps, 'answers'> & { readonly answer: DesignAnswer };
 
 function HarmRow({ design, setUp, answer }: RowProps): JSX.Element {
-  const { id, text, severity } = answer.question;
+  const { id, text } = answer.question;
   const lesson = design.page.lessons[id];
   const hasRun = easiestFinding(answer) !== null;
   const outside = isReassuring(answer) ? outsideRiskOf(design.page, setUp.settings, answer) : null;
   const exception = isReassuring(answer) && assumptionOf(design.page, setUp.settings, answer);
   const hasUnseen = id === unseenQuestionOf(setUp.model) && unseenLossesOf(setUp.model, setUp.settings).length > 0;
+  // Someone who only scans the badges must not see a count that's lower in practice.
+  const isUnderstated = !takesAtMostOneFault(answer) && (outside !== null || hasUnseen);
   const head = (
     <>
       <span>{text}</span>{' '}
-      <b
-        data-severity={takesAtMostOneFault(answer) ? severity : 'remote'}
-        data-understated={!takesAtMostOneFault(answer) && (outside !== null || hasUnseen)}
-      >
-        {countLabel(answer)}
+      <b data-found={takesAtMostOneFault(answer)} data-understated={isUnderstated}>
+        {isUnderstated ? 'At risk' : countLabel(answer)}
       </b>
     </>
   );
@@ -83,13 +83,13 @@ function HarmRow({ design, setUp, answer }: RowProps): JSX.Element {
         <p class={styles.head}>{head}</p>
       )}
       <div id={`${rowId(answer)}-details`} class="stack tight">
-        {outside && (
+        {(outside || isUnderstated) && (
           <p class={styles.exception}>
-            <strong>In practice, {outsideClause(outside.faults)}.</strong>
+            <strong>{outside ? practiceWords(outside) : UNSEEN}</strong>
           </p>
         )}
         <p class="quiet">
-          <WithCode text={causeWords(answer)} />{' '}
+          <WithCode text={isUnderstated ? modelCountWords(answer) : causeWords(answer)} />{' '}
           {!hasRun && lesson && (
             <a href={href(lesson.path)}>
               See the lesson<span class="hidden-text">: {lesson.title}</span>

@@ -9,7 +9,7 @@ import { isReassuring, outsideRiskOf } from './outside-counts.ts';
 import { OUTSIDE_RISKS_ID } from './show-part.ts';
 import styles from './verdict.module.css';
 
-/** The caveats that no row states, grouped by harm. The box never collapses. */
+/** The caveats that no row states, grouped by harm. They never collapse. */
 export function OutsideRisks({
   design: { page },
   setUp: { model, settings },
@@ -31,7 +31,7 @@ export function OutsideRisks({
       <h3 id={OUTSIDE_RISKS_ID}>{hasExceptions ? 'More risks' : 'Risks'} outside the model</h3>
       {risks.map(({ question, assumption, needsNoFault, unseen }) => (
         <div key={question.id} class="stack tight">
-          <h4 class="kicker" data-severity={question.severity}>
+          <h4>
             {question.title}
             {assumption && needsNoFault && ', even without a fault'}
           </h4>

@@ -2,7 +2,7 @@ import type { JSX, Ref } from 'preact';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { isReassuring } from './outside-counts.ts';
 import { OUTSIDE_RISKS_ID, rowId, showPart } from './show-part.ts';
-import type { VerdictWords } from './verdict-words.ts';
+import { verdictSummary, type VerdictWords } from './verdict-words.ts';
 import styles from './verdict.module.css';
 
 export interface VerdictPanelProps {
@@ -12,7 +12,7 @@ export interface VerdictPanelProps {
   readonly headline: string;
   /** Names the change that the learner is trying, if any. */
   readonly kicker: string;
-  /** The learner's settings behind bad news, or `null` until they're known. */
+  /** The learner's settings behind bad news or a refusal, or `null` until they're known. */
   readonly cause: string | null;
   readonly headingRef: Ref<HTMLHeadingElement>;
 }
@@ -35,6 +35,12 @@ export function VerdictPanel({ words, headline, kicker, cause, headingRef }: Ver
     </div>
   );
 }
+
+export const VerdictSummary = ({ words, headline }: Pick<VerdictPanelProps, 'words' | 'headline'>): JSX.Element => (
+  <p class={styles.summary} data-verdict={words?.tone ?? 'none'}>
+    {words ? verdictSummary(words) : headline}
+  </p>
+);
 
 function Caveats({ conditions, outsideRisk, outside, unseen }: VerdictWords): JSX.Element {
   const explanation = outsideRisk && isReassuring(outsideRisk.answer) ? rowId(outsideRisk.answer) : OUTSIDE_RISKS_ID;

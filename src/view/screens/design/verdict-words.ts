@@ -27,7 +27,7 @@ export interface VerdictWords {
   readonly scope: string;
 }
 
-const UNSEEN = 'There are also ways to lose or corrupt data that the model can’t see.';
+export const UNSEEN = 'There are also ways to lose or corrupt data that the model can’t see.';
 
 export const takesAtMostOneFault = (answer: DesignAnswer): boolean => countOf(easiestFinding(answer)) <= 1;
 

@@ -11,7 +11,7 @@ import { FindingPlayer, FindingSteps, spokenStep } from './finding-player.tsx';
 import {
   assumptionOf,
   findingHeadline,
-  outsideWords,
+  practiceWords,
   ruledOutWords,
   sentences,
   settingLines,
@@ -25,12 +25,11 @@ import { WithCode, withoutBackticks } from '#ui/text/with-code.tsx';
 import layout from '#features/page/board-page.module.css';
 import { href, type EntryKey } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
-import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { Notice } from '#ui/layout/notice.tsx';
-import { useMedia } from '#ui/layout/use-media.ts';
-import { AlternativeList, COMPARED_WITH } from './alternative-list.tsx';
+import { useIsSplit } from '#ui/layout/use-media.ts';
+import { AlternativeList } from './alternative-list.tsx';
 import { noAlternativeWords } from './no-alternative-words.ts';
 import { alternativesUnder } from './risk-alternatives.ts';
 import { afterTrying, VISIT } from './visit.ts';
@@ -48,7 +47,7 @@ interface WatchedFindingProps {
 /** A finding's run, and the configurations that do better against it. */
 export function WatchedFinding({ design, setUp, report, answer, finding, id }: WatchedFindingProps) {
   const { navigation } = useServices();
-  const isSplit = useMedia('(min-width: 900px) and (min-height: 561px)');
+  const isSplit = useIsSplit();
   const kept = useKeptPlayer(finding);
   // Preact runs waiting effects before it renders a step, so they cannot learn of that step from the state.
   const hasStepped = useRef(false);
@@ -67,7 +66,7 @@ export function WatchedFinding({ design, setUp, report, answer, finding, id }: W
     announce(words);
   });
   const outside = outsideRiskOf(design.page, setUp.settings, answer);
-  const headline = sentences(findingHeadline(answer.question, finding), outsideWords(outside, answer.question));
+  const headline = sentences(findingHeadline(answer.question, finding), outside ? practiceWords(outside) : '');
   useEffect(() => {
     // The opening words must not replace those of a step that the learner has already made.
     if (!hasStepped.current) announce(`${headline} ${spokenStep(finding, player.until)}`);
@@ -86,11 +85,11 @@ export function WatchedFinding({ design, setUp, report, answer, finding, id }: W
     navigation.handOver(VISIT, visit);
     navigation.go(setUpPath(design.model, visit.setUp));
   };
-  const alternatives = <AlternativeList {...{ design, setUp, report }} risk={id} onTry={tryChange} />;
   const makeCard = (): void => card.open({ kind: 'new', start: cardOfFinding(design, setUp, answer, finding) });
   const lesson = design.page.lessons[id.question];
   const runs = otherRunsOf(answer, finding);
   const caveat = assumptionOf(design.page, setUp.settings, answer);
+  const steps = <FindingSteps {...{ finding, player }} />;
   const overview = (
     <>
       {caveat && (
@@ -98,7 +97,7 @@ export function WatchedFinding({ design, setUp, report, answer, finding, id }: W
           <WithCode text={withCodeOnly(caveat)} />
         </p>
       )}
-      <FindingSteps {...{ finding, player }} />
+      {!isSplit && steps}
       <p class="quiet">
         <WithCode text={[design.page.title, ...settingLines(design.model, setUp)].join(' · ')} />.{' '}
         {ruledOutWords(setUp)}
@@ -114,7 +113,7 @@ export function WatchedFinding({ design, setUp, report, answer, finding, id }: W
         {...{ finding, player }}
         harm={answer.question.title}
         atEnd={{ label: 'Compare', onClick: () => setOpen('alternatives') }}
-        between={<Button onClick={makeCard}>Make a card</Button>}
+        onMakeCard={makeCard}
       >
         {saved && (
           <Notice tone="good" onDismiss={() => setSaved('')}>
@@ -128,30 +127,26 @@ export function WatchedFinding({ design, setUp, report, answer, finding, id }: W
               Other faults
             </button>
           )}
-          {!isSplit && (
-            <button type="button" class={layout.opener} onClick={() => setOpen('steps')}>
-              All steps
-            </button>
-          )}
+          <button type="button" class={layout.opener} onClick={() => setOpen('steps')}>
+            All steps
+          </button>
         </p>
+        {isSplit && (
+          <section class={`stack ${css.overview}`}>
+            <h2>{headline}</h2>
+            {overview}
+          </section>
+        )}
       </FindingPlayer>
-      {isSplit && (
-        <section class={`stack ${css.overview}`}>
-          <h2>{headline}</h2>
-          {overview}
-          <h3>{COMPARED_WITH}</h3>
-          {alternatives}
-        </section>
-      )}
-      <Dialog title={headline} isOpen={open === 'steps'} onClose={() => setOpen(null)}>
-        {overview}
+      <Dialog title={isSplit ? 'All steps' : headline} isOpen={open === 'steps'} onClose={() => setOpen(null)}>
+        {isSplit ? steps : overview}
       </Dialog>
       <Dialog title="Other ways this can happen" isOpen={open === 'others'} onClose={() => setOpen(null)}>
         <OtherRuns model={design.model} {...{ setUp, runs }} />
       </Dialog>
-      <Dialog title={COMPARED_WITH} isOpen={open === 'alternatives'} onClose={() => setOpen(null)}>
+      <Dialog title="With another setting or placement" isOpen={open === 'alternatives'} onClose={() => setOpen(null)}>
         {count > 0 && <p>{news}</p>}
-        {alternatives}
+        <AlternativeList {...{ design, setUp, report, answer }} risk={id} onTry={tryChange} />
       </Dialog>
       {card.dialog}
     </>

@@ -10,6 +10,7 @@ interface StudyFrameProps {
   readonly progress?: ComponentChildren;
   /** For the screen's layout on a phone. */
   readonly class?: string | undefined;
+  readonly role?: 'article';
   readonly elementRef?: Ref<HTMLDivElement>;
   readonly children: ComponentChildren;
 }
@@ -19,9 +20,9 @@ interface StudyFrameProps {
  * so the diagram is marked where it stands, with `data-diagram`. Its value is `picture`, `board` for one that fills its
  * panel, or `card` for one with its own border. On a wide screen, it gets the left half.
  */
-export function StudyFrame({ hue, header, progress, class: own, elementRef, children }: StudyFrameProps): VNode {
+export function StudyFrame({ hue, header, progress, class: own, role, elementRef, children }: StudyFrameProps): VNode {
   return (
-    <div class={classNames('page', css.frame, own)} data-frame data-hue={hue} ref={elementRef ?? null}>
+    <div class={classNames('page', css.frame, own)} role={role} data-frame data-hue={hue} ref={elementRef ?? null}>
       <div class={css.bar} data-bar>
         {header}
         {progress && <div data-progress>{progress}</div>}

@@ -23,7 +23,7 @@ async function show(model: string, fragment = '', services = newServices()) {
 }
 const press = async (name: string | RegExp) =>
   fireEvent.click((await screen.findAllByRole('button', { name }))[0] as HTMLElement);
-const rows = () => [...document.querySelectorAll('[data-severity]')];
+const rows = () => [...document.querySelectorAll('[data-found]')];
 const panel = () => document.querySelector('[data-verdict]')?.textContent;
 const openComparison = () =>
   waitFor(() => document.querySelector('details[open]')?.textContent ?? expect.fail(), { timeout: 60_000 });
@@ -43,6 +43,13 @@ test('every field can say how to read its value from a live system', async () =>
   expect(helpOf()?.textContent).not.toContain('SHOW');
   fireEvent.click(screen.getByLabelText(/^Show how to look/));
   expect(helpOf()?.textContent).toContain('SHOW synchronous_commit');
+});
+
+test('the page has its tile’s hue, and draws the servers where the settings put them', async () => {
+  await show('postgresql');
+  expect(screen.getByRole('article').dataset['hue']).toBe('teal');
+  fireEvent.change(screen.getByLabelText('Where are the servers?'), { target: { value: '1+1' } });
+  await screen.findByRole('img', { name: 'In the model: A, primary, Zone 1; B, standby, Zone 2' });
 });
 
 test('a damaged link gets its reason and no answers', async () => {

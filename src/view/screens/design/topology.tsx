@@ -1,0 +1,62 @@
+import type { VNode } from 'preact';
+import { groupedBy } from '#base/grouped-by.ts';
+import type { SettingValues } from '#design/model.ts';
+import type { BoardNode } from '#simulator/board.ts';
+import { canvas } from '#ui/drawing/canvas.ts';
+import { DrawingView } from '#ui/drawing/drawing-view.tsx';
+import { Node, Note } from '#ui/drawing/parts.tsx';
+import styles from './design-screen.module.css';
+import type { Design } from './load-design.ts';
+
+interface TopologyProps {
+  readonly design: Design;
+  readonly settings: SettingValues;
+}
+
+/** The servers that the search starts with. A model without zones gets the drawing from its tile. */
+export function Topology({ design: { model, page }, settings }: TopologyProps): VNode {
+  const [search] = model.refusal?.(settings) ? [] : Object.values(model.searches(settings));
+  const servers = search?.system.board(search.system.init()).nodes.filter(({ zone }) => zone) ?? [];
+  const zones = [...groupedBy(servers, ({ zone }) => zone).values()];
+  return (
+    <div class={styles.topology}>
+      {zones.length > 0 ? <Zones zones={zones} /> : <DrawingView drawing={page.drawing} />}
+    </div>
+  );
+}
+
+function Zones({ zones }: { readonly zones: readonly (readonly BoardNode[])[] }): VNode {
+  const servers = zones.flat();
+  const followers = servers[0]?.summary.isInCharge ? servers.slice(1) : [];
+  const hasRoles = servers.length <= 4;
+  const width = hasRoles ? 88 : 52;
+  const centre = (index: number): number => (index + 0.5) * width;
+  const label = servers.map(({ name, role, zone }) => [name, role, zone].filter(Boolean).join(', ')).join('; ');
+  return (
+    <svg class={canvas} viewBox={`0 0 ${servers.length * width} 100`} role="img" aria-label={`In the model: ${label}`}>
+      {zones.map((members, index) => (
+        <g key={index} transform={`translate(${zones.slice(0, index).flat().length * width})`}>
+          <rect class={styles.zone} x={3} y={2} width={members.length * width - 6} height={80} rx={14} />
+          <Note at={[(members.length * width) / 2, 93]} text={members[0]?.zone ?? ''} />
+        </g>
+      ))}
+      {followers.map(({ name }, index) => (
+        <path
+          key={name}
+          stroke="var(--bright)"
+          d={`M${centre(0)} 44Q${centre((index + 1) / 2)} ${index === 0 ? 44 : -6 * index} ${centre(index + 1)} 44`}
+        />
+      ))}
+      {servers.map(({ name, role, summary }, index) => (
+        <Node
+          key={name}
+          at={[centre(index), 44]}
+          label={name}
+          size="medium"
+          {...(hasRoles && role && { name: role })}
+          {...(summary.isInCharge && { state: 'filled', hasCrown: true })}
+        />
+      ))}
+    </svg>
+  );
+}
