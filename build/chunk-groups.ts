@@ -65,8 +65,12 @@ export const chunks: Readonly<Record<string, Chunk>> = {
     ],
   },
 
-  // The timeline is made of the same parts, and must not load the layouts of all pictures for them.
-  'scene-parts': { files: ['scene-parts.tsx', 'use-room.ts'].map((file) => `src/view/figures/pictures/${file}`) },
+  // The timeline and the boards are made of the same parts, and must not load the layouts of all pictures for them.
+  'scene-parts': {
+    files: ['scene-parts.tsx', 'use-room.ts', 'server-badge.tsx', 'table.module.css'].map(
+      (file) => `src/view/figures/pictures/${file}`,
+    ),
+  },
   // A review loads it while the learner thinks about a card that has a figure.
   pictures: { folders: ['src/view/figures/pictures'] },
 

@@ -31,6 +31,7 @@ const chipOf = (page: Page, key: string): Locator => page.locator(`[data-chip*=$
 async function openerOf(page: Page, handle: Handle): Promise<Locator> {
   const fault = page.locator(`[data-fault="${faultsAmong([handle])[0]}"]`);
   if ((await fault.count()) > 0) return fault;
+  if (handle.on === 'node') return page.locator(`[data-logs] [data-opens="${handle.node}"]`);
   const chip = chipOf(page, handle.on === 'message' ? handle.key : '');
   return (await chip.count()) > 0 ? chip.first() : page.locator('[data-fold]');
 }

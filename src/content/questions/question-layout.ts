@@ -1,6 +1,7 @@
 /** Drills, and the questions of earlier releases, are written as one paragraph and a grid. Screens know only the layout of a step. */
 import type { Grid, Item } from './item.ts';
 import type { PictureOf } from '#content/figures/picture.ts';
+import { huesOfTerms } from '#content/figures/term-hues.ts';
 import { factsAndQuestion } from './question-words.ts';
 
 export function laidOut({ grid, solution, ...item }: Item, boundary: RegExp): Item {
@@ -15,6 +16,9 @@ export function laidOut({ grid, solution, ...item }: Item, boundary: RegExp): It
   };
 }
 
+/** A grid whose caption starts like this is drawn as Raft logs. */
+export const TERMS_CAPTION = 'The term of each log entry';
+
 const TONES = { current: 'strong', committed: 'good', removed: 'struck' } as const;
 
 export const rowsOfGrid = ({ rows }: Grid): PictureOf<'table'>['rows'] =>
@@ -28,12 +32,24 @@ export const rowsOfGrid = ({ rows }: Grid): PictureOf<'table'>['rows'] =>
 /** Rows are logs unless their columns have names, and servers if they are called like A or S1. */
 function pictureOfGrid(grid: Grid): PictureOf<'table' | 'logs'> {
   const { caption, columns = [], rows } = grid;
+  const isLogs = columns.every((label) => /^\d+$/.test(label));
   return {
-    kind: columns.every((label) => /^\d+$/.test(label)) ? 'logs' : 'table',
+    kind: isLogs ? 'logs' : 'table',
     meaning: caption,
     caption,
     servers: rows.every(({ name }) => /^[A-Z]\d?$/.test(name)) ? 'rows' : 'none',
     columns: columns.map((label, index) => ({ id: `column-${index}`, label })),
     rows: rowsOfGrid(grid),
+    ...(isLogs && caption.startsWith(TERMS_CAPTION) && raftLogsOf(grid)),
   };
 }
+
+/** As in the lessons, each term has a colour and committed entries are filled. */
+const raftLogsOf = (grid: Grid): Pick<PictureOf<'logs'>, 'hues' | 'rows'> => ({
+  hues: huesOfTerms(grid.rows.flatMap(({ cells }) => cells.map(({ text }) => Number(text)))),
+  rows: rowsOfGrid(grid).map((row, index) => ({
+    ...row,
+    committed: 1 + (grid.rows[index]?.cells.findLastIndex(({ mark }) => mark === 'committed') ?? -1),
+    cells: row.cells.map((cell) => (typeof cell === 'object' && cell.tone === TONES.committed ? cell.label : cell)),
+  })),
+});

@@ -21,7 +21,11 @@ export function goalParts(
   replay: Replay<unknown, unknown>,
 ): readonly GoalPart[] {
   const state = lastState(replay);
-  return parts.map(({ text, when }) => ({ text: liveText(text, game, state), isReached: testOf(when, game)(state) }));
+  return parts.map(({ text, when }) => ({
+    // A value that can't be measured yet is left out.
+    text: liveText(text, game, state).replace(' (now ?)', ''),
+    isReached: testOf(when, game)(state),
+  }));
 }
 
 /** Whether the claim "this cannot be done" is true. A screen that says so must show the proof beside it. */

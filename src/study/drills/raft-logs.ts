@@ -1,5 +1,6 @@
 /** Raft's logs as the drills show them. */
 import type { Grid } from '#content/questions/item.ts';
+import { TERMS_CAPTION } from '#content/questions/question-layout.ts';
 import { serverName } from './server-name.ts';
 
 /** The term of each entry. */
@@ -11,7 +12,7 @@ type Mark = Grid['rows'][number]['cells'][number]['mark'];
 
 /** Indexes start at 1, as in the lessons. */
 export const logGrid = (logs: readonly Log[], markAt?: (index: number, log: Log) => Mark): Grid => ({
-  caption: 'The term of each log entry, by index',
+  caption: `${TERMS_CAPTION}, by index`,
   columns: Array.from({ length: Math.max(...logs.map((log) => log.length)) }, (_, index) => `${index + 1}`),
   rows: logs.map((log, server) => ({
     name: serverName(server),

@@ -156,11 +156,11 @@ const controls: Record<string, Control> = {
     open: async (page) => {
       await openPuzzle(page, 'puzzles/charged-twice/');
       await button(page, 'Impossible').click();
-      await page.getByRole('group', { name: 'The rules' }).waitFor();
+      await page.getByRole('group', { name: 'Your answer' }).waitFor();
     },
     keys: ['2'],
-    clicks: (page) => [page.locator('[data-target]').nth(1)],
-    answered: (page) => expect(page.locator('[data-target]').nth(1)).toHaveAttribute('data-missed', 'true'),
+    clicks: (page) => [page.locator('[data-option] button').nth(1)],
+    answered: (page) => expect(page.locator('[data-option]').nth(1)).toHaveAttribute('data-right', 'false'),
     afterEnter: (page) => expectMoves(page, 0),
   },
   'a question in the lab': {

@@ -12,7 +12,7 @@ test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
 const PUZZLE = 'puzzles/one-vote-each/';
 const question = (page: Page) => page.locator('p', { hasText: 'Which rule stands in the way?' });
-const verdict = (page: Page) => page.locator('[data-verdict]');
+const verdict = (page: Page) => page.locator('[data-verdict] p');
 
 test('a wrong tap leads back to the own position, and after a reload the right one counts as solved with help', async ({
   page,
@@ -22,7 +22,7 @@ test('a wrong tap leads back to the own position, and after a reload the right o
   await button(page, 'Impossible').click();
   await expect(question(page)).toBeFocused();
   expect(await flawsOfBoard(page)).toEqual([]);
-  for (const target of await page.locator('[data-target]').all()) expect((await reachOf(target)).isInView).toBe(true);
+  for (const target of await page.locator('[data-option]').all()) expect((await reachOf(target)).isInView).toBe(true);
   expect(await violationsOn(page, { resultTypes: ['violations'] })).toEqual([]);
 
   await button(page, 'Timing out starts a server’s next term').dblclick();

@@ -45,8 +45,8 @@ test('in a short window, the goal folds to what is still missing, opens with a t
   await openPuzzle(page, 'puzzles/where-to-lead/');
   const goal = page.getByRole('region', { name: 'Goal' });
   const whole = goal.locator('p', { hasText: /^Get median reads/ });
-  await action(page, 'Put the leader in Virginia').click();
-  await action(page, 'Put a replica in Ireland').click();
+  await node(page, 'Virginia').click();
+  await node(page, 'Ireland').click();
   const opener = goal.getByRole('button', { name: /^Remaining goals: ○ reads .*○ writes/ });
   // The folded sentence is clipped instead of removed, so that it can keep the focus.
   await expect(whole).toHaveCSS('clip-path', 'inset(50%)');
@@ -112,8 +112,9 @@ for (const puzzle of ['new-then-old', 'stuck-in-doubt', 'a-write-too-late', 'acc
 
 test('once the replicas are placed, the targets and the choices of W and R are in view', async ({ page }) => {
   await openPuzzle(page, 'puzzles/where-to-lead/');
-  await action(page, 'Put the leader in Virginia').click();
-  for (const site of ['California', 'Ireland']) await action(page, `Put a replica in ${site}`).click();
+  await expect(page.getByText(/reads ≤ 100 ms$/)).toBeVisible();
+  await node(page, 'Virginia').click();
+  for (const site of ['California', 'Ireland']) await node(page, site).click();
   const goal = page.getByRole('region', { name: 'Goal' });
   for (const target of ['reads ≤ 100 ms (now 74+)', 'writes ≤ 150 ms (now 74+)'])
     await expect(goal.getByText(target).first()).toBeInViewport({ ratio: 1 });
@@ -124,9 +125,10 @@ test('once the replicas are placed, the targets and the choices of W and R are i
   await expect(choices).toHaveText(['R = 1', 'R = 2', 'R = 3']);
 });
 
-test('all logs and every possible move stay in view, and a forbidden move says why', async ({ page }) => {
+test('all logs and the selected server’s moves stay in view, and a forbidden move says why', async ({ page }) => {
   await openRound(page, 'puzzles/committed-and-gone/', 1);
   for (const label of ['S3: win term 2 with S2’s', 'S3: append', 'S1: win term 3 with S2’s', 'S1: copy entry to S2']) {
+    await node(page, label.slice(0, 2)).click();
     await action(page, label).click();
     for (const part of await page.locator('[data-logs], [data-opens], [data-makes]').all())
       expect((await reachOf(part)).isInView).toBe(true);
@@ -196,7 +198,7 @@ test('the winning board of figure 8 shows each log once, so that none looks empt
     await page.getByRole('group', { name: 'Possible moves' }).getByRole('button', { name }).first().press('Enter');
   await expect(page.getByText(/^committed entry 1, of term 1, is only on S1/)).toBeVisible();
   await expect(page.locator('[data-marked=broken]').first()).toBeVisible();
-  await expect(page.locator('[data-cell^="log of"]')).toHaveCount(0);
+  await expect(page.locator('[data-logs] > li')).toHaveCount(3);
 });
 
 test('the words for screen readers stay hidden while a finger rests on a machine', async ({ page }) => {

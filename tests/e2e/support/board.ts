@@ -7,8 +7,8 @@ import type { Locator, Page } from '@playwright/test';
 /** What a machine holds now. */
 export const machine = (page: Page, name: string): Locator => page.locator(`[data-machine][data-name="${name}"]`);
 
-/** A node of the stage, which opens its menu. */
-export const node = (page: Page, name: string): Locator => page.locator(`[data-opens][title="${name}"]`);
+/** A node of the stage, a server’s log or a site on the map. */
+export const node = (page: Page, name: string): Locator => page.locator(`[data-board] button[title="${name}"]`);
 
 /** The buttons of the messages that wait below the lanes. */
 export const waitingMessages = (page: Page): Locator => page.locator('[data-lane][data-kind=message]');

@@ -49,6 +49,7 @@ export async function expectMoves(page: Page, made: number): Promise<void> {
 }
 
 export async function rightTarget(page: Page, claim: Claim): Promise<Locator> {
+  if (!claim.facts) return button(page, claim.rules.find(({ why }) => why === undefined)!.text);
   const targets = page.locator('[data-target]');
   const names = await targets.evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel ?? ''));
   return targets.nth(names.findIndex((words) => reasonFor(claim, words).why === undefined));

@@ -72,7 +72,7 @@ async function checkClaim(screen: Screen, url: string, each: ClaimCase, photogra
   await expect
     .poll(() => screen.evaluate<string>(OPEN_ROUND), { intervals: [50] })
     .toMatch(new RegExp(`^${each.round}\\b`));
-  await reach(screen, '[data-target]', ['Start', 'Impossible', 'Go to the question']);
+  await reach(screen, '[data-target], [data-option]', ['Start', 'Impossible', 'Go to the question']);
   await photograph(each.name);
   expect.soft(await flawsFrom(screen, misplacedClaims), each.name).toEqual([]);
   await reach(screen, '[data-moves]', ['Keep trying']);

@@ -43,7 +43,7 @@ export const committedEntries: Family<WithMistakes<Cluster>> = {
     return {
       kind: 'single',
       prompt: `A is the Raft leader in term ${term}. Its \`commitIndex\` is ${commitIndex}. It learns what its followers have persisted. Up to what index is its log now committed?`,
-      grid: logGrid(logs),
+      grid: logGrid(logs, (index) => (index <= commitIndex ? 'committed' : undefined)),
       options: offeredAnswers(answersOf(cluster), mistakes),
       solution: {
         text: `The last of A’s entries that a majority has persisted is entry ${last}, which is on ${listed(holders(cluster, last))}. ${verdict}`,

@@ -1,11 +1,9 @@
 /** Draws a table of facts, which a screen reader can walk through, or logs, of which it says each as one sentence. */
-import type { ComponentChildren } from 'preact';
 import { indexOfCell } from '#content/figures/picture-changes.ts';
 import type { Server } from '#content/figures/picture.ts';
-import { canvas } from '#ui/drawing/canvas.ts';
-import { Cross, Crown } from '#ui/drawing/parts.tsx';
 import { useIsWide } from '#ui/layout/use-media.ts';
 import { partOf, type Table } from './lay-out.ts';
+import { ServerBadge } from './server-badge.tsx';
 import { sum } from './sketch.ts';
 import { labelOf, layOutTable, LETTERS_PX, type Row, serversOf, type TableLayout } from './table-layout.ts';
 import { cellWords, isCommitted, logWords, serverWords, toneOf } from './table-words.ts';
@@ -158,20 +156,12 @@ function Heading({ of: server, isServer, said = isServer ? serverWords(server) :
     <>
       <span class={isServer ? css.server : undefined} data-state={state} aria-hidden={isReworded || undefined}>
         {label}
-        {isServer && hasCrown && <Badge place={css.crown} sign={<Crown at={[0, 0]} />} />}
-        {isServer && state === 'down' && <Badge place={css.cross} sign={<Cross at={[0, 0]} />} />}
+        {isServer && hasCrown && <ServerBadge sign="crown" />}
+        {isServer && state === 'down' && <ServerBadge sign="cross" />}
       </span>
       {isReworded && <Said words={said} />}
     </>
   );
 }
-
-const Badge = ({ place, sign }: { readonly place: string | undefined; readonly sign: ComponentChildren }) => (
-  <span class={place} aria-hidden="true">
-    <svg class={canvas} viewBox="-10 -10 20 20">
-      {sign}
-    </svg>
-  </span>
-);
 
 const Said = ({ words }: { readonly words: string }) => (words ? <span class="hidden-text">{words}</span> : null);

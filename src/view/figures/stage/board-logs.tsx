@@ -1,47 +1,61 @@
-import type { BoardNode } from '#simulator/board.ts';
-import css from './board.module.css';
-import { LogEntryCell, UNSURE } from './log-entry.tsx';
-import { logWords } from './target-words.ts';
+import type { VNode } from 'preact';
+import { huesOfTerms } from '#content/figures/term-hues.ts';
+import { ServerBadge } from '#figures/pictures/server-badge.tsx';
+import table from '#figures/pictures/table.module.css';
+import css from './board-logs.module.css';
+import { LogEntry } from './log-entry.tsx';
+import { NodeItem, type ShownPosition } from './node-item.tsx';
+import { logWords, roleWords } from './target-words.ts';
 import { Target } from './target.tsx';
 
-const LEAST_COLUMNS = 2;
+interface BoardLogsProps extends ShownPosition {
+  /** The server whose moves are on offer. Absent while the board can only be looked at. */
+  readonly actor: number | undefined;
+  readonly onSelect: (server: number) => void;
+}
 
-/** The logs of all nodes, with a column for each index. */
-export function BoardLogs({ nodes }: { readonly nodes: readonly BoardNode[] }) {
-  const longest = Math.max(LEAST_COLUMNS, ...nodes.map(({ summary }) => summary.row?.cells.length ?? 0));
-  const indexes = Array.from({ length: longest }, (_, index) => index);
+/** A row for each server and its log, as in the lessons. */
+export function BoardLogs({ actor, onSelect, ...position }: BoardLogsProps): VNode {
+  const { nodes } = position.state;
+  const hues = huesOfTerms(nodes.flatMap(({ summary }) => summary.row?.cells.flatMap(({ term }) => term ?? []) ?? []));
   return (
-    <table class={css.logs} aria-label="Logs" data-logs>
-      <caption>Filled entries were declared committed.</caption>
-      <thead>
-        <tr>
-          <th scope="col">log</th>
-          {indexes.map((index) => (
-            <th key={index} scope="col">
-              entry {index + 1}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {nodes.map((node) => (
-          <tr key={node.name}>
-            <th scope="row">
+    <>
+      <ul class={css.logs} aria-label="Logs" data-kind="logs" data-logs>
+        {nodes.map((node, self) => (
+          <NodeItem key={self} {...position} self={self}>
+            {actor !== undefined && (
+              <button
+                type="button"
+                tabIndex={-1}
+                aria-hidden="true"
+                title={node.name}
+                data-opens={self}
+                data-chosen={self === actor}
+                onClick={() => self !== actor && onSelect(self)}
+              />
+            )}
+            <span class={table.server} aria-hidden="true">
               {node.name}
+              {node.summary.isInCharge && <ServerBadge sign="crown" />}
+            </span>
+            <div class={css.entries}>
+              {node.summary.row?.cells.map(({ term, mark }, index) => (
+                <span key={index} aria-hidden="true" data-mark={mark}>
+                  <LogEntry hue={hues[`${term}`]} isFilled={mark === 'committed'}>
+                    {term}
+                  </LogEntry>
+                </span>
+              ))}
+              {node.summary.row?.cells.length === 0 && <small aria-hidden="true">empty log</small>}
               <Target words={logWords(node)} />
-            </th>
-            {indexes.map((index) => {
-              const cell = node.summary.row?.cells[index];
-              const state = cell?.mark === 'committed' ? 'committed' : UNSURE;
-              return (
-                <td key={index} data-mark={cell?.mark}>
-                  {cell && <LogEntryCell key={cell.text} cell={cell} state={state} beginsTerm />}
-                </td>
-              );
-            })}
-          </tr>
+            </div>
+            <Target words={roleWords(node)}>
+              <small aria-hidden="true">{node.role}</small>
+            </Target>
+          </NodeItem>
         ))}
-      </tbody>
-    </table>
+      </ul>
+      <p class={css.legend}>Numbers are terms. Filled means declared committed.</p>
+    </>
   );
 }

@@ -7,7 +7,6 @@ import { BoardLogs } from './board-logs.tsx';
 import { BoardStage } from './board-stage.tsx';
 import css from './board.module.css';
 import { chipsOf } from '#figures/board/chips.ts';
-import { DistanceTable } from './distance-table.tsx';
 import { FactTable } from './fact-table.tsx';
 import { machineRows } from './machine-rows.ts';
 import { menuParts } from './menu-parts.tsx';
@@ -16,6 +15,7 @@ import { MoveMenu } from './move-menu.tsx';
 import { mostCellsIn, NodeRow } from './node-row.tsx';
 import { longRow, nodeView } from '#figures/board/node-view.ts';
 import type { Scenery } from './scenery.ts';
+import { SiteMap } from './site-map.tsx';
 import { StageActions } from './stage-actions.tsx';
 import { ticksIn, TickBars } from './tick-bars.tsx';
 import { Disk } from './tag-list.tsx';
@@ -46,17 +46,37 @@ interface BoardProps extends Playable {
  * keyboard and screen readers use a list of sentences instead.
  */
 export function Board(props: BoardProps): VNode {
-  const { state, scenery, before, caption, isFrozen = false } = props;
+  const { state, scenery, before, marks, caption, isFrozen = false } = props;
   const controls = useControls(props);
   const { isPlayed, moves, forbidden } = controls;
+  const { comparesLogs, distances } = state;
+  const actor = comparesLogs && isPlayed ? actorOf(controls, props.lastMove) : undefined;
   return (
     <div class={css.board} data-board data-over={!isPlayed} data-frozen={isFrozen} onMouseDown={keepFocus}>
-      <Panel {...props} controls={controls} />
-      {isPlayed && <StageActions {...{ state, controls, caption, isFrozen }} grid={scenery.grid} />}
+      {comparesLogs || distances ? (
+        <div class={css.panel}>
+          {distances ? (
+            <SiteMap {...{ state, before, marks, distances, controls, isFrozen }} />
+          ) : (
+            <BoardLogs {...{ state, before, marks, actor }} onSelect={controls.toggle} />
+          )}
+          <Notes state={state} scenery={scenery} />
+        </div>
+      ) : (
+        <Panel {...props} controls={controls} />
+      )}
+      {isPlayed && <StageActions {...{ state, controls, caption, isFrozen, actor }} grid={scenery.grid} />}
       <LongRows state={state} before={before} />
       {isPlayed && <MoveList moves={moves} forbidden={forbidden} onMove={controls.makeMove} />}
     </div>
   );
+}
+
+/** The server that the player has selected, or else the one that a hint points at, or else the one that moved last. */
+function actorOf({ open, moves, shown }: BoardControls, lastMove: Handle | undefined): number {
+  if (typeof open === 'number') return open;
+  const handle = moves.find(({ index }) => index === shown)?.handles[0] ?? lastMove;
+  return handle?.on === 'node' ? handle.node : 0;
 }
 
 function Panel(props: BoardProps & { readonly controls: BoardControls }): VNode {
@@ -91,11 +111,7 @@ function Panel(props: BoardProps & { readonly controls: BoardControls }): VNode 
   const insetOf = (row: readonly number[]): string =>
     `${Math.max(0, ...row.map((self) => (seats[self] as Seat).inset))}px`;
   return (
-    <div
-      class={css.panel}
-      style={{ '--above': insetOf(above), '--below': insetOf(below), '--board-width': `${room.width}px` }}
-    >
-      {state.distances && <DistanceTable distances={state.distances} nodes={state.nodes} />}
+    <div class={css.panel} style={{ '--above': insetOf(above), '--below': insetOf(below) }}>
       {above.length > 0 && <NodeRow {...shared} scenery={scenery} mostCells={cellsAbove} row={above} side="above" />}
       <div class={css.middle} ref={middle} data-stage data-room={ticks ? 'chips' : needs}>
         {ticks && <TickBars ticks={ticks} seats={seats} />}
@@ -124,7 +140,6 @@ function Panel(props: BoardProps & { readonly controls: BoardControls }): VNode 
           tableStart={table.start}
         />
       )}
-      {state.comparesLogs && <BoardLogs nodes={state.nodes} />}
       <Notes state={state} scenery={scenery} />
     </div>
   );
@@ -135,7 +150,6 @@ function roomFor(
   { state, before, moves, scenery: { wires, fullest } }: BoardProps,
   isOneRow: boolean,
 ): 'row' | 'rows' | 'chip' | 'chips' {
-  if (state.comparesLogs) return 'row';
   // When a round opens, its whole goal is in view, so a single chip has to get by with less.
   if (moves && !before && chipsOf(state).length === 1) return 'chip';
   const expectsChips = wires.length > 0 && fullest.length > 0;
@@ -144,8 +158,7 @@ function roomFor(
 }
 
 /** Targets are higher than tags, so the stage gets only the room that this one position needs. */
-function leastRoom({ messages, comparesLogs }: BoardState, isOneRow: boolean): ReturnType<typeof roomFor> {
-  if (comparesLogs) return 'row';
+function leastRoom({ messages }: BoardState, isOneRow: boolean): ReturnType<typeof roomFor> {
   if (messages.length === 0) return 'rows';
   return isOneRow || messages.length === 1 ? 'chip' : 'chips';
 }

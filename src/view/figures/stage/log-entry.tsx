@@ -1,27 +1,21 @@
-import type { Cell } from '#simulator/node-summary.ts';
-import { hueOfTerm } from './hues.ts';
-import css from './log-entry.module.css';
+import type { ComponentChildren, VNode } from 'preact';
+import css from '#figures/pictures/table.module.css';
 
-/** A server learns only from the leader what is committed, and forgets it in a crash. */
-export const UNSURE = 'not known to be committed';
-
-export type EntryState = 'stored' | 'committed' | typeof UNSURE | 'overwritten';
-
-interface LogEntryCellProps {
-  readonly cell: Cell;
-  readonly state: EntryState;
-  /** The term is written only where it changes, because the colour carries it from there. */
-  readonly beginsTerm: boolean;
+interface LogEntryProps {
+  readonly hue: string | undefined;
+  readonly isFilled: boolean;
+  readonly isStruck?: boolean;
+  readonly children: ComponentChildren;
 }
 
-/** One entry in a table of logs, which sets its height as `--row`. */
-export function LogEntryCell({ cell: { text, tag, term }, state, beginsTerm }: LogEntryCellProps) {
-  const colour = term ?? tag;
-  return (
-    <span class={css.entry} data-hue={colour === undefined ? 'indigo' : hueOfTerm(Number(colour))} data-entry={state}>
-      {tag !== undefined && beginsTerm && <small aria-hidden="true">T{tag}</small>}
-      {text}
-      {state !== 'stored' && <span class="hidden-text">{`${tag === undefined ? '' : `, term ${tag}`}, ${state}`}</span>}
-    </span>
-  );
-}
+/** A lesson's log cell, for use inside an element with `data-kind="logs"`. */
+export const LogEntry = ({ hue, isFilled, isStruck, children }: LogEntryProps): VNode => (
+  <span
+    class={css.cell}
+    data-hue={hue}
+    data-committed={isFilled || undefined}
+    data-tone={isStruck ? 'struck' : undefined}
+  >
+    {children}
+  </span>
+);

@@ -7,13 +7,9 @@ export type MachineRow = readonly number[];
  * Clients stand above their servers if a phone has room for that, because most messages then cross the stage. Otherwise
  * the rows are equally long. The servers that are `inTable` have the lower row to themselves.
  */
-export function machineRows(
-  { nodes, comparesLogs }: BoardState,
-  inTable: readonly number[] = [],
-): readonly [MachineRow, MachineRow] {
+export function machineRows({ nodes }: BoardState, inTable: readonly number[] = []): readonly [MachineRow, MachineRow] {
   const order = [...nodes.keys()];
   if (inTable.length > 0) return [order.filter((node) => !inTable.includes(node)), inTable];
-  if (comparesLogs) return [order, []];
   const clients = order.filter((node) => nodes[node]?.isClient);
   const servers = order.filter((node) => !clients.includes(node));
   const longest = Math.max(clients.length, servers.length);

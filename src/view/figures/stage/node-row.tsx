@@ -3,12 +3,11 @@ import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
 import type { BoardNode, BoardState } from '#simulator/board.ts';
 import { GAP_OF_TWO, type Seat } from './board-layout.ts';
 import type { MachineRow } from './machine-rows.ts';
-import { waitingWords } from '#figures/board/message-words.ts';
-import { nodeSentences, nodeView, withoutFacts } from '#figures/board/node-view.ts';
+import { NodeItem } from './node-item.tsx';
 import type { Scenery } from './scenery.ts';
 import { TagList } from './tag-list.tsx';
 import css from './tags.module.css';
-import { hasMark, tagsOf, type Tag } from '#figures/board/tags.ts';
+import { tagsOf, type Tag } from '#figures/board/tags.ts';
 import { useIsPointing } from './target.tsx';
 
 export interface NodeRowProps {
@@ -51,34 +50,18 @@ export function NodeRow(props: NodeRowProps) {
   );
 }
 
-const markWords = { broken: 'This is where it went wrong. ', safe: 'This is what prevents it. ' } as const;
-
 function Beside({ self, state, before, seats, scenery, marks, mostCells }: NodeRowProps & { readonly self: number }) {
   const node = state.nodes[self] as BoardNode;
   const isPointing = useIsPointing();
   const { label, inset, isInTable } = seats[self] as Seat;
   const pieces = marks ? marksOn(self, marks) : [];
-  const meaning = hasMark(node, pieces) ? marks?.meaning : undefined;
   const name: readonly Tag[] = label === node.name ? [] : [{ kind: 'name', name: node.name }];
   const list = { showsDisk: scenery.showsDisk, mostCells };
   const tags = tagsOf(node, before?.nodes[self], scenery.hides, pieces);
   const inTable = isInTable ? tags.map((tag) => tag.name) : [];
   const fullest = scenery.fullest[self];
   return (
-    <li
-      class={css.beside}
-      data-machine={self}
-      data-name={node.name}
-      data-status={node.status}
-      data-marked={meaning}
-      style={{ '--inset': `${inset}px` }}
-    >
-      <p class="hidden-text">
-        {nodeSentences(withoutFacts(nodeView(node, before?.nodes[self]), inTable))}{' '}
-        {node.timing !== undefined && `Its request ${node.timing}. `}
-        {meaning && markWords[meaning]}
-        {waitingWords(state.messages.filter(({ to }) => to === self))}
-      </p>
+    <NodeItem {...{ self, state, before, marks, inTable }} class={css.beside} style={{ '--inset': `${inset}px` }}>
       <div class={css.column} aria-hidden={isPointing ? undefined : true}>
         <div class={css.tags}>{!isInTable && <TagList {...list} tags={[...name, ...tags]} owner={node.name} />}</div>
       </div>
@@ -90,6 +73,6 @@ function Beside({ self, state, before, seats, scenery, marks, mostCells }: NodeR
           </div>
         </div>
       )}
-    </li>
+    </NodeItem>
   );
 }

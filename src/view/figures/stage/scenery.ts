@@ -86,7 +86,8 @@ export function sceneryOfGame(game: Game, path: readonly number[], hides: Hidden
     [...positions, ...others].map(({ moves = [] }) => moves),
     servers.length === count,
   );
-  return { ...scenery, grid, table: { servers, rows: factRows(held) } };
+  const size = (boards[0]?.comparesLogs && { columns: 2, rows: 3 }) || (boards[0]?.distances && { rows: 0 });
+  return { ...scenery, grid: { ...grid, ...size }, table: { servers, rows: factRows(held) } };
 }
 
 function randomStates({ system, isWithin }: Game, first: unknown): readonly unknown[] {

@@ -15,6 +15,8 @@ interface StageActionsProps {
   readonly controls: BoardControls;
   readonly caption: ComponentChildren;
   readonly isFrozen: boolean;
+  /** If it's given, only this node's moves get a button. */
+  readonly actor: number | undefined;
 }
 
 /** Why a tap made no move. It only counts in its own position, and until a hint. */
@@ -25,13 +27,14 @@ interface Refusal {
 }
 
 /** The same buttons and caption as below a timeline. */
-export function StageActions({ state, grid, controls, caption, isFrozen }: StageActionsProps): VNode {
+export function StageActions({ state, grid, controls, caption, isFrozen, actor }: StageActionsProps): VNode {
   const { moves, forbidden, shown, open } = controls;
   const [refused, setRefused] = useState<Refusal>();
   const slots = useRef<readonly Slotted<StageButton>[]>([]);
   const offered = [...stageButtons({ state, moves, forbidden }), ...(grid.canDrop ? [dropButton(controls)] : [])];
   slots.current = slotted(offered, slots.current);
-  const buttons = onGrid(slots.current, grid);
+  const buttons =
+    actor === undefined ? onGrid(slots.current, grid) : slots.current.filter(({ group }) => group === actor);
   const press = ({ index, isOff, refusal }: ActionButton): void => {
     if (isFrozen) return;
     if (isOff) setRefused({ state, shown, words: refusal });

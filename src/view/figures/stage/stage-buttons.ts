@@ -47,7 +47,7 @@ export function stageButtons({ state, moves, forbidden = [] }: Offer): readonly 
     ...moves.map(({ index, handles }) => ({ handle: handles.at(-1), index, isOff: false })),
     ...forbidden.map(({ handle, rule }) => ({ handle, refusal: rule, isOff: true })),
   ].flatMap(({ handle, ...button }): StageButton | [] => {
-    if (!handle || handle.on === 'message') return [];
+    if (!handle || handle.on === 'message' || (state.distances && isPlacement(handle))) return [];
     const label = labelOf(handle, state);
     // An election keeps its place when its term rises.
     return {
@@ -59,11 +59,17 @@ export function stageButtons({ state, moves, forbidden = [] }: Offer): readonly 
   });
 }
 
+/** On a map, such a move is made by tapping its site. */
+export const isPlacement = ({ verb }: Handle): boolean => verb.endsWith(' here');
+
+export const placementAt = (site: number, moves: readonly BoardMove[]): number | undefined =>
+  moves.find(({ handles: [handle] }) => handle?.on === 'node' && handle.node === site && isPlacement(handle))?.index;
+
 /** Away from its node, a verb has to name it. On a map, the nodes are places, which don't act. */
 function labelOf(handle: Handle, { nodes, distances }: BoardState): string {
   const { verb } = handle;
   const name = (handle.on === 'node' && nodes[handle.node]?.name) || '';
-  if (distances) return verb.replace(/ here$/, ` in ${name}`);
+  if (distances) return verb;
   return verb.includes(name) ? verb : `${name}: ${verb.charAt(0).toLowerCase()}${verb.slice(1)}`;
 }
 

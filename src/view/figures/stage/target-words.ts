@@ -6,6 +6,9 @@ import { listWords, tagsOf, tagWords, type Hidden } from '#figures/board/tags.ts
 export const logWords = ({ name, summary: { row } }: BoardNode): string | undefined =>
   row && `${name}: ${listWords(row)}`;
 
+export const roleWords = (node: BoardNode): string | undefined =>
+  tagsOf(node, undefined, [], []).flatMap((tag) => (tag.kind === 'role' ? tagWords(node.name, tag) : []))[0];
+
 export function chipWords({ nodes }: BoardState, { from, messages, label }: Chip): string {
   const receivers = messages.map(({ to }) => nodes[to]?.name).join(' and ');
   return `Message from ${nodes[from]?.name} to ${receivers}: ${label}`;

@@ -25,9 +25,7 @@ interface TablePlan {
 export function useFactTable({ state, before, scenery, marks }: Shown, width: number, lettering: Lettering): TablePlan {
   const { servers, rows: foreseen } = scenery.table;
   const held = servers.map((self) =>
-    tagsOf(state.nodes[self] as BoardNode, before?.nodes[self], scenery.hides, marks ? marksOn(self, marks) : [])
-      // Where all logs stand below each other, a mark must not add a row that has only some of them.
-      .filter(({ kind }) => kind !== 'row' || !state.comparesLogs),
+    tagsOf(state.nodes[self] as BoardNode, before?.nodes[self], scenery.hides, marks ? marksOn(self, marks) : []),
   );
   const rows = factRows(held, foreseen);
   // Only a row that nobody has foreseen may move the columns.

@@ -20,7 +20,9 @@ export interface BoardButton {
 }
 
 /** The controls in one sentence. */
-export function whatToTap({ moves }: Offer): string {
+export function whatToTap({ state, moves }: Offer): string {
+  if (state.comparesLogs) return 'Tap a server to see its moves.';
+  if (state.distances) return 'Tap a site to put the leader there.';
   if (moves.every(({ handles }) => handles[0]?.on !== 'message')) return 'Tap an action to start.';
   const hasActions = moves.some(({ handles }) => handles[0]?.on !== 'message');
   return `Tap a message to deliver it${hasActions ? ', or tap an action' : ''}.`;

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { PlayerButton } from '#figures/player/player-button.tsx';
 import { moveSentence } from '#simulator/sentence.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { PlayerSymbol } from '#ui/controls/player-symbol.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import type { LabModel } from './lab-model.ts';
@@ -80,6 +81,7 @@ export function Controls(props: ControlsProps): VNode {
               </Button>
             )}
             <Button key="primary" variant="go" isOff={isOver && !isIntro} onClick={isIntro ? start : next}>
+              {!isIntro && <PlayerSymbol name="next" />}
               {isIntro ? 'Start your own run' : 'Next step'}
             </Button>
           </div>

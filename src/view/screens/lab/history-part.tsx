@@ -41,21 +41,14 @@ export function HistoryDialog({
 }
 
 /** The events so far, the messages over time, a way back to any moment, and what clients were told. */
-export function HistoryPart({ model, progress }: HistoryPartProps) {
-  const isPlaying = model.isPlaying.value;
+function HistoryPart({ model, progress }: HistoryPartProps) {
   return (
     <div class={styles.stack}>
-      {!isPlaying && <PausedDiagram model={model} progress={progress} />}
+      <PausedDiagram model={model} progress={progress} />
       <Events model={model} progress={progress} />
-      {isPlaying ? (
-        <p class="quiet">Pause the run to see its messages over time.</p>
-      ) : (
-        <>
-          <Operations model={model} progress={progress} />
-          {/* A link that was made for another moment must not stay on the screen. */}
-          <LinkToMoment key={`${progress.count} ${model.cursor.value}`} model={model} />
-        </>
-      )}
+      <Operations model={model} progress={progress} />
+      {/* A link that was made for another moment must not stay on the screen. */}
+      <LinkToMoment key={`${progress.count} ${model.cursor.value}`} model={model} />
     </div>
   );
 }

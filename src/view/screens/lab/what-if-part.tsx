@@ -1,6 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { WhatIf } from '#content/simulations/what-if.ts';
 import { Prose } from '#figures/prose.tsx';
+import { AnsweredOptions } from '#ui/answers/answered-options.tsx';
 import { TryList } from '#ui/answers/try-list.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
@@ -97,16 +98,20 @@ function Question({ asked, onGuess, children }: QuestionProps) {
   const isRight = guess === whatIf.answer;
   const chosen = whatIf.options.find((option) => option.id === guess);
   const answer = whatIf.options.find((option) => option.id === whatIf.answer);
-  const verdict = isRight ? 'Correct.' : `Not quite. The answer is “${answer?.text ?? ''}”.`;
   const openStage = guess === null ? 'asked' : 'playing';
   const words = useFocus<HTMLParagraphElement>(isAnswered ? 'answered' : openStage);
   const questionOrVerdict = () => {
-    if (isAnswered)
-      return (
-        <p key="verdict" class={styles.answer} data-right={isRight} ref={words}>
-          <b>{verdict}</b> <Prose text={whatIf.why} />
+    if (isAnswered) {
+      const why = (
+        <p ref={words}>
+          <span class="hidden-text">{isRight ? 'Correct.' : 'Not quite.'} </span>
+          {!isRight && <b>The answer is “{answer?.text}”. </b>}
+          <Prose text={whatIf.why} />
         </p>
       );
+      const id = guess ?? '';
+      return <AnsweredOptions options={[{ id, text: chosen?.text, why }]} chosen={[id]} right={[whatIf.answer]} />;
+    }
     if (guess === null)
       return (
         <p key="question" class={styles.question} ref={words}>

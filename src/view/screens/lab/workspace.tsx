@@ -8,7 +8,7 @@ import { classNames } from '#ui/styles/class-names.ts';
 import { AgainDialog } from './comparison/again-dialog.tsx';
 import { Controls, runOrPause } from './controls.tsx';
 import { FaultsPart } from './faults-part.tsx';
-import { Events, HistoryDialog, HistoryPart } from './history-part.tsx';
+import { Events, HistoryDialog } from './history-part.tsx';
 import type { LabModel } from './lab-model.ts';
 import styles from './lab-screen.module.css';
 import { Narration, narrationOf } from './narration.tsx';
@@ -102,11 +102,7 @@ export function Workspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
             {showsQuestions && <WhatIfSection whatIfs={questions} onAsk={model.ask} />}
             {hasRoom && !showsQuestions && (
               <aside class={layout.history} aria-label="Recent history">
-                {isWide ? (
-                  <HistoryPart model={model} progress={progress} />
-                ) : (
-                  <Events model={model} progress={progress} />
-                )}
+                <Events model={model} progress={progress} />
               </aside>
             )}
           </div>

@@ -3,6 +3,7 @@ import { useMemo } from 'preact/hooks';
 import page from '#features/page/board-page.module.css';
 import { boardOfReplay } from '#figures/play/board-of-replay.ts';
 import { Board } from '#figures/stage/board.tsx';
+import { isPlacement } from '#figures/stage/stage-buttons.ts';
 import { isAtStart } from '#puzzles/attempt.ts';
 import type { BoardMove } from '#puzzles/board-moves.ts';
 import type { RoundBoardProps } from './round-timeline.tsx';
@@ -28,9 +29,15 @@ export function RoundStage({
   const scenery = useScenery(stage);
   const now = useMemo(() => boardOfReplay(roundInPlay.game, replay), [replay]);
   const before = isAtStart(roundInPlay, attempt) ? undefined : now.before;
+  const isPlacing = now.state.distances && moves.some(({ handles }) => handles.some(isPlacement));
   const played = {
     shown,
-    caption,
+    caption: (
+      <>
+        {caption}{' '}
+        {isPlacing && before && shown === undefined && <span aria-hidden="true">Tap a site to add a replica.</span>}
+      </>
+    ),
     isFrozen: showsMistake,
     moves: deliverRest ? [...moves, REST] : moves,
     onMove: (index: number): void => (index === REST.index ? deliverRest?.() : onMove(index)),

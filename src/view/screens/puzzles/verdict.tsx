@@ -1,7 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useFocus } from '#ui/layout/focus.ts';
-import { Icon } from '#ui/styles/icon.tsx';
-import styles from './verdict.module.css';
+import { Feedback } from './feedback.tsx';
 
 interface VerdictProps {
   readonly title: string;
@@ -17,12 +16,11 @@ interface VerdictProps {
 export function Verdict({ title, isRight = true, isPlain = false, describedBy, children }: VerdictProps) {
   const heading = useFocus<HTMLHeadingElement>();
   return (
-    <div class={styles.banner} data-right={isRight} data-plain={isPlain}>
-      <Icon name={isRight ? 'check' : 'cross'} />
+    <Feedback isRight={isPlain ? undefined : isRight}>
       <h2 ref={heading} tabIndex={-1} aria-describedby={describedBy}>
         {title}
       </h2>
       <p>{children}</p>
-    </div>
+    </Feedback>
   );
 }

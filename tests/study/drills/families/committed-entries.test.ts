@@ -38,6 +38,8 @@ test.each(levels)('at level %i, the key and the marks of the solution follow fro
     const { prompt, grid, solution } = committedEntries.ask(situationOf(committedEntries, level, seed));
     const committed = commitIndexShownBy(prompt, grid!);
     expect(rightTexts(drill), drill.id).toEqual([`${committed}`]);
+    const { commitIndex, logs } = situationOf(committedEntries, level, seed);
+    expect(drill.picture).toMatchObject({ hues: { 1: 'teal' }, rows: logs.map(() => ({ committed: commitIndex })) });
     const leader = grid!.rows[0]!.cells;
     for (const { cells } of solution.grid!.rows) {
       const marked = cells.map(({ mark }) => mark === 'committed');

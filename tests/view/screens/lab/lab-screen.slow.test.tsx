@@ -139,7 +139,7 @@ test('a question waits for a guess, plays the answer, and says whether the guess
   expect(screen.queryByRole('button', { name: 'It goes on' })).toBeNull();
   for (let taps = 0; taps < 40 && screen.queryByText('Skip to the answer'); taps++)
     fireEvent.click(button('Next step'));
-  screen.getByText('Not quite. The answer is “It goes on”.');
+  expect(screen.getByText('Not quite.').parentElement?.textContent).toContain('The answer is “It goes on”.');
   expect(document.activeElement?.textContent).toContain('Two of three are a majority.');
   expect(moment()).toMatch(/^900 ms /);
   ask('Crash one of three');

@@ -89,7 +89,7 @@ test('a claim without facts shows the timeline of its try, and offers only its t
   await play({ ...withKey, claim: { caption, rules: [...rules.slice(1), { text: 'The shop knows the key' }] } });
   await press('Impossible');
   await screen.findByRole('group', { name: 'Example attempt' });
-  expect(document.querySelectorAll('[data-target]')).toHaveLength(3);
+  expect(document.querySelectorAll('[data-target], [data-option]')).toHaveLength(3);
   await press('The shop knows the key');
   await screen.findByRole('heading', { name: 'Correct: it’s impossible' });
 });

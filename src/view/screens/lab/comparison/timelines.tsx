@@ -8,7 +8,7 @@ import { firstFaultOf, type Mark, type Stretch, type Timeline } from '#lab/compa
 import { timeText } from '#lab/words.ts';
 import { Crown } from '#ui/drawing/parts.tsx';
 import { Icon } from '#ui/styles/icon.tsx';
-import { hueOfTerm } from '#figures/stage/hues.ts';
+import { hueOfTerm } from '#content/figures/term-hues.ts';
 import css from './comparison.module.css';
 
 interface TimelinesProps {
@@ -186,7 +186,7 @@ function Bar({ stretch: { label, tone }, held, from, until }: BarProps) {
     <span
       class={css.bar}
       data-tone={tone}
-      data-hue={tone === 'held' ? hueOfTerm(2 + held.indexOf(label)) : undefined}
+      data-hue={tone === 'held' ? hueOfTerm(3 + held.indexOf(label)) : undefined}
       style={{ left: percent(from), width: percent(until - from) }}
     >
       {until - from >= (letters + 1) * LETTER && <span>{label}</span>}

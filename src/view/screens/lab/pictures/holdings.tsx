@@ -1,7 +1,7 @@
 import { factOf, roleOf, summaryOf } from '#lab/guides/guide.ts';
 import type { Moment } from '#lab/moment.ts';
 import type { FactColumn, NodeSummary } from '#simulator/node-summary.ts';
-import { hueOfTerm } from '#figures/stage/hues.ts';
+import { hueOfTerm } from '#content/figures/term-hues.ts';
 import css from './pictures.module.css';
 
 /** So many cells of a row are shown, the newest last. */
@@ -73,7 +73,7 @@ export function Holdings({ moment, isCompared }: { readonly moment: Moment; read
         </thead>
         <tbody>
           {nodes.map(({ node, summary }, index) => (
-            <tr key={node} data-hue={hueOfTerm(2 + groups.indexOf(states[index] ?? ''))}>
+            <tr key={node} data-hue={hueOfTerm(3 + groups.indexOf(states[index] ?? ''))}>
               <th scope="row">{names[node]}</th>
               {columns.map((column) => {
                 const value = factOf(summary, column);

@@ -3,7 +3,8 @@ import type { Moment } from '#lab/moment.ts';
 import { logGridAt, type LogRow } from '#lab/pictures/log-grid.ts';
 import type { Cell } from '#simulator/node-summary.ts';
 import { useIsWide } from '#ui/layout/use-media.ts';
-import { LogEntryCell, UNSURE, type EntryState } from '#figures/stage/log-entry.tsx';
+import { LogEntry } from '#figures/stage/log-entry.tsx';
+import { termHuesAt } from '../term-hues-at.ts';
 import css from './pictures.module.css';
 
 /** A row for each server and a column for each index. Below the logs stand the entries that they have lost, struck out. */
@@ -17,6 +18,7 @@ export function LogPicture({ moment }: { readonly moment: Moment }) {
   const { columns, rows } = logGridAt(moment, mostColumns);
   const standings = rows.flatMap(({ node }) => standingOf(setUp, world, node) ?? []);
   const leader = standings.filter(({ followers }) => followers).toSorted((one, other) => other.term - one.term)[0];
+  const hues = termHuesAt(moment);
   const hasTerms = standings.length > 0;
   const losers = rows.filter(({ struck }) => columns.some((index) => struck.has(index ?? 0)));
   // Columns that no log has reached yet only keep the grid steady, so screen readers are spared them.
@@ -27,6 +29,12 @@ export function LogPicture({ moment }: { readonly moment: Moment }) {
   const cellsOf = (row: LogRow, isStruck: boolean) => {
     const match = leader?.followers?.find(({ node }) => node === row.node)?.match;
     const cells = columns.map((index) => (isStruck ? row.struck.get(index ?? 0) : row.cells[(index ?? 0) - 1]));
+    if (!isStruck && row.cells.length > 0 && !cells.some(Boolean))
+      return (
+        <td class={css.earlier} colSpan={columns.length}>
+          ends at entry {row.cells.length}
+        </td>
+      );
     return cells.map((cell, place) => (
       <td
         key={columns[place]}
@@ -34,19 +42,31 @@ export function LogPicture({ moment }: { readonly moment: Moment }) {
         data-match={!isStruck && columns[place] === match}
       >
         {cell && (
-          <LogEntryCell
+          <LogEntry
             key={`${cell.text} ${cell.tag}`}
-            cell={cell}
-            state={isStruck ? 'overwritten' : stateOf(cell, hasTerms)}
-            beginsTerm={cell.tag !== cells[place - 1]?.tag}
-          />
+            hue={hues[cell.term ?? cell.tag ?? 0]}
+            isFilled={!isStruck && (!hasTerms || cell.mark === 'committed')}
+            isStruck={isStruck}
+          >
+            {cell.tag !== undefined && cell.tag !== cells[place - 1]?.tag && (
+              <small aria-hidden="true">T{cell.tag}</small>
+            )}
+            {cell.text}
+            {(hasTerms || isStruck) && <span class="hidden-text">{stateWords(cell, isStruck)}</span>}
+          </LogEntry>
         )}
       </td>
     ));
   };
   return (
     <>
-      <table class={css.logs} aria-label="Logs" data-names={hasLongNames} style={{ '--rows': rows.length }}>
+      <table
+        class={css.logs}
+        aria-label="Logs"
+        data-kind="logs"
+        data-names={hasLongNames}
+        style={{ '--rows': rows.length }}
+      >
         <thead>
           <tr>
             <th scope="col">{hasLongNames ? 'entry' : 'log'}</th>
@@ -87,7 +107,8 @@ export function LogPicture({ moment }: { readonly moment: Moment }) {
   );
 }
 
-function stateOf(cell: Cell, hasTerms: boolean): EntryState {
-  if (!hasTerms) return 'stored';
-  return cell.mark === 'committed' ? 'committed' : UNSURE;
+/** A server learns only from the leader what is committed, and forgets it in a crash. */
+function stateWords({ tag, mark }: Cell, isStruck: boolean): string {
+  const known = mark === 'committed' ? 'committed' : 'not known to be committed';
+  return `${tag === undefined ? '' : `, term ${tag}`}, ${isStruck ? 'overwritten' : known}`;
 }

@@ -59,10 +59,8 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
         );
       })}
       <span class={css.time} data-moment>
-        {time}
-        <span class="hidden-text">{time && ' · '}</span>
-        <br />
-        {move}
+        {time ?? move}
+        {time && <span class="hidden-text"> · {move}</span>}
       </span>
       <button type="button" class={css.messages} onClick={() => onMessage(null)}>
         {model.isPlaying.value ? 'Messages' : `Messages (${world.network.length})`}

@@ -3,9 +3,9 @@ import { nodesCutOff } from '#lab/cut-links.ts';
 import { roleOf, standingOf, summaryOf } from '#lab/guides/guide.ts';
 import type { Moment } from '#lab/moment.ts';
 import { isCut } from '#simulator/world.ts';
-import { hueOfTerm } from '#figures/stage/hues.ts';
 import { halfOf, RIM, type StageBox, type Place, type StageRoom } from '#figures/stage/places.ts';
 import type { StageNode } from '#figures/stage/stage.tsx';
+import { termHuesAt } from '../term-hues-at.ts';
 import { placesIn } from './ring.ts';
 
 export interface NodeLook extends StageNode {
@@ -26,6 +26,7 @@ export function looksAt(moment: Moment, room: StageRoom): readonly NodeLook[] {
   const cutOff = nodesCutOff(world, order);
   const standings = names.map((_, node) => standingOf(setUp, world, node));
   const ledTerm = Math.max(0, ...standings.map((standing) => (standing?.followers ? standing.term : 0)));
+  const hues = termHuesAt(moment);
   const subject = subjectOf(moment);
   return names.map((name, node) => {
     const [place, standing, label = null] = [places[node] as Place, standings[node], labels[node]];
@@ -46,7 +47,7 @@ export function looksAt(moment: Moment, room: StageRoom): readonly NodeLook[] {
       label,
       isInCharge,
       ...around(place, room, status === 'up' ? words : status, isInCharge),
-      hue: standing && standing.term > 0 ? hueOfTerm(standing.term) : undefined,
+      hue: hues[standing?.term ?? 0],
       isSubject: node === subject,
       says: [name, roleOf(config, world, node), status !== 'up' && status, cut].filter(Boolean).join(', '),
     };

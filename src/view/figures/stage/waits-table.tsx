@@ -1,21 +1,19 @@
+import type { VNode } from 'preact';
 import type { Distances, BoardNode, Waits } from '#simulator/board.ts';
-import css from './distance-table.module.css';
 import { waitsWords } from './target-words.ts';
 import { Target } from './target.tsx';
 
-interface DistanceTableProps {
+interface WaitsTableProps {
   readonly distances: Distances;
   readonly nodes: readonly BoardNode[];
 }
 
-/**
- * How far each node is from every other one, as on the back of a road map. The row of the node in charge stands out,
- * because most waits start there.
- */
-export function DistanceTable({ distances: { title, unit, shortNames, rows, waits = [] }, nodes }: DistanceTableProps) {
+/** How long the customer at each site waits. */
+export function WaitsTable({ distances: { unit, shortNames, waits = [] }, nodes }: WaitsTableProps): VNode {
+  if (waits.length === 0) return <p>Once there’s a leader, you’ll see how long the customer at each site waits.</p>;
   const longest = Math.max(1, ...waits.flatMap(({ times }) => times));
   return (
-    <table class={css.distances} aria-label={title}>
+    <table aria-label="How long each customer waits">
       <thead>
         <tr>
           <td>{unit}</td>
@@ -28,22 +26,10 @@ export function DistanceTable({ distances: { title, unit, shortNames, rows, wait
         </tr>
       </thead>
       <tbody>
-        {nodes.map(({ name, summary }, node) => (
-          <tr key={name} data-leads={summary.isInCharge}>
-            <th scope="row">{name}</th>
-            {rows[node]?.map((distance, to) => (
-              <td key={to} data-self={to === node}>
-                {distance}
-              </td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
-      <tfoot>
         {waits.map((each) => (
           <WaitsRow key={each.name} waits={each} unit={unit} longest={longest} />
         ))}
-      </tfoot>
+      </tbody>
     </table>
   );
 }

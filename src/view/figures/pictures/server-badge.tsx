@@ -1,0 +1,13 @@
+import type { VNode } from 'preact';
+import { canvas } from '#ui/drawing/canvas.ts';
+import { Cross, Crown } from '#ui/drawing/parts.tsx';
+import css from './table.module.css';
+
+/** Goes inside an element with the class `server`. */
+export const ServerBadge = ({ sign }: { readonly sign: 'crown' | 'cross' }): VNode => (
+  <span class={sign === 'crown' ? css.crown : css.cross} aria-hidden="true">
+    <svg class={canvas} viewBox="-10 -10 20 20">
+      {sign === 'crown' ? <Crown at={[0, 0]} /> : <Cross at={[0, 0]} />}
+    </svg>
+  </span>
+);

@@ -1,0 +1,40 @@
+import type { ComponentChildren, JSX, VNode } from 'preact';
+import { waitingWords } from '#figures/board/message-words.ts';
+import { nodeSentences, nodeView, withoutFacts } from '#figures/board/node-view.ts';
+import { hasMark } from '#figures/board/tags.ts';
+import { marksOn, type BoardMarking } from '#figures/play/marks.ts';
+import type { BoardNode, BoardState } from '#simulator/board.ts';
+
+export interface ShownPosition {
+  readonly state: BoardState;
+  readonly before?: BoardState | undefined;
+  readonly marks?: BoardMarking | undefined;
+}
+
+interface NodeItemProps extends ShownPosition {
+  readonly self: number;
+  /** The facts that a screen reader finds in a table instead. */
+  readonly inTable?: readonly string[];
+  readonly class?: string | undefined;
+  readonly style?: JSX.CSSProperties;
+  readonly children: ComponentChildren;
+}
+
+const markWords = { broken: 'This is where it went wrong. ', safe: 'This is what prevents it. ' } as const;
+
+/** A node in a board's list of nodes, which starts with its state in sentences for screen readers. */
+export function NodeItem({ self, state, before, marks, inTable = [], children, ...look }: NodeItemProps): VNode {
+  const node = state.nodes[self] as BoardNode;
+  const meaning = marks && hasMark(node, marksOn(self, marks)) ? marks.meaning : undefined;
+  return (
+    <li {...look} data-machine={self} data-name={node.name} data-status={node.status} data-marked={meaning}>
+      <p class="hidden-text">
+        {nodeSentences(withoutFacts(nodeView(node, before?.nodes[self]), inTable))}{' '}
+        {node.timing !== undefined && `Its request ${node.timing}. `}
+        {meaning && markWords[meaning]}
+        {waitingWords(state.messages.filter(({ to }) => to === self))}
+      </p>
+      {children}
+    </li>
+  );
+}

@@ -1,0 +1,93 @@
+import type { VNode } from 'preact';
+import type { Point } from '#content/figures/drawing.ts';
+import { ServerBadge } from '#figures/pictures/server-badge.tsx';
+import table from '#figures/pictures/table.module.css';
+import type { Distances } from '#simulator/board.ts';
+import { NodeItem, type ShownPosition } from './node-item.tsx';
+import css from './site-map.module.css';
+import { placementAt } from './stage-buttons.ts';
+import { roleWords } from './target-words.ts';
+import { Target } from './target.tsx';
+import type { BoardControls } from './use-controls.ts';
+import { WaitsTable } from './waits-table.tsx';
+
+interface SiteMapProps extends ShownPosition {
+  readonly distances: Distances;
+  readonly controls: BoardControls;
+  readonly isFrozen: boolean;
+}
+
+/** The sites on a ring, with the round trip on each wire. Tapping a site puts the next replica there. */
+export function SiteMap({ distances, controls, isFrozen, ...position }: SiteMapProps): VNode {
+  const { nodes } = position.state;
+  return (
+    <>
+      <div class={css.map}>
+        <Wires rows={distances.rows} leader={nodes.findIndex(({ summary }) => summary.isInCharge)} />
+        <small aria-hidden="true">Round trips in {distances.unit}</small>
+        <ul aria-label={distances.title}>
+          {nodes.map((node, self) => {
+            const [x, y] = placeOf(self, nodes.length);
+            const index = placementAt(self, controls.moves);
+            return (
+              <NodeItem key={self} {...position} self={self} style={{ left: `${x}%`, top: `${y}%` }}>
+                <p class="hidden-text">
+                  {nodes
+                    .flatMap(({ name }, to) => (to === self ? [] : `${distances.rows[self]?.[to]} to ${name}`))
+                    .join(', ')}
+                </p>
+                <span class={table.server} data-state={node.role ? 'filled' : undefined} aria-hidden="true">
+                  {node.name}
+                  {node.role && <small>{node.role.replaceAll(' = ', '\u00a0=\u00a0')}</small>}
+                  {node.summary.isInCharge && <ServerBadge sign="crown" />}
+                </span>
+                {index !== undefined && (
+                  <button
+                    type="button"
+                    tabIndex={-1}
+                    aria-hidden="true"
+                    title={node.name}
+                    data-makes={index}
+                    data-shown={index === controls.shown}
+                    onClick={() => !isFrozen && controls.makeMove(index)}
+                  />
+                )}
+                <Target words={roleWords(node)} />
+              </NodeItem>
+            );
+          })}
+        </ul>
+      </div>
+      <div class={css.waits}>
+        <WaitsTable distances={distances} nodes={nodes} />
+      </div>
+    </>
+  );
+}
+
+/** As percentages of the map's width and height. */
+function placeOf(site: number, count: number): Point {
+  const angle = (2 * Math.PI * (site - 1)) / count;
+  return [50 + 38 * Math.sin(angle), 54 - 43 * Math.cos(angle)];
+}
+
+/** The leader's wires stand out, because most waits start there. */
+function Wires({ rows, leader }: Pick<Distances, 'rows'> & { readonly leader: number }): VNode {
+  return (
+    <svg aria-hidden="true">
+      {rows.flatMap((row, from) =>
+        row.slice(0, from).map((distance, to) => {
+          const [[x1, y1], [x2, y2]] = [placeOf(from, rows.length), placeOf(to, rows.length)];
+          return (
+            <g key={`${from} ${to}`} data-leads={leader === from || leader === to}>
+              <line x1={`${x1}%`} y1={`${y1}%`} x2={`${x2}%`} y2={`${y2}%`} />
+              <text x={`${(x1 + x2) / 2}%`} y={`${(y1 + y2) / 2}%`} dy="0.35em">
+                {distance}
+              </text>
+            </g>
+          );
+        }),
+      )}
+    </svg>
+  );
+}

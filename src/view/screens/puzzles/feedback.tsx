@@ -1,0 +1,20 @@
+import type { ComponentChildren, VNode } from 'preact';
+import row from '#ui/answers/option-row.module.css';
+import { Icon } from '#ui/styles/icon.tsx';
+import css from './feedback.module.css';
+
+interface FeedbackProps {
+  /** `undefined` is right, but no cause for praise. */
+  readonly isRight: boolean | undefined;
+  readonly children: ComponentChildren;
+}
+
+/** A result that belongs to no option, in the box of a judged option. */
+export const Feedback = ({ isRight, children }: FeedbackProps): VNode => (
+  <div class={`${row.box} ${row.row} ${css.feedback}`} data-right={isRight}>
+    <div>
+      <Icon name={isRight === false ? 'cross' : 'check'} />
+      {children}
+    </div>
+  </div>
+);
