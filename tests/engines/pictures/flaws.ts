@@ -41,7 +41,7 @@ export function misplacedTargets(parts: readonly NamedPart[]): readonly string[]
 /** The target of a claim stands in the row, the cell or the element that it names. One for a row fills it. */
 export function misplacedClaims(): readonly string[] {
   const SLACK_PX = 2;
-  const targets = [...document.querySelectorAll('[data-target]')];
+  const targets = [...document.querySelectorAll('[data-target], [data-option] > button')];
   if (targets.length === 0) return ['there is no target'];
   return targets.flatMap((target) => {
     target.scrollIntoView({ block: 'center', behavior: 'instant' });

@@ -232,9 +232,10 @@ test('digits make moves, and the arrow keys, Home and End walk through the list'
   expect(sentences()).toEqual(['Customer’s request times out']);
 });
 
-test('a map shows all distances as a table with headings, also before the first move', () => {
+test('a map tells screen readers how far each site is from the others', () => {
   const { board, system } = latencyMapGame.game();
   render(<Board {...still(board(system.init()))} />);
-  expect(screen.getAllByRole('columnheader').map(({ textContent }) => textContent)).toContain('Sing.Singapore');
-  expect(screen.getByRole('row', { name: 'Virginia 74 0 74 223 165' })).toBeTruthy();
+  expect(document.querySelector('[data-name=Virginia]')?.textContent).toContain(
+    '74 to California, 74 to Ireland, 223 to Singapore, 165 to Tokyo',
+  );
 });
