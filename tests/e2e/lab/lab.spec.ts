@@ -153,3 +153,12 @@ test('on a phone that lies on its side, the whole lab is in view', async ({ page
     await expect(part).toBeInViewport({ ratio: 0.99 });
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(phone.width);
 });
+
+test('a log whose entries have all scrolled away says where it ends', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, 'lab/');
+  await button(page, 'Cut off two of five').click();
+  await button(page, 'No').click();
+  for (let step = 0; step < 8; step++) await button(page, 'Next step').click();
+  await expect(page.getByRole('row', { name: 'D ends at entry 4' })).toBeVisible();
+});
