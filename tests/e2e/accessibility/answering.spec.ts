@@ -175,8 +175,8 @@ const controls: Record<string, Control> = {
     },
     keys: ['Enter', '2'],
     clicks: (page) => [row(page, 2)],
-    answered: (page) => expect(page.locator('p[data-right]')).toBeFocused(),
-    afterEnter: (page) => expect(page.locator('p[data-right], [data-option]')).toHaveCount(0),
+    answered: (page) => expect(page.locator('[data-right] p')).toBeFocused(),
+    afterEnter: (page) => expect(page.locator('[data-option]')).toHaveCount(0),
   },
   'a two-button card': {
     open: async (page) => {
