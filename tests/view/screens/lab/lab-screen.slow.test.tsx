@@ -153,6 +153,7 @@ test('the reader can step through a run in both directions, and see what a serve
   for (let made = 0; made < 12; made++) makeOneMove();
   expect(moment()).toMatch(/ move 12$/);
   expect(screen.getByRole('status').textContent).toMatch(/^\w.+\.$/);
+  fireEvent.click(button('History'));
   const slider = screen.getByRole('slider', { name: 'Moment' });
   expect(slider.getAttribute('aria-valuetext')).toMatch(/^Move 12 of 12/);
   const held = node('B').textContent;
@@ -310,10 +311,11 @@ test('a link to a moment opens the same moment on another device, and is hidden 
   await open('#protocol=raft&size=3&seed=1');
   for (let made = 0; made < 30; made++) makeOneMove();
   tap('B', 'Crash');
+  fireEvent.click(button('History'));
   fireEvent.click(button('Copy a link to this moment'));
   const link = screen.getByText(/\/lab\/#protocol=raft/).textContent!;
   const [seen, there] = [nodes(), moment()];
-  fireEvent.click(button('Previous step'));
+  fireEvent.input(screen.getByRole('slider', { name: 'Moment' }), { target: { value: '0' } });
   expect(screen.queryByText(/\/lab\/#protocol=raft/)).toBeNull();
   cleanup();
   await open(link.slice(link.indexOf('#')));
@@ -326,6 +328,7 @@ test('a link to a moment between two moves shows the time that its sender saw', 
   await open('#protocol=raft&size=3&seed=1&time=930');
   const there = moment();
   expect(there).toMatch(/^930 ms /);
+  fireEvent.click(button('History'));
   fireEvent.click(button('Copy a link to this moment'));
   const link = screen.getByText(/\/lab\/#protocol=raft/).textContent!;
   cleanup();

@@ -489,7 +489,7 @@ describe('whoever says that a round is impossible', () => {
     await playRound(3);
     await claim('The shop knows the key again.');
     const heading = await screen.findByRole('heading', { name: 'Correct: it’s impossible' });
-    expect(heading.parentElement?.dataset['plain']).toBe('false');
+    expect(heading.closest('[data-right=true]')).not.toBeNull();
     expect(services.searches.proofs).toEqual([]);
     await unfold();
     expect(screen.getByText(/^The solver tried every move.*21 positions, up to 7 moves from the start/)).toBeTruthy();
