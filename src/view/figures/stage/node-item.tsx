@@ -1,4 +1,4 @@
-import type { ComponentChildren, JSX, VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { waitingWords } from '#figures/board/message-words.ts';
 import { nodeSentences, nodeView, withoutFacts } from '#figures/board/node-view.ts';
 import { hasMark } from '#figures/board/tags.ts';
@@ -16,7 +16,7 @@ interface NodeItemProps extends ShownPosition {
   /** The facts that a screen reader finds in a table instead. */
   readonly inTable?: readonly string[];
   readonly class?: string | undefined;
-  readonly style?: JSX.CSSProperties;
+  readonly style?: Record<string, string>;
   readonly children: ComponentChildren;
 }
 
