@@ -42,7 +42,7 @@ export interface FiledFinding {
   readonly path: string;
   /** What happens, and which alternatives do better. */
   readonly details: readonly string[];
-  /** The harm in a few words, which only earlier releases read, for the table in their exports. */
+  /** The harm in a few words. */
   readonly title?: string;
   /** The severity of its harm. The first revision of the models stored neither this nor `faults`. */
   readonly rank?: string;

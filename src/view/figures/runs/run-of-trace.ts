@@ -158,7 +158,7 @@ function drawMessage<P extends AnyProtocol>(drawing: Drawing<P>, packet: Packet<
     arrives: Math.max(arrives, at + 1),
     from: nodeId(packet.from),
     to: nodeId(packet.to),
-    label: fate === 'arrives twice' ? `again: ${label}` : label,
+    label: fate === 'arrives twice' ? `copy of ${label}` : label,
     ...(fate === 'lost' && { isLost: true }),
     ...(fate === 'under way' && { isUnderWay: true }),
     text:

@@ -4,7 +4,7 @@ import { Icon } from '#ui/styles/icon.tsx';
 import css from './feedback.module.css';
 
 interface FeedbackProps {
-  /** `undefined` is right, but no cause for praise. */
+  /** `undefined` is neutral. */
   readonly isRight: boolean | undefined;
   readonly children: ComponentChildren;
 }
@@ -13,7 +13,7 @@ interface FeedbackProps {
 export const Feedback = ({ isRight, children }: FeedbackProps): VNode => (
   <div class={`${row.box} ${row.row} ${css.feedback}`} data-right={isRight}>
     <div>
-      <Icon name={isRight === false ? 'cross' : 'check'} />
+      {isRight !== undefined && <Icon name={isRight ? 'check' : 'cross'} />}
       {children}
     </div>
   </div>
