@@ -59,7 +59,7 @@ test('if a message arrives twice, the first arrival is described as a copy', () 
   const { events } = runOfTrace(config, start, happenings, { ...options, showsClocks: false });
   const arrivals = events.filter((event) => event.kind === 'message' && event.to === 'n0');
   expect(arrivals.map((event) => 'label' in event && [event.at, event.label])).toEqual([
-    [10, 'again: Pay(20, try 1)'],
+    [10, 'copy of Pay(20, try 1)'],
     [10, 'Pay(20, try 1)'],
   ]);
   expect(arrivals[0]?.text).toBe('The network delivers a copy of Pay(20, try 1) from Customer to Shop.');
