@@ -27,11 +27,10 @@ export function askedItem(attempt: CheckRow, item: Item, isVariant: boolean): Op
  */
 export function answeredItem(attempt: CheckRow, item: Item, answer: CheckAnswer): OpenCheckItem | undefined {
   // Up to 1.5.0, the drills about linearizable reads offered the same options as hot spots.
+  const wasHotSpot = !import.meta.env.WITHOUT_LAB && item.id.startsWith('linearizable-reads/');
   const stored = answer.response;
   const response =
-    stored.kind === 'hot-spot' && item.kind === 'single' && item.id.startsWith('linearizable-reads/')
-      ? { ...stored, kind: item.kind }
-      : stored;
+    wasHotSpot && stored.kind === 'hot-spot' && item.kind === 'single' ? { ...stored, kind: item.kind } : stored;
   if (response.kind !== item.kind) return undefined;
   const today = mark(item, response);
   const countsAs = answer.isRight ? 'right' : 'wrong';
