@@ -67,8 +67,8 @@ test('nothing is given away before the guess, which then leads to the verdict', 
   await expect(page.locator('[data-verdict], [data-found]')).toHaveCount(0);
   await press(page, 'Two faults');
   await expectFocusOn(page, DONE_TWICE);
-  await expectAnnounced(page, 'Not quite: you guessed two faults. In the model, it takes one fault');
-  await expect(page.locator('main')).toContainText('you guessed two faults.');
+  await expectAnnounced(page, 'Wrong: You guessed two faults. In the model, it takes one fault');
+  await expect(page.locator('[data-right=false]')).toContainText('You guessed two faults.');
   await expect(page.getByRole('button', { name: 'Test this configuration' })).toBeVisible();
 });
 

@@ -154,7 +154,7 @@ const COMMIT_WAITS =
 export const postgresSubject = subjectOf({
   model: 'postgresql',
   scene: 'PostgreSQL has a leader A and two followers (standbys), B and C.',
-  caption: 'The synchronous_… settings and failover',
+  caption: 'Synchronous replication and failover',
   fixed: { standbys: '2', emptyVolume: 'refuses', reads: 'standby' },
   settings: [
     {

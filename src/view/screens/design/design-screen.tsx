@@ -13,7 +13,7 @@ import { causingSettings } from './causing-settings.ts';
 import { FormFoot, Refusal, VerdictFoot } from './design-foot.tsx';
 import styles from './design-screen.module.css';
 import { sentences } from './finding-words.ts';
-import { Guess, guessFeedback } from './guess.tsx';
+import { Guess, spokenGuess } from './guess.tsx';
 import { LinkRefusal } from './link-refusal.tsx';
 import { loadDesign, type Design } from './load-design.ts';
 import { ModelNotes } from './model-notes.tsx';
@@ -130,7 +130,7 @@ function panelContent(design: Design, visit: Visit, report: DesignReport): Panel
   const { answers } = report.answers;
   const words = verdictWords(design.page, visit.setUp, answers);
   const cause = words.tone === 'red' ? causingSettings(design, visit.setUp.settings, report, words.answer) : '';
-  const details = sentences(cause ?? '', verdictDetails(words), guessFeedback({ model: design.model, visit, answers }));
+  const details = sentences(cause ?? '', verdictDetails(words), spokenGuess({ model: design.model, visit, answers }));
   return { words, result: words.headline, kicker, cause, details };
 }
 

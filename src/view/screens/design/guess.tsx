@@ -5,6 +5,7 @@ import type { DesignAnswer } from '#design/answers.ts';
 import { MOST_FAULTS } from '#design/faults.ts';
 import type { DesignModel, DesignQuestion, SettingValues } from '#design/model.ts';
 import { countOf } from '#design/risks.ts';
+import { AnsweredOptions } from '#ui/answers/answered-options.tsx';
 import { TryList } from '#ui/answers/try-list.tsx';
 import { faultCount } from './finding-words.ts';
 import type { Visit } from './visit.ts';
@@ -48,18 +49,33 @@ interface Guessed {
   readonly answers: readonly DesignAnswer[];
 }
 
-/** Empty without a guess. */
-export function guessFeedback({ model, visit: { guess, setUp }, answers }: Guessed): string {
-  if (guess === undefined) return '';
+export function GuessFeedback(props: Guessed): JSX.Element | null {
+  const result = guessResult(props);
+  if (!result) return null;
+  const { text, why, isRight } = result;
+  return <AnsweredOptions options={[{ id: text, text, why }]} chosen={[text]} right={isRight ? [text] : []} />;
+}
+
+export function spokenGuess(props: Guessed): string {
+  const result = guessResult(props);
+  return result ? `${result.isRight ? 'Correct' : 'Wrong'}: ${result.text} ${result.why}` : '';
+}
+
+function guessResult({
+  model,
+  visit: { guess, setUp },
+  answers,
+}: Guessed): { text: string; why: string; isRight: boolean } | null {
+  if (guess === undefined) return null;
   const asked = guessedQuestion(model, setUp.settings);
   const answer = answers.find(({ question }) => question.id === asked?.id);
-  if (!answer) return '';
+  if (!answer) return null;
   const count = countOf(answer.servers);
   const found = answer.servers
     ? `In the model, it takes ${guessWords(count)}`
     : `With up to ${faultCount(MOST_FAULTS)}, the search found no way`;
   const why = `${found} to ${answer.question.effect}${answer.zone ? zoneClause(model) : ''}.`;
-  return `${guess === count ? 'Correct' : 'Not quite'}: you guessed ${guessWords(guess)}. ${why}`;
+  return { text: `You guessed ${guessWords(guess)}.`, why, isRight: guess === count };
 }
 
 /** The first kind of loss that these settings can have, which isn't always the one in the headline. */

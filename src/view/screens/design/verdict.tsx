@@ -4,7 +4,7 @@ import type { SettingValues } from '#design/model.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { AddToReview } from './add-to-review.tsx';
 import { Comparison } from './alternative-list.tsx';
-import { guessFeedback } from './guess.tsx';
+import { GuessFeedback } from './guess.tsx';
 import { HarmRows } from './harm-rows.tsx';
 import type { Design } from './load-design.ts';
 import { OutsideRisks } from './outside-risks.tsx';
@@ -24,11 +24,10 @@ export function Verdict({ design, visit, report, onShow, ...panel }: VerdictProp
   const { setUp, tried } = visit;
   const { words } = panel;
   const answers = report.answers?.answers ?? [];
-  const feedback = guessFeedback({ model: design.model, visit, answers });
   const onTry = (title: string, settings: SettingValues): void => onShow(afterTrying(visit, title, settings));
   return (
     <div class={styles.verdict}>
-      {feedback && <p>{feedback}</p>}
+      <GuessFeedback model={design.model} {...{ visit, answers }} />
       <VerdictPanel {...panel} />
       {tried.length > 0 && (
         <div class="buttons">

@@ -110,7 +110,12 @@ function Question({ asked, onGuess, children }: QuestionProps) {
         </p>
       );
       const id = guess ?? '';
-      return <AnsweredOptions options={[{ id, text: chosen?.text, why }]} chosen={[id]} right={[whatIf.answer]} />;
+      return (
+        <>
+          <Prose as="p" class={`${styles.question} ${styles.answered}`} text={whatIf.ask} />
+          <AnsweredOptions options={[{ id, text: chosen?.text, why }]} chosen={[id]} right={[whatIf.answer]} />
+        </>
+      );
     }
     if (guess === null)
       return (

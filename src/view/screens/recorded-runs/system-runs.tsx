@@ -21,7 +21,7 @@ interface SystemRunsProps {
 const hues: Record<RecordPage['system'], Hue> = {
   etcd: 'indigo',
   PostgreSQL: 'teal',
-  Redis: 'amber',
+  Redis: 'teal',
   ZooKeeper: 'indigo',
 };
 

@@ -140,6 +140,7 @@ test('a question waits for a guess, plays the answer, and says whether the guess
   for (let taps = 0; taps < 40 && screen.queryByText('Skip to the answer'); taps++)
     fireEvent.click(button('Next step'));
   expect(screen.getByText('Not quite.').parentElement?.textContent).toContain('The answer is “It goes on”.');
+  screen.getByText('B crashes. Does the cluster still work?');
   expect(document.activeElement?.textContent).toContain('Two of three are a majority.');
   expect(moment()).toMatch(/^900 ms /);
   ask('Crash one of three');
