@@ -104,7 +104,7 @@ function Pitfalls({ design: { page, allSources }, alternative }: AlternativeFold
     .filter(({ name }, index, all) => all.findIndex((link) => link.name === name) === index);
   return (
     <div class={`stack tight ${styles.pitfall}`} data-hue="amber">
-      <h4 class="kicker">{CHANGE_LABELS.trap}</h4>
+      <p class="kicker">{CHANGE_LABELS.trap}</p>
       {changes.map(({ id, trap }) => trap && <Prose key={id} as="p" text={trap} />)}
       <p class={styles.reading}>
         {links.map(({ name, author, title, url }, index) => {
@@ -156,7 +156,7 @@ function Part({
   if (!paragraphs.some(Boolean)) return null;
   return (
     <div class="stack tight">
-      <h4 class="kicker">{title}</h4>
+      <p class="kicker">{title}</p>
       {paragraphs.map((text, index) => text && <p key={index}>{text}</p>)}
     </div>
   );
