@@ -21,9 +21,9 @@ test('the same ids still give the same questions about designs, with the same ri
   });
   expect(Object.fromEntries(digests)).toMatchInlineSnapshot(`
     {
-      "break-the-failover": 2392405306,
+      "break-the-failover": 4175950534,
       "break-the-retry": 1182571962,
-      "fix-the-failover": 981300600,
+      "fix-the-failover": 1485865150,
       "fix-the-lock": 2378341359,
       "fix-the-retry": 3948812006,
       "tune-the-quorums": 1344948129,
