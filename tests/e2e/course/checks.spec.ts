@@ -144,7 +144,7 @@ test('somebody fails a check, works through the mistakes, meets them again next 
   await open(page, 'you/');
   await tap(page, 'Course record');
   await page.locator('summary', { hasText: 'Checks' }).click();
-  await tap(page, /not passed yet/);
+  await tap(page, /of 10, not passed yet/);
   await misses(page).first().tap();
   for (const next of ['Next mistake', 'Next mistake', 'Retry missed questions']) {
     await expect(page.locator('main h1')).toBeFocused();
