@@ -31,13 +31,16 @@ export const rowsOfGrid = ({ rows }: Grid): PictureOf<'table'>['rows'] =>
 
 /** Rows are logs unless their columns have names, and servers if they are called like A or S1. */
 function pictureOfGrid(grid: Grid): PictureOf<'table' | 'logs'> {
-  const { caption, columns = [], rows } = grid;
+  const { caption, rows } = grid;
+  const areServers = rows.every(({ name }) => /^[A-Z]\d?$/.test(name));
+  // A list of named values is a table, because a lone log entry looks like a text field.
+  const columns = grid.columns ?? (!areServers && rows.every(({ cells }) => cells.length === 1) ? [''] : []);
   const isLogs = columns.every((label) => /^\d+$/.test(label));
   return {
     kind: isLogs ? 'logs' : 'table',
     meaning: caption,
     caption,
-    servers: rows.every(({ name }) => /^[A-Z]\d?$/.test(name)) ? 'rows' : 'none',
+    servers: areServers ? 'rows' : 'none',
     columns: columns.map((label, index) => ({ id: `column-${index}`, label })),
     rows: rowsOfGrid(grid),
     ...(isLogs && caption.startsWith(TERMS_CAPTION) && raftLogsOf(grid)),

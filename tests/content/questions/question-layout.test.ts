@@ -43,3 +43,13 @@ test('the app gets twins that were written as one paragraph and a grid with a pi
   ]);
   expect(JSON.stringify(bank)).not.toContain('"grid"');
 });
+
+test.each([
+  ['Lease', ['15 seconds'], 'table'],
+  ['S1', ['x'], 'logs'],
+  ['Cart', ['oil', 'ham'], 'logs'],
+])('a grid whose row %s holds %j is drawn as %s', async (name, texts, kind) => {
+  const grid = { caption: 'The facts', rows: [{ name, cells: texts.map((text) => ({ text })) }] };
+  const bank = await fixtureContent((fixture) => void Object.assign(addTwin(fixture), { grid })).check('9.1');
+  expect(bank?.items.find(({ twin }) => twin)?.picture?.kind).toBe(kind);
+});

@@ -6,6 +6,9 @@ import { situationOf } from '#drills/drill-of.ts';
 import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
 import { levels } from '#assessment/drill-head.ts';
 import type { Family } from '#drills/family.ts';
+import { collisionsIn } from '#figures/pictures/collisions.ts';
+import { isTable, layOut } from '#figures/pictures/lay-out.ts';
+import { USUAL_PX } from '#figures/pictures/sketch.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
 import { wholeQuestion } from '#content/questions/question-words.ts';
 import { comparable, rightTexts } from './guessers.ts';
@@ -62,7 +65,8 @@ const offeredBy = (drill: Item): readonly string[] => arrangeParts(drill, 0).par
 
 function faultsOf(drill: Item): readonly string[] {
   const { parts } = arrangeParts(drill, 0);
-  const json = JSON.stringify(drill);
+  // The dots in a network's places are empty positions, not full stops.
+  const json = JSON.stringify(drill, (key, value: unknown) => (key === 'places' ? undefined : value));
   const explanations = [drill.solution?.text ?? '', ...(json.match(/(?<="why":")[^"]*/g) ?? [])];
   const rightCount = rightTexts(drill).length;
   const holds = {
@@ -72,6 +76,9 @@ function faultsOf(drill: Item): readonly string[] {
     'an explanation is not a sentence': explanations.every((text) => /^[^a-z].* .*\.$/.test(text)),
     'the grid has too many rows':
       !drill.picture || !('rows' in drill.picture) || drill.picture.rows.length <= MOST_ROWS,
+    'labels collide in a picture': [drill.picture, drill.solution?.picture].every(
+      (picture) => !picture || isTable(picture) || collisionsIn(layOut(picture, [picture], [], USUAL_PX)).length === 0,
+    ),
     'its diagram has no axis for the times that it names':
       !('run' in drill) || drill.run.timeAxis !== undefined || !/\b(at|time) \d|\d (ms|seconds?|units)\b/i.test(json),
     'two options have the same text': new Set(parts.map(({ text }) => text)).size === parts.length,

@@ -1,7 +1,7 @@
 import type { Level } from '#assessment/drill-head.ts';
 import { shuffled, type Random } from '#base/random.ts';
 import type { WithMistakes } from '../answers.ts';
-import { cellsOf } from '../cells.ts';
+import type { PictureOf } from '#content/figures/picture.ts';
 import { between, drawUntil, oneOf } from '../chance.ts';
 import type { Family } from '../family.ts';
 
@@ -61,8 +61,9 @@ export const clearTheBacklog: Family<WithMistakes<Queue>> = {
       .map((mistake) => ({ id: mistake.id, text: secondsText(mistake.seconds), isRight: false, why: mistake.why }));
     return {
       kind: 'single',
-      prompt: `${storyOf(queue)} New jobs keep arriving at a steady rate, and none are dropped. How long until the backlog clears?`,
-      grid: gridOf(queue),
+      text: `${storyOf(queue)} New jobs keep arriving at a steady rate, and none are dropped.`,
+      prompt: 'How long until the backlog clears?',
+      picture: pictureOf(queue),
       options: [
         ...(clears ? [spare] : []),
         ...mistakes,
@@ -173,16 +174,27 @@ function solutionOf(queue: Queue): string {
     .join(' ');
 }
 
-function gridOf(queue: Queue) {
-  const { level, workers, workMs, usualWorkMs, arrivalsPerSecond } = queue;
-  const row = (name: string, text: string | number) => ({ name, cells: cellsOf([text]) });
-  const arrivals = row('New jobs', `${arrivalsPerSecond} a second`);
-  if (level === 1) return { caption: 'The queue', rows: [arrivals, row('Capacity', `${capacityOf(queue)} a second`)] };
-  const work =
-    level === 2
-      ? [row('A job takes', workText(workMs))]
-      : [row('A job took', workText(usualWorkMs)), row('A job now takes', workText(workMs))];
-  return { caption: 'Each worker runs one job at a time', rows: [arrivals, row('Workers', workers), ...work] };
+function pictureOf(queue: Queue): PictureOf<'network'> {
+  const { level, workers, workMs, usualWorkMs, arrivalsPerSecond, backlog } = queue;
+  const work = {
+    1: `can finish ${capacityOf(queue)} a second`,
+    2: `take ${workText(workMs)} a job`,
+    3: `took ${workText(usualWorkMs)} a job, now ${workText(workMs)}`,
+  }[level];
+  return {
+    kind: 'network',
+    meaning: `${arrivalsPerSecond} jobs join the queue every second. The workers ${work}.`,
+    ...(level > 1 && { caption: `Each of the ${workers} workers runs one job at a time` }),
+    nodes: [
+      { id: 'jobs', label: 'Jobs', note: `${arrivalsPerSecond} arrive a second` },
+      { id: 'queue', label: 'Queue', state: 'filled', ...(level < 3 && { note: `${numberText(backlog)} waiting` }) },
+      { id: 'workers', label: 'Workers', note: work },
+    ],
+    wires: [
+      { from: 'jobs', to: 'queue', hasArrow: true },
+      { from: 'queue', to: 'workers', hasArrow: true },
+    ],
+  };
 }
 
 const numberText = (number: number): string => number.toLocaleString('en');

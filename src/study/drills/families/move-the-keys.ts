@@ -1,7 +1,7 @@
 import { listed } from '#base/listed.ts';
 import { shuffled, type Random } from '#base/random.ts';
 import { drawWithMistakes, offeredAnswers, type Answers, type WithMistakes } from '../answers.ts';
-import { cellsOf } from '../cells.ts';
+import type { PictureOf } from '#content/figures/picture.ts';
 import type { Level } from '#assessment/drill-head.ts';
 import type { Family } from '../family.ts';
 
@@ -25,33 +25,60 @@ export const moveTheKeys: Family<WithMistakes<Ring>> = {
   draw: (random, level) => drawWithMistakes(random, () => drawRing(random, level), answersOf),
 
   ask(ring) {
-    const { staying, changing, isJoining, keys, copies, mistakes } = ring;
+    const { changing, isJoining, copies, mistakes } = ring;
     const moved = keysOfChanging(ring, clockwise, copies);
     const rule = copies === 1 ? 'belongs to the next server point' : 'is replicated on the next two servers';
     const change = isJoining
       ? `A server joins at ${changing[0]}`
       : `The server at points ${changing.join(' and ')} leaves`;
     const question = copies === 1 ? 'How many of these keys move?' : 'How many of these keys are copied to it?';
-    const points = isJoining ? staying : rising([...staying, ...changing]);
     return {
       kind: 'single',
-      prompt: `A ring runs clockwise from 0 to ${SIZE - 1} and wraps around. Each key ${rule} after its hash. ${change}. ${question}`,
-      grid: {
-        caption: 'Ring positions before the change',
-        rows: [
-          { name: 'Servers', cells: cellsOf(points) },
-          { name: 'Keys', cells: cellsOf(keys) },
-        ],
-      },
+      text: `A ring runs clockwise from 0 to ${SIZE - 1} and wraps around. Each key ${rule} after its hash. ${change}.`,
+      prompt: question,
+      picture: pictureOf(ring, []),
       options: offeredAnswers(answersOf(ring), mistakes, ` of ${KEY_COUNT}`),
       solution: {
         text: `Go clockwise from each key and check whether this server is ${copies === 1 ? 'the first one' : 'one of the first two'} you reach. ${moved.length === 0 ? 'That isn’t true for any key' : `That’s true for ${moved.length > 1 ? 'keys' : 'key'} ${listed(moved)}`}.`,
+        picture: pictureOf(ring, moved),
       },
     };
   },
 };
 
 const rising = (places: readonly number[]): readonly number[] => places.toSorted((one, other) => one - other);
+
+/** The points are in clockwise order, but not to scale, because neighbours could overlap. */
+function pictureOf({ staying, changing, isJoining, keys }: Ring, moved: readonly number[]): PictureOf<'network'> {
+  const servers = isJoining ? staying : rising([...staying, ...changing]);
+  const points = rising([...staying, ...changing, ...keys]);
+  const ids = points.map(idOf);
+  const top = Math.ceil(ids.length / 2) - 1;
+  return {
+    kind: 'network',
+    meaning: `Before the change, the ring has server points at ${listed(servers)}, and keys at ${listed(keys)}.`,
+    caption: `Servers are filled, and keys are open. The dashed server ${isJoining ? 'joins' : 'leaves'}.`,
+    // The built-in ring layout would take seven rows, which is too tall for a phone.
+    places: [
+      ids.slice(0, top).join(' '),
+      `${ids.at(-1)} . . . . . ${ids[top]}`,
+      ids
+        .slice(top + 1, -1)
+        .toReversed()
+        .join(' '),
+    ],
+    nodes: points.map((point) => ({
+      id: idOf(point),
+      label: String(point),
+      ...(staying.includes(point) && { state: 'filled' }),
+      ...(changing.includes(point) && { state: 'faint' }),
+      ...(moved.includes(point) && { tone: 'strong' }),
+    })),
+    wires: ids.map((to, index) => ({ from: ids.at(index - 1) ?? to, to, hasArrow: true })),
+  };
+}
+
+const idOf = (point: number): string => `point-${point}`;
 
 function drawRing(random: Random, level: Level): Ring {
   const places = shuffled([...Array(SIZE).keys()], random);

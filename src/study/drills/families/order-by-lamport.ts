@@ -1,6 +1,6 @@
 import { listed } from '#base/listed.ts';
 import { shuffled, type Random } from '#base/random.ts';
-import { cellsOf } from '../cells.ts';
+import type { PictureOf } from '#content/figures/picture.ts';
 import { between, drawUntil } from '../chance.ts';
 import type { Level } from '#assessment/drill-head.ts';
 import type { Family } from '../family.ts';
@@ -41,19 +41,11 @@ export const orderByLamport: Family<Chat> = {
   ask(chat) {
     const events = stamped(chat);
     const asked = events.filter((_, at) => chat.asked.includes(at)).toSorted((one, other) => one.stamp - other.stamp);
-    const gridOf = (caption: string, textOf: (event: Stamped) => string) => ({
-      caption,
-      rows: chat.counts.map((count, server) => ({
-        name: serverName(server),
-        note: `starts at ${count}`,
-        cells: cellsOf(events.filter((event) => event.server === server).map(textOf)),
-      })),
-    });
     return {
       kind: 'ordering',
-      prompt:
-        'Each server’s Lamport clock starts at the value on the right. Order the four events below by Lamport timestamp, lowest first.',
-      grid: gridOf('Each server’s events, in local order', actionOf),
+      text: 'Each server has a Lamport clock.',
+      prompt: 'Order these events by timestamp, lowest first.',
+      picture: pictureOf(chat, false),
       steps: asked.map((event) => ({
         id: `${event.verb}-${event.name}`,
         text: `${serverName(event.server)} ${actionOf(event)}`,
@@ -61,13 +53,47 @@ export const orderByLamport: Family<Chat> = {
       })),
       solution: {
         text: `These events get the timestamps ${listed(asked.map(({ stamp }) => stamp))}. Every cause comes before its effect, but concurrent events might have happened in a different order.`,
-        grid: gridOf('Each event’s timestamp', (event) => `${event.name}: ${event.stamp}`),
+        picture: pictureOf(chat, true),
       },
     };
   },
 };
 
 const actionOf = ({ verb, name }: ChatEvent) => `${verb} ${name}`;
+
+function pictureOf(chat: Chat, showsStamps: boolean): PictureOf<'sequence'> {
+  const events = stamped(chat);
+  const labelOf = (event: Stamped): string => actionOf(event) + (showsStamps ? ` at ${event.stamp}` : '');
+  const historyOf = (count: number, server: number): string =>
+    `${serverName(server)} starts at ${count}, then ${listed(events.filter((event) => event.server === server).map(labelOf))}.`;
+  return {
+    kind: 'sequence',
+    meaning: chat.counts.map(historyOf).join(' '),
+    lanes: chat.counts.map((count, server) => ({
+      id: laneOf(server),
+      label: serverName(server),
+      note: `starts at ${count}`,
+    })),
+    events: events
+      .filter(({ verb }) => verb !== 'gets')
+      .map((event) => {
+        const { name, server, stamp } = event;
+        const arrival = events.find((other) => other.verb === 'gets' && other.name === name);
+        if (!arrival) return { id: name, at: laneOf(server), label: labelOf(event) };
+        const previous = events
+          .slice(events.indexOf(event), events.indexOf(arrival))
+          .findLast((other) => other.server === arrival.server);
+        return {
+          from: laneOf(server),
+          to: laneOf(arrival.server),
+          label: showsStamps ? `${name} sent at ${stamp}, arrives at ${arrival.stamp}` : name,
+          ...(previous && { arrivesAfter: previous.name }),
+        };
+      }),
+  };
+}
+
+const laneOf = (server: number): string => serverName(server).toLowerCase();
 
 function drawChat(random: Random, level: Level): Chat {
   const size = level === 1 ? 2 : 3;

@@ -35,6 +35,7 @@ export const readInASession: Family<WithMistakes<Thread>> = {
     const decisive = binding(thread).at(-1) as SessionOperation;
     const gridOf = (highlighted?: SessionOperation) => ({
       caption: 'A busy thread; replicas get comments in order',
+      columns: ['', ''],
       rows: steps.map((step, at) => ({
         name: `Step ${at + 1}`,
         cells: cellsOf(

@@ -1,3 +1,5 @@
+import { expect } from 'vitest';
+import { assert } from '#base/assert.ts';
 import { moveTheKeys } from '#drills/families/move-the-keys.ts';
 import { testFamily } from '../family-laws.ts';
 
@@ -8,9 +10,16 @@ function holdersOf(key: number, points: readonly number[], copies: number): stri
   return met.join();
 }
 
-testFamily(moveTheKeys, ({ staying, changing, keys, copies }) => {
+testFamily(moveTheKeys, ({ staying, changing, keys, copies }, _offered, { solution }) => {
   const moved = keys.filter(
     (key) => holdersOf(key, staying, copies) !== holdersOf(key, [...staying, ...changing], copies),
   );
+  assert(solution?.picture?.kind === 'network', 'the solution shows the ring');
+  const { nodes, places = [] } = solution.picture;
+  const [top, sides, bottom] = [...places].map((row) => row.match(/\d+/g)!.map(Number));
+  expect([...top!, sides![1], ...bottom!.toReversed(), sides![0]]).toEqual(
+    [...staying, ...changing, ...keys].toSorted((one, other) => one - other),
+  );
+  expect(nodes.filter(({ tone }) => tone).map(({ label }) => Number(label))).toEqual(moved);
   return [`${moved.length} of 6`];
 });

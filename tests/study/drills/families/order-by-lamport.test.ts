@@ -1,6 +1,8 @@
 import { orderByLamport } from '#drills/families/order-by-lamport.ts';
 import { expect, test } from 'vitest';
 import { assert } from '#base/assert.ts';
+import { levels } from '#assessment/drill-head.ts';
+import { situationOf } from '#drills/drill-of.ts';
 import { serverName } from '#drills/server-name.ts';
 import { clocks, type Clocks } from '#protocols/clocks/protocol.ts';
 import type { MessageOf } from '#simulator/protocol.ts';
@@ -26,8 +28,21 @@ testFamily(orderByLamport, ({ counts, events }, offered) => {
   return offered.toSorted((one, other) => Number(stamps.get(one)) - Number(stamps.get(other)));
 });
 
-test('a clock’s first value is labelled so that it can’t be mistaken for a sender', () => {
-  expect(orderByLamport.ask({ counts: [4], events: [], asked: [] })).toMatchObject({
-    grid: { rows: [{ note: 'starts at 4' }] },
-  });
+test.each(levels)('the diagram shows each server’s clock and its events in local order, at level %i', (level) => {
+  for (let seed = 0; seed < 100; seed++) {
+    const chat = situationOf(orderByLamport, level, seed);
+    const { picture } = orderByLamport.ask(chat);
+    assert(picture?.kind === 'sequence', 'the drill has a sequence diagram');
+    const drawn = picture.events.flatMap((event) => [
+      event.at ? `${event.at} ${event.label}` : `${event.from} sends ${event.label}`,
+      ...picture.events
+        .filter((other) => other.to && (other.arrivesAfter ? other.arrivesAfter === event.id : other === event))
+        .map(({ to, label }) => `${to} gets ${label}`),
+    ]);
+    for (const [index, { id, note }] of picture.lanes.entries()) {
+      const own = chat.events.filter(({ server }) => server === index);
+      expect(note).toBe(`starts at ${chat.counts[index]}`);
+      expect(drawn.filter((text) => text.startsWith(id))).toEqual(own.map(({ verb, name }) => `${id} ${verb} ${name}`));
+    }
+  }
 });
