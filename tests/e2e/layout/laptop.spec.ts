@@ -54,6 +54,14 @@ test('a section takes only the keyboard, and its button never moves', async ({ p
   expect(places.size).toBe(1);
 });
 
+test('a long page uses the whole height of a large laptop', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  for (const path of ['learn/5.1/slow-or-dead/#one-page', 'learn/5.2/operating-etcd/', 'design/retry/']) {
+    await open(page, path);
+    await expect.poll(async () => (await page.locator('[data-bar]').boundingBox())?.height, path).toBeLessThan(70);
+  }
+});
+
 test('the primary button only shows Enter while shortcuts are on', async ({ page }) => {
   const hint = () => primary(page).evaluate((each) => getComputedStyle(each, '::after').content);
   await open(page, 'check/5.1/');

@@ -66,7 +66,7 @@ function DesignView({ design }: { readonly design: Design }) {
   return (
     <References sources={sources} meanings={meanings}>
       {/* Orca jumps to any `select` that appears, unless it shares a block of text with the focus, which `main` is not. */}
-      <StudyFrame role="article" class={styles.design} hue={page.hue} header={header}>
+      <StudyFrame isLong role="article" class={styles.design} hue={page.hue} header={header}>
         {linkError === null ? (
           <>
             {hasVerdict && (

@@ -87,6 +87,7 @@ function LessonView({ data }: { readonly data: LessonData }) {
       <StudyFrame
         class={styles.lesson}
         hue={content.module.hue}
+        isLong={isOnePage || isReading}
         elementRef={page}
         header={
           <PageHeader

@@ -38,6 +38,7 @@ function RevisionView({ data: { content, sources } }: { readonly data: RevisionD
   return (
     <References sources={sources} meanings={content.meanings}>
       <StudyFrame
+        isLong
         hue={hue}
         header={<PageHeader title={`Revision sheet: ${title}`} back={{ path: `/learn/${id}/`, name: title }} />}
       >

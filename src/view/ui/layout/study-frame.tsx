@@ -10,6 +10,8 @@ interface StudyFrameProps {
   readonly progress?: ComponentChildren;
   /** For the screen's layout on a phone. */
   readonly class?: string | undefined;
+  /** A page that's several screens long uses a laptop's whole height, instead of being centred. */
+  readonly isLong?: boolean;
   readonly role?: 'article';
   readonly elementRef?: Ref<HTMLDivElement>;
   readonly children: ComponentChildren;
@@ -20,9 +22,16 @@ interface StudyFrameProps {
  * so the diagram is marked where it stands, with `data-diagram`. Its value is `picture`, `board` for one that fills its
  * panel, or `card` for one with its own border. On a wide screen, it gets the left half.
  */
-export function StudyFrame({ hue, header, progress, class: own, role, elementRef, children }: StudyFrameProps): VNode {
+export function StudyFrame(props: StudyFrameProps): VNode {
+  const { hue, header, progress, class: own, isLong, role, elementRef, children } = props;
   return (
-    <div class={classNames('page', css.frame, own)} role={role} data-frame data-hue={hue} ref={elementRef ?? null}>
+    <div
+      class={classNames('page', css.frame, isLong && css.long, own)}
+      role={role}
+      data-frame
+      data-hue={hue}
+      ref={elementRef ?? null}
+    >
       <div class={css.bar} data-bar>
         {header}
         {progress && <div data-progress>{progress}</div>}
