@@ -3,6 +3,7 @@ import type { QuestionPages } from '#content/compiled.ts';
 import { PageHeader } from '#features/page/page-header.tsx';
 import type { Screen } from '#features/page/screen.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import type { Hue } from '#ui/styles/hue.ts';
 import { createDesignReviewModel } from './design-review-model.ts';
 import { KeptReviews } from './kept-reviews.tsx';
 import { ReviewForm } from './review-form.tsx';
@@ -10,16 +11,22 @@ import { WorkedExamples } from './worked-examples.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
 import { useAddress } from '#features/page/use-address.ts';
 
-export const designReviewScreen: Screen<QuestionPages> = {
+interface DesignReviewData {
+  readonly pages: QuestionPages;
+  /** The last module's, as on the other pages about the questions. */
+  readonly hue: Hue | undefined;
+}
+
+export const designReviewScreen: Screen<DesignReviewData> = {
   load: async (_params, content) => {
-    const pages = await content.questions();
-    return pages.questions.length > 0 ? pages : undefined;
+    const [pages, { modules }] = await Promise.all([content.questions(), content.track()]);
+    return pages.questions.length > 0 ? { pages, hue: modules.at(-1)?.hue } : undefined;
   },
   title: () => 'Design review',
   View: DesignReviewView,
 };
 
-function DesignReviewView({ data: pages }: { readonly data: QuestionPages }) {
+function DesignReviewView({ data: { pages, hue } }: { readonly data: DesignReviewData }) {
   const { questions } = pages;
   const exampleIds = pages.workedExamples.map(({ id }) => id);
   const model = useWatched((services) => createDesignReviewModel(services, exampleIds));
@@ -32,7 +39,7 @@ function DesignReviewView({ data: pages }: { readonly data: QuestionPages }) {
       ? { path: '/questions/review/', name: 'Your design reviews' }
       : { path: '/questions/', name: 'Questions to ask' };
   return (
-    <div class="page">
+    <div class="page" data-hue={hue}>
       <PageHeader title="Design review" back={back} />
       {!opened && <StorageNotice error={error} onRetry={() => void model.retry()} />}
       {!opened && exampleIds.length > 0 && <WorkedExamples pages={pages} onOpen={model.stayOnExample} />}

@@ -6,6 +6,7 @@ import { summaryOfReview } from '#services/design-review/review-summary.ts';
 import { riskCount } from '#services/design-review/review-words.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
+import { Ring } from '#ui/drawing/ring.tsx';
 import { EmptyState } from '#ui/layout/empty-state.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
 import { IconButton } from '#ui/controls/icon-button.tsx';
@@ -38,6 +39,7 @@ export function KeptReviews({ reviews, model, questions }: KeptReviewsProps) {
         <Sheet tone="list">
           {reviews.map((review) => (
             <div key={review.key} class={styles.kept}>
+              <Ring nodes={questions.map(({ id }) => ({ isLit: textOf(review, id).trim() !== '' }))} />
               <button type="button" data-print="yes" onClick={() => model.open(review)}>
                 <span>{nameOf(review)}</span>
                 <span class="quiet">

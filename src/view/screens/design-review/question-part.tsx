@@ -1,6 +1,6 @@
 /** One question of a design review: the learner's answer, links to the related risks, and the question's traps. */
 import type { VNode } from 'preact';
-import { useId, useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import { plainText } from '#content/text/markup.ts';
 import type { Question, Trap } from '#content/track.ts';
@@ -10,6 +10,8 @@ import type { Writing } from '#features/writing/use-writing.ts';
 import { Prose } from '#figures/prose.tsx';
 import { TRAP_APPLIES, TRAP_RULED_OUT, trapField } from '#services/design-review/review-fields.ts';
 import type { QuestionSummary, Risk } from '#services/design-review/review-summary.ts';
+import { OptionList } from '#ui/answers/option-list.tsx';
+import type { AnswerOption } from '#ui/answers/option-row.tsx';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { useHeldPlace } from '#ui/layout/use-held-place.ts';
 import { showWholeField } from '#ui/controls/show-whole-field.ts';
@@ -85,30 +87,21 @@ function AnswerField({ question: { id, why }, review }: Pick<QuestionPartProps, 
   );
 }
 
+const trapOptions: readonly AnswerOption[] = [TRAP_APPLIES, TRAP_RULED_OUT].map((text) => ({ id: text, text }));
+
 function TrapChoice({ trap, review }: { readonly trap: Trap; readonly review: Writing }): VNode {
   const field = trapField(trap);
-  const name = useId();
+  const element = useRef<HTMLDivElement>(null);
   const holdInPlace = useHeldPlace();
-  const choose = (mark: string, control: Element): void => {
+  const choose = (mark: string): void => {
     // A trap that applies joins the risks further up the page.
-    holdInPlace(control);
+    holdInPlace(element.current);
     review.type(field, mark);
     void review.save();
   };
   return (
-    <fieldset class={`${styles.trap} ${styles.small}`}>
-      <legend>{plainText(trap.text)}</legend>
-      {[TRAP_APPLIES, TRAP_RULED_OUT].map((mark) => (
-        <label key={mark} class={styles.mark}>
-          <input
-            type="radio"
-            name={name}
-            checked={review.text(field) === mark}
-            onChange={(event) => choose(mark, event.currentTarget)}
-          />
-          {mark}
-        </label>
-      ))}
-    </fieldset>
+    <div class={styles.trap} ref={element}>
+      <OptionList legend={plainText(trap.text)} options={trapOptions} chosen={review.text(field)} onChoose={choose} />
+    </div>
   );
 }

@@ -7,6 +7,7 @@ import { TextChoice } from '#features/writing/text-choice.tsx';
 import { useWriting, type Writing } from '#features/writing/use-writing.ts';
 import { fieldLabels, retiredQuestionsOf } from '#services/design-review/review-fields.ts';
 import { summaryOfReview } from '#services/design-review/review-summary.ts';
+import { Ring } from '#ui/drawing/ring.tsx';
 import { Foot } from '#ui/layout/foot.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
 import { focusNextText, onEnter } from '#ui/controls/on-enter.ts';
@@ -36,7 +37,6 @@ export function ReviewForm({ opened, model, questions }: ReviewFormProps) {
   return (
     <form
       class={classNames('page', styles.form)}
-      data-hue="indigo"
       onSubmit={(event) => {
         event.preventDefault();
         void review.save();
@@ -49,7 +49,10 @@ export function ReviewForm({ opened, model, questions }: ReviewFormProps) {
         row={review.row}
         labels={{ ...fieldLabels(questions), ...labels, system: 'The name' }}
       />
-      <NameField review={review} />
+      <div class={styles.cover} data-print="no">
+        <Ring nodes={summary.questions.map(({ isAnswered }) => ({ isLit: isAnswered }))} />
+        <NameField review={review} />
+      </div>
       {!import.meta.env.WITHOUT_LAB && setUps.map((setUp) => <SetUpWarning key={setUp.field} setUp={setUp} />)}
       {hasFindings && <ReviewRisks summary={summary} review={review} />}
       <ReviewOptions summary={summary} />
@@ -86,13 +89,13 @@ export function ReviewForm({ opened, model, questions }: ReviewFormProps) {
 }
 
 const NameField = ({ review }: { readonly review: Writing }): VNode => (
-  <div class="stack" data-print="no">
+  <div class="stack">
     <label class={`field ${styles.name}`}>
-      <span class="kicker quiet">Which system?</span>
+      <span class="kicker">Which system?</span>
       <input
         type="text"
         autocomplete="off"
-        placeholder="One you run or have to approve"
+        placeholder="One you run or approve"
         value={review.text('system')}
         onInput={(event) => review.type('system', event.currentTarget.value)}
         {...onEnter('next', focusFirstAnswer)}
