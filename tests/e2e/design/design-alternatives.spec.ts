@@ -27,6 +27,7 @@ test('Redis is compared with another placement, with what differs, its price, it
   await press(page, 'Compare');
   await expect(page.getByRole('heading', { name: 'Compare' })).toBeFocused();
   await expect(zones.getByRole('list', { name: 'What changes' })).toHaveText(/All in one zone →.*three zones/);
+  await expect(zones.getByRole('img')).toHaveAccessibleName(/^The alternative: .*Zone 3/);
   await expect(zones).toContainText(/Before you change this.*as long as .*Cost/);
   await expect(zones.getByRole('link').first()).toHaveAttribute('href', /^https:\/\/redis\.io\/.*#/);
   await expect(zones.locator('ol, pre')).toHaveCount(0);

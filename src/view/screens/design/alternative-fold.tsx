@@ -18,11 +18,11 @@ import {
   gainTexts,
   newUnseenLosses,
   setbackWords,
-  type Difference,
 } from './alternative-words.ts';
 import { CHANGE_LABELS, readingFor } from './change-parts.ts';
 import { ruledOutWords } from './finding-words.ts';
 import type { Design } from './load-design.ts';
+import { ChangedTopology } from './topology.tsx';
 import { useFold } from './use-fold.ts';
 
 export interface ComparedProps {
@@ -39,7 +39,7 @@ interface AlternativeFoldProps extends ComparedProps {
 }
 
 export function AlternativeFold(props: AlternativeFoldProps): JSX.Element {
-  const { design, setUp, alternative, name, startsOpen, onTry } = props;
+  const { design, alternative, name, startsOpen, onTry } = props;
   const fold = useFold(name, startsOpen);
   const titleId = useId();
   const title = alternativeTitle(design.page, alternative);
@@ -52,7 +52,7 @@ export function AlternativeFold(props: AlternativeFoldProps): JSX.Element {
   return (
     <div role="group" aria-labelledby={titleId}>
       <Disclosure summary={summary} {...fold}>
-        <Differences differences={differencesOf(design, setUp.settings, alternative)} />
+        <Differences {...props} />
         <Pitfalls {...props} />
         <Effects {...props} />
         <p class="quiet">This comparison doesn’t cover every risk, so test the configuration too.</p>
@@ -64,20 +64,22 @@ export function AlternativeFold(props: AlternativeFoldProps): JSX.Element {
   );
 }
 
-function Differences({ differences }: { readonly differences: readonly Difference[] }): JSX.Element {
+function Differences({ design, setUp, alternative }: AlternativeFoldProps): JSX.Element {
+  const differences = differencesOf(design, setUp.settings, alternative);
   const assumed = assumedWords(differences);
   return (
     <div class={`stack tight ${styles.differences}`}>
-      <p class="quiet end" aria-hidden="true">
+      <ChangedTopology design={design} settings={alternative.settings} yours={setUp.settings} />
+      <p class="quiet" aria-hidden="true">
         yours → <b>alternative</b>
       </p>
-      <ul class="stack tight" aria-label="What changes">
+      <ul class="stack" aria-label="What changes">
         {differences
           .filter(({ isAssumed }) => !isAssumed)
           .map(({ setting: { id, label, isCode }, yours, other }) => (
             <li key={id}>
               {isCode ? <code>{label}</code> : label}{' '}
-              <span class="end">
+              <span>
                 {yours && <span class="hidden-text">from your </span>}
                 {yours}{' '}
                 <b>
@@ -155,7 +157,7 @@ function Part({
 }): JSX.Element | null {
   if (!paragraphs.some(Boolean)) return null;
   return (
-    <div class="stack tight">
+    <div class={`stack tight ${styles.part}`}>
       <p class="kicker">{title}</p>
       {paragraphs.map((text, index) => text && <p key={index}>{text}</p>)}
     </div>

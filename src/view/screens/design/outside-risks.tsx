@@ -27,22 +27,24 @@ export function OutsideRisks({
   if (risks.length === 0) return null;
   const hasExceptions = answers.some((answer) => isReassuring(answer) && assumptionOf(page, settings, answer));
   return (
-    <section class={`stack roomy ${styles.outside}`}>
+    <section class="stack">
       <h3 id={OUTSIDE_RISKS_ID}>{hasExceptions ? 'More risks' : 'Risks'} outside the model</h3>
-      {risks.map(({ question, assumption, needsNoFault, unseen }) => (
-        <div key={question.id} class="stack tight">
-          <h4>
-            {question.title}
-            {assumption && needsNoFault && ', even without a fault'}
-          </h4>
-          {assumption && <Prose as="p" text={assumption} />}
-          {unseen.map((loss) => (
-            <p key={loss}>
-              <WithCode text={loss} />
-            </p>
-          ))}
-        </div>
-      ))}
+      <div class={`box lines ${styles.outside}`}>
+        {risks.map(({ question, assumption, needsNoFault, unseen }) => (
+          <div key={question.id} class="stack">
+            <h4>
+              {question.title}
+              {assumption && needsNoFault && ', even without a fault'}
+            </h4>
+            {assumption && <Prose as="p" text={assumption} />}
+            {unseen.map((loss) => (
+              <p key={loss}>
+                <WithCode text={loss} />
+              </p>
+            ))}
+          </div>
+        ))}
+      </div>
     </section>
   );
 }

@@ -8,6 +8,8 @@ import { Node, Note } from '#ui/drawing/parts.tsx';
 import styles from './design-screen.module.css';
 import type { Design } from './load-design.ts';
 
+type Zone = readonly BoardNode[];
+
 interface TopologyProps {
   readonly design: Design;
   readonly settings: SettingValues;
@@ -15,25 +17,51 @@ interface TopologyProps {
 
 /** The servers that the search starts with. A model without zones gets the drawing from its tile. */
 export function Topology({ design: { model, page }, settings }: TopologyProps): VNode {
-  const [search] = model.refusal?.(settings) ? [] : Object.values(model.searches(settings));
-  const servers = search?.system.board(search.system.init()).nodes.filter(({ zone }) => zone) ?? [];
-  const zones = [...groupedBy(servers, ({ zone }) => zone).values()];
+  const zones = zonesOf(model, settings);
   return (
     <div class={styles.topology}>
-      {zones.length > 0 ? <Zones zones={zones} /> : <DrawingView drawing={page.drawing} />}
+      {zones.length > 0 ? <Zones zones={zones} title="In the model" /> : <DrawingView drawing={page.drawing} />}
     </div>
   );
 }
 
-function Zones({ zones }: { readonly zones: readonly (readonly BoardNode[])[] }): VNode {
+/** Draws an alternative's servers, if they differ from the learner's. */
+export function ChangedTopology({
+  design: { model },
+  settings,
+  yours,
+}: TopologyProps & { readonly yours: SettingValues }): VNode | null {
+  const zones = zonesOf(model, settings);
+  return zones.length > 0 && describe(zones) !== describe(zonesOf(model, yours)) ? (
+    <Zones zones={zones} title="The alternative" />
+  ) : null;
+}
+
+function zonesOf(model: Design['model'], settings: SettingValues): readonly Zone[] {
+  const [search] = model.refusal?.(settings) ? [] : Object.values(model.searches(settings));
+  const servers = search?.system.board(search.system.init()).nodes.filter(({ zone }) => zone) ?? [];
+  return [...groupedBy(servers, ({ zone }) => zone).values()];
+}
+
+const describe = (zones: readonly Zone[]): string =>
+  zones
+    .flat()
+    .map(({ name, role, zone }) => [name, role, zone].filter(Boolean).join(', '))
+    .join('; ');
+
+function Zones({ zones, title }: { readonly zones: readonly Zone[]; readonly title: string }): VNode {
   const servers = zones.flat();
   const followers = servers[0]?.summary.isInCharge ? servers.slice(1) : [];
   const hasRoles = servers.length <= 4;
   const width = hasRoles ? 88 : 52;
   const centre = (index: number): number => (index + 0.5) * width;
-  const label = servers.map(({ name, role, zone }) => [name, role, zone].filter(Boolean).join(', ')).join('; ');
   return (
-    <svg class={canvas} viewBox={`0 0 ${servers.length * width} 100`} role="img" aria-label={`In the model: ${label}`}>
+    <svg
+      class={canvas}
+      viewBox={`0 0 ${servers.length * width} 100`}
+      role="img"
+      aria-label={`${title}: ${describe(zones)}`}
+    >
       {zones.map((members, index) => (
         <g key={index} transform={`translate(${zones.slice(0, index).flat().length * width})`}>
           <rect class={styles.zone} x={3} y={2} width={members.length * width - 6} height={80} rx={14} />
