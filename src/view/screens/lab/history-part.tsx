@@ -34,7 +34,7 @@ export function HistoryDialog({
   ...rest
 }: HistoryPartProps & { readonly isOpen: boolean; readonly onClose: () => void }) {
   return (
-    <Dialog title="History" isOpen={isOpen} onClose={onClose}>
+    <Dialog title="History" isWide={rest.progress.count > 0} isOpen={isOpen} onClose={onClose}>
       <HistoryPart {...rest} />
     </Dialog>
   );
@@ -43,12 +43,16 @@ export function HistoryDialog({
 /** The events so far, the messages over time, a way back to any moment, and what clients were told. */
 function HistoryPart({ model, progress }: HistoryPartProps) {
   return (
-    <div class={styles.stack}>
-      <PausedDiagram model={model} progress={progress} />
-      <Events model={model} progress={progress} />
-      <Operations model={model} progress={progress} />
-      {/* A link that was made for another moment must not stay on the screen. */}
-      <LinkToMoment key={`${progress.count} ${model.cursor.value}`} model={model} />
+    <div class={past.columns}>
+      <div class={styles.stack}>
+        <PausedDiagram model={model} progress={progress} />
+      </div>
+      <div class={styles.stack}>
+        <Events model={model} progress={progress} />
+        <Operations model={model} progress={progress} />
+        {/* A link that was made for another moment must not stay on the screen. */}
+        <LinkToMoment key={`${progress.count} ${model.cursor.value}`} model={model} />
+      </div>
     </div>
   );
 }

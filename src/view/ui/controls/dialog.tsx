@@ -16,12 +16,15 @@ export interface DialogProps {
   readonly actions?: ComponentChildren;
   /** Whether a tap beside it closes it, which suits a dialog in which nothing is typed. */
   readonly closesBeside?: boolean;
+  /** Makes room for a diagram and its text side by side. */
+  readonly isWide?: boolean;
   /** Another way to open the element than as a modal dialog. It returns the function that closes it again. */
   readonly show?: (dialog: HTMLDialogElement) => () => void;
 }
 
 /** The browser's own modal dialog, which keeps the focus inside and returns it when it closes. `announce` works in it. */
-export function Dialog({ title, isOpen, onClose, children, actions, closesBeside, show = showModal }: DialogProps) {
+export function Dialog(props: DialogProps) {
+  const { title, isOpen, onClose, children, actions, closesBeside, isWide, show = showModal } = props;
   const titleId = useId();
   const element = useRef<HTMLDialogElement>(null);
   const isShown = useRef(false);
@@ -58,6 +61,7 @@ export function Dialog({ title, isOpen, onClose, children, actions, closesBeside
   return (
     <dialog
       class={css.dialog}
+      data-wide={isWide}
       ref={element}
       aria-labelledby={titleId}
       onCancel={cancel}

@@ -21,6 +21,8 @@ export function Moving({ model, looks, room, onMessage }: MovingProps) {
   // Another cluster may have been put on the board since the looks were made.
   if (moment?.world.nodes.length !== looks.length) return null;
   const messages = messagesAt(moment, looks, room, !model.isPlaying.value && !model.isQuiet.value);
+  // Labels are drawn last, so that no envelope covers them.
+  const stacked = messages.toReversed().sort((one, other) => Number(one.label !== null) - Number(other.label !== null));
   return (
     <>
       {looks.map(({ node, place, hue }) => {
@@ -42,7 +44,7 @@ export function Moving({ model, looks, room, onMessage }: MovingProps) {
         ({ key, kind, from, to, state }) =>
           (kind !== 'routine' || state === 'cause') && <Wire key={`wire ${key}`} from={from} to={to} state={state} />,
       )}
-      {messages.toReversed().map(({ key, kind, at, label, state }) => {
+      {stacked.map(({ key, kind, at, label, state }) => {
         const [width] = pillSize(label ?? '');
         return (
           <g
