@@ -1,15 +1,22 @@
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { EmptyState } from '#ui/layout/empty-state.tsx';
 import { ScreenHeader } from '#ui/layout/screen-header.tsx';
 
 export function NotFound() {
   return (
     <>
       <ScreenHeader title="Page not found" />
-      <p>There’s no page at this URL. The link may be out of date or mistyped.</p>
-      <Button variant="go" href={href('/')}>
-        Go to Today
-      </Button>
+      <EmptyState
+        title="There’s no page at this URL"
+        action={
+          <Button variant="go" href={href('/')}>
+            Go to Today
+          </Button>
+        }
+      >
+        The link may be out of date or mistyped.
+      </EmptyState>
     </>
   );
 }
