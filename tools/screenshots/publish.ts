@@ -43,6 +43,8 @@ export async function publish(studio: Studio, scenes: readonly Scene[]): Promise
     const take = async (page: Page) => {
       await showAs(page, form);
       await page.waitForLoadState('networkidle');
+      // Today only loads the course path once the window is wide.
+      if (name === 'today' && !form.isTouch) await page.getByRole('navigation', { name: 'Your path' }).waitFor();
       const png = await page.screenshot({ animations: 'disabled', caret: 'hide' });
       const small = palettePng(png);
       writeFileSync(join(folder, file), small);
