@@ -82,12 +82,13 @@ test('a formatted card with a formula and a picture is previewed, and reviewed o
 
 test('a file that an earlier version has fetched on demand is fetched anew, and no other', async ({ page }) => {
   await open(page, '');
-  await installed(page);
+  // As after a real update, the old file is there before the worker starts looking for missing ones.
   await page.evaluate(async () => {
-    const { scope } = await navigator.serviceWorker.ready;
+    const scope = location.href;
     const cache = await caches.open(`quorum-on-demand ${scope}`);
     await cache.put(`${scope}assets/formulas-AAAAAAAA.js`, new Response(''));
   });
+  await installed(page);
   await open(page, '');
   const kept = () =>
     page.evaluate(async () => {
