@@ -84,7 +84,7 @@ export function dayPlan(request: PlanRequest): DayPlan {
   const laterCards = isRequired ? cardsJoining(course, request.cards?.stillToTeach ?? 0) : 0;
   const tasks = [reviewTask(request, done, laterCards > 0), course].filter((task) => task !== null);
   // The cards of the last sections before a deadline can't wait until tomorrow, so the review follows those sections.
-  if (deadline?.isLastVisit) tasks.reverse();
+  if (deadline?.mayBeLastVisit) tasks.reverse();
   const open = tasks.filter((task) => 'minutes' in task);
   return { tasks, open, laterMinutes: minutesForCards(laterCards), step, isCourseAsked, deadline };
 }

@@ -183,7 +183,7 @@ export function rhythmOutlook(memory: Memory, plan: StudyPlan): RhythmOutlook {
 
 /** How many cards will still be new after the day `readyBy`, because the daily minutes leave no room for them. */
 export function shortfall(memory: Memory, plan: StudyPlan): number {
-  return outlook(memory, plan, plan.readyBy - plan.today + 1).toLearn;
+  return plan.toLearn > 0 ? outlook(memory, plan, plan.readyBy - plan.today + 1).toLearn : 0;
 }
 
 /** For a date that cannot be met, a later one that can, found by bisection. `null` if a year is not enough. */

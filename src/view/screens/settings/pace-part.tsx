@@ -38,12 +38,12 @@ export function PacePart({ model, settings }: { readonly model: SettingsModel; r
 }
 
 /** The closed fold shows the date, so that it never hides why the days are fuller. */
-function Deadline({ plan, model: { field } }: { readonly plan: StudyPlan; readonly model: SettingsModel }) {
+function Deadline({ plan, model: { field, deadline } }: { readonly plan: StudyPlan; readonly model: SettingsModel }) {
   const readyBy = field('readyBy');
   const summary = readyBy.value > 0 ? `Deadline: ${dateWords(readyBy.value, plan.today)}` : 'Deadline';
   return (
     <LinkedFold id="deadline" summary={summary}>
-      <ReadyBySetting plan={plan} module={field('readyByModule')} {...readyBy} />
+      <ReadyBySetting plan={plan} deadline={deadline.value} module={field('readyByModule')} {...readyBy} />
     </LinkedFold>
   );
 }

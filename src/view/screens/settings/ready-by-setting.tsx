@@ -12,12 +12,14 @@ import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { ChoiceField } from '#features/cards/choice-field.tsx';
 import { dateWords } from '#features/words/date-words.ts';
-import { gapWords } from '#features/words/gap-words.ts';
+import { cardsVerdict, stepsVerdict } from '#features/day/deadline-words.ts';
+import type { Deadline } from '#progress/planning/deadline.ts';
 import styles from './settings-screen.module.css';
 import { useDraft } from './use-draft.ts';
 
 interface ReadyBySettingProps {
   readonly plan: StudyPlan;
+  readonly deadline: Deadline | null;
   /** The module that the date applies to, which is empty for the whole course. */
   readonly module: { readonly value: string; readonly onChange: (value: string) => void };
   /** 0 if no date is chosen. */
@@ -26,7 +28,7 @@ interface ReadyBySettingProps {
 }
 
 /** Sets the date by which the learner wants to have started the cards of the course or of a module, and says whether it can be met. */
-export function ReadyBySetting({ plan, module, value, onChange }: ReadyBySettingProps) {
+export function ReadyBySetting({ plan, deadline, module, value, onChange }: ReadyBySettingProps) {
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useDraft(value, textOf);
@@ -40,7 +42,9 @@ export function ReadyBySetting({ plan, module, value, onChange }: ReadyBySetting
       ),
     [],
   );
-  const { words, laterDay } = useMemo(() => readyByWords(plan, module.value), [plan]);
+  const missing = useMemo(() => (plan.readyBy >= plan.today ? shortfall(fsrs, plan) : 0), [plan]);
+  const laterDay = useMemo(() => (missing > 0 ? reachableDay(fsrs, plan) : null), [plan]);
+  const words = deadline ? deadlineWords(deadline, plan, missing) : noDeadlineWords(plan, module.value);
   const { today } = plan;
   const latest = today + LONGEST_PLAN_DAYS;
   const isAllowed = (day: StudyDay) => day === 0 || day === value || (day >= today && day <= latest);
@@ -83,7 +87,7 @@ export function ReadyBySetting({ plan, module, value, onChange }: ReadyBySetting
       <p class="quiet" id={`${id}-words`} aria-live="polite">
         {isValid ? words : 'Choose a date between today and a year from now.'}
       </p>
-      {isValid && laterDay !== undefined && (
+      {isValid && laterDay !== null && (
         <Button onClick={() => choose(laterDay)}>Move it to {dateWords(laterDay, today)}</Button>
       )}
       {plan.toLearn > 0 && (
@@ -101,30 +105,28 @@ export function ReadyBySetting({ plan, module, value, onChange }: ReadyBySetting
 const textOf = (day: StudyDay): string => (day === 0 ? '' : new Date(day * DAY_MS).toISOString().slice(0, 10));
 const dayOf = (text: string): StudyDay => (text === '' ? 0 : Date.parse(text) / DAY_MS);
 
-/** Says what the chosen date means. If it cannot be met, `laterDay` is one that can. `module` is empty for the whole course. */
-function readyByWords(plan: StudyPlan, module = ''): { readonly words: string; readonly laterDay?: StudyDay } {
-  const { readyBy, gapDays, today, toLearn, introducedToday, newCardsPerDay, reviewMinutesPerDay } = plan;
+/** Today's verdict, followed by what it assumes and what the learner can do about it. */
+function deadlineWords(deadline: Deadline, plan: StudyPlan, missing: number): string {
+  const { gapDays, today, toLearn, introducedToday } = plan;
+  const share = counted(sharePerVisit(plan, today, toLearn + introducedToday), 'new card');
+  const advice =
+    missing > 0
+      ? `To be ready in time, ${gapDays > 1 ? 'study more often, ' : ''}allow more minutes or lower the retention.`
+      : `You get up to ${share} per visit instead of the number above, but only from sections you’ve read.`;
+  const sentences = [
+    stepsVerdict(deadline, today),
+    cardsVerdict(deadline, toLearn, missing),
+    toLearn > 0 && advice,
+    gapDays === 1 && toLearn + deadline.steps.length > 0 && 'The plan assumes that you study every day.',
+  ];
+  return sentences.filter(Boolean).join(' ');
+}
+
+/** `module` is empty for the whole course. */
+function noDeadlineWords(plan: StudyPlan, module: string): string {
+  const { readyBy, today, toLearn, newCardsPerDay } = plan;
   const remaining = `the remaining ${counted(toLearn, 'card')}${module && ` of ${module}`}`;
-  if (toLearn === 0)
-    return { words: `You’ve started every card in ${module || 'the core course'}, so only reviews remain.` };
-  if (readyBy === 0)
-    return {
-      words: `If you have a deadline, set it here to spread ${remaining} over the days until then.`,
-    };
-  const date = dateWords(readyBy, today);
-  if (readyBy < today)
-    return {
-      words: `Your date was ${date}, so you’re back to ${counted(newCardsPerDay, 'new card')} a ${isWeekly(plan, today) ? 'week' : 'day'}. You can choose another date for ${remaining}.`,
-    };
-  const rhythm = `The plan assumes that you study ${gapWords(gapDays)}${gapDays > 1 ? ', based on your latest visits' : ''}.`;
-  const missing = shortfall(fsrs, plan);
-  if (missing === 0) {
-    const share = counted(sharePerVisit(plan, today, toLearn + introducedToday), 'new card');
-    return {
-      words: `${rhythm} To start ${remaining} by ${date}, you get ${share} ${gapDays > 1 ? 'per visit' : 'a day'} instead of the number above, which should fit your daily limit. Keep reading, because cards only come from sections you’ve read.`,
-    };
-  }
-  const words = `${rhythm} With ${counted(reviewMinutesPerDay, 'minute')} a day, you probably won’t be ready by ${date}: there’s time for about ${toLearn - missing} of ${remaining}. To get further, ${gapDays > 1 ? 'study more often, ' : ''}allow more minutes or lower the retention.`;
-  const laterDay = reachableDay(fsrs, plan);
-  return laterDay === null ? { words } : { words, laterDay };
+  if (toLearn === 0) return `You’ve started every card in ${module || 'the core course'}.`;
+  if (readyBy === 0) return `If you have a deadline, set it here to spread ${remaining} over the days until then.`;
+  return `Your date was ${dateWords(readyBy, today)}, so you’re back to ${counted(newCardsPerDay, 'new card')} a ${isWeekly(plan, today) ? 'week' : 'day'}. You can choose another date for ${remaining}.`;
 }

@@ -4,6 +4,8 @@ import type { StudyPlan } from '#progress/planning/outlook.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
+import type { Deadline } from '#progress/planning/deadline.ts';
+import { planOfQueue } from '#services/study/planned-day.ts';
 import { planOf } from '#services/study/study-plan.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';
 import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
@@ -17,6 +19,7 @@ export function createSettingsModel(services: Services) {
   const saved = signal<Settings | null>(null);
   /** `null` if the course's cards or the log cannot be read. */
   const plan = signal<StudyPlan | null>(null);
+  const deadline = signal<Deadline | null>(null);
   const hasFinished = signal(false);
   const error = signal<StorageError | null>(null);
   /** Changes that are not in the log yet, oldest first. */
@@ -36,6 +39,7 @@ export function createSettingsModel(services: Services) {
     if (!row.ok) error.value = row.error;
     saved.value = { ...defaultSettings, ...(row.ok && row.value) };
     hasFinished.value = queue?.ok === true && queue.value.studyRows.isCoursePassed;
+    deadline.value = queue?.ok ? planOfQueue(queue.value).deadline : null;
     const next = queue?.ok ? planOf(queue.value) : null;
     // A new plan is played through again, which a change of the theme should not have to wait for.
     if (JSON.stringify(next) !== JSON.stringify(plan.peek())) plan.value = next;
@@ -44,6 +48,7 @@ export function createSettingsModel(services: Services) {
   return {
     settings,
     plan,
+    deadline,
     hasFinished,
     error,
     watch: () => keepLoading(progress, load),

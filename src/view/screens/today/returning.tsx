@@ -11,7 +11,8 @@ import { ProgressFromSafari } from '#features/saving/progress-from-safari.tsx';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { loadSyncLine } from '#features/sync/sync-entry.ts';
 import { Icon } from '#ui/styles/icon.tsx';
-import type { DeadlineProps } from './deadline-verdict.tsx';
+import { stepsVerdict } from '#features/day/deadline-words.ts';
+import type { Deadline } from '#progress/planning/deadline.ts';
 import { NeedsYou } from './needs-you.tsx';
 import styles from './returning.module.css';
 import { DayList } from './day-list.tsx';
@@ -90,8 +91,8 @@ function visitorOf(state: TodayState | null, error: StorageError | null): Visito
 
 const loadVerdict = async () => (await import('./deadline-verdict.tsx')).DeadlineVerdict;
 
-/** Names the date at once. The verdict needs the memory model, so it arrives later, in room that is kept for it. */
-function DeadlineLine({ deadline, today }: DeadlineProps) {
+/** The verdict on the cards needs the memory model, so it arrives later, in room that is kept for it. */
+function DeadlineLine({ deadline, today }: { readonly deadline: Deadline } & Pick<Day, 'today'>) {
   const { module, day } = deadline;
   return (
     <a class={styles.deadline} href={href('/you/settings/#deadline')} data-hue={module?.hue}>
@@ -99,8 +100,9 @@ function DeadlineLine({ deadline, today }: DeadlineProps) {
       <b>
         {module ? `Module ${module.id}` : 'The course'} by {day === today ? 'today' : dayWords(day)}{' '}
       </b>
+      <span>{stepsVerdict(deadline, today)} </span>
       <span>
-        <Deferred load={loadVerdict} props={{ deadline, today }} />
+        <Deferred load={loadVerdict} props={{ deadline }} />
       </span>
     </a>
   );

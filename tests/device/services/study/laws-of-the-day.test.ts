@@ -207,3 +207,27 @@ test.each([...new Set([7, ...sampleOf(rhythms, 3)])])(
     return fc.assert(law, { seed: daysApart, numRuns: sampleOrWhole(1, 6), endOnFailure: true });
   },
 );
+
+/** Each pattern lists its days of the week, with Monday as 0. */
+const patterns = Array.from({ length: 127 }, (_, index) =>
+  [0, 1, 2, 3, 4, 5, 6].filter((day) => ((index + 1) >> day) & 1).join(''),
+);
+
+test.each([...new Set(['56', '15', ...sampleOf(patterns, 3)])])(
+  'studying on weekdays %s meets a deadline 27 days after the first visit, whichever of them that is',
+  async (pattern) => {
+    const weekdays = Array.from(pattern, Number);
+    for (const first of weekdays) {
+      learner = await createDailyLearner(content);
+      learner.wait(first);
+      await set('readyBy', learner.today() + 27);
+      for (let day = first; day <= first + 27; day++) {
+        if (weekdays.includes(day % 7)) await learner.finishDay();
+        learner.wait(1);
+      }
+      const { isCoursePassed, sections } = (await learner.day()).rows;
+      const unread = core.filter(({ section }) => !sections.some((row) => row.section === section && row.isRead));
+      expect({ first, isCoursePassed, unread }).toEqual({ first, isCoursePassed: true, unread: [] });
+    }
+  },
+);

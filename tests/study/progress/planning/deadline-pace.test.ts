@@ -1,19 +1,24 @@
 import { expect, test } from 'vitest';
 import { dayProjection } from '#progress/projections/day-projection.ts';
-import { deadlinePace, sharePerVisit, visitsLeft } from '#progress/planning/deadline-pace.ts';
+import { deadlinePace, sharePerVisit, usualPace, visitsLeft } from '#progress/planning/deadline-pace.ts';
 
 test.each([
-  ['daily before any visit', 100, [], 1],
-  ['daily if the gaps came before the deadline', 100, [86, 93], 1],
-  ['daily after only one gap', 87, [86, 93], 1],
-  ['weekly after two weekly gaps', 86, [86, 93], 7],
-  ['the same once today is studied', 86, [86, 93, 100], 7],
-  ['not slowed by a break that ends today', 80, [88, 90], 2],
-  ['not slowed by the break before the last visit', 80, [87, 97], 3],
-])('the rhythm is %s', (_name, deadlineSetOn, visits, gapDays) => {
-  const days = visits.map((day) => ({ ...dayProjection.initial(String(day)), graded: 1 }));
-  expect(deadlinePace({ readyBy: 120, deadlineSetOn }, days, 100).gapDays).toBe(gapDays);
-});
+  ['before any visit', 1, 1, 100, []],
+  ['if the gaps came before the deadline', 1, 1, 100, [86, 93]],
+  ['after only one gap', 7, 1, 87, [86, 93]],
+  ['after two weekly gaps', 7, 7, 86, [86, 93]],
+  ['once today is studied too', 7, 7, 86, [86, 93, 100]],
+  ['after a break that ends today', 10, 2, 80, [88, 90]],
+  ['two visits after a break', 10, 1, 80, [88, 98, 99]],
+  ['three visits after a break', 1, 1, 80, [87, 97, 98, 99]],
+])(
+  '%s, the plan allows for %d days between visits, and %d is usual',
+  (_name, longest, usual, deadlineSetOn, visits) => {
+    const days = visits.map((day) => ({ ...dayProjection.initial(String(day)), graded: 1 }));
+    const gaps = [deadlinePace, usualPace].map((paceOf) => paceOf({ readyBy: 120, deadlineSetOn }, days, 100).gapDays);
+    expect(gaps).toEqual([longest, usual]);
+  },
+);
 
 test('a visit on the day of the deadline still counts', () => {
   const from = (day: number) => visitsLeft({ readyBy: 100, gapDays: 7 }, day);

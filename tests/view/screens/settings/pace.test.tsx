@@ -2,6 +2,7 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { settingsScreen } from '#screens/settings/settings-screen.tsx';
+import { todayScreen } from '#screens/today/today-screen.tsx';
 import { readSettings } from '#services/study/settings.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
@@ -32,7 +33,7 @@ test('the slider shows reviews against remembered cards while it moves, and save
 test('a date spreads the new cards, and once it has passed the usual number applies again', async () => {
   const services = await open();
   chooseDate('2026-12-31');
-  await screen.findByText(/200 cards by 31 December, you get 5 new cards a day/);
+  await screen.findByText(/200 new cards should fit your daily limit. You get up to 5 new cards per visit/);
   cleanup();
   services.pass({ days: 40 });
   await open(services);
@@ -44,7 +45,7 @@ test('a date spreads the new cards, and once it has passed the usual number appl
 test('if a date does not fit the daily minutes, the page says so and offers one that does', async () => {
   await open();
   chooseDate('2026-11-24');
-  await screen.findByText(/With 15 minutes a day, you probably won’t be ready by 24 November/);
+  await screen.findByText(/About \d+ cards won’t fit your daily limit. To be ready in time, allow more/);
   fireEvent.click(screen.getByRole('button', { name: /^Move it to/ }));
   await screen.findByText(/should fit your daily limit/);
 });
@@ -52,17 +53,27 @@ test('if a date does not fit the daily minutes, the page says so and offers one 
 test('a deadline says which rhythm it assumes, and forecasts with it', async () => {
   const services = await open();
   chooseDate('2026-12-20');
-  await screen.findByText(/you study every day\..*7 new cards a day/);
+  await screen.findByText(/7 new cards per visit.*you study every day/);
   cleanup();
   for (const section of ['one', 'two']) {
     await append(services, { kind: 'sectionRead', module: '9.1', section });
     services.pass({ days: 7 });
   }
   await open(services);
-  screen.getByText(/you study once a week.*won’t be ready by 20 December/);
+  screen.getByText(/allows for gaps of 7 days.*won’t fit.*study more often/);
   fireEvent.change(screen.getByLabelText(/Daily review limit/), { target: { value: '60' } });
   chooseDate('2027-04-18');
-  await screen.findByText(/you study once a week.*10 new cards per visit/);
+  await screen.findByText(/allows for gaps of 7 days.*10 new cards per visit/);
+});
+
+test.each(['2026-11-24', '2026-12-31'])('Today and Settings give the same verdict on %s', async (date) => {
+  const services = await open();
+  chooseDate(date);
+  const inSettings = (await screen.findByText(/fit your daily limit/)).textContent;
+  cleanup();
+  await renderScreen(todayScreen, {}, services);
+  const cards = await screen.findByText(/fit your daily limit/);
+  expect(inSettings).toContain(screen.getByText(/per visit/).textContent + cards.textContent);
 });
 
 test('a date in the past is rejected with an explanation', async () => {

@@ -289,15 +289,16 @@ const readyIn = (days: number): EventBody[] => [
   { kind: 'settingChanged', name: 'readyByModule', value: '9.1' },
 ];
 
-test('with a deadline, Today names the date, says whether the learner is on course, and leads to what is unread', async () => {
+test('with a deadline, Today names the date, says what is left, and leads to what is unread', async () => {
   await append(...readyIn(4));
   await show();
   const line = await screen.findByRole('link', { name: /^Module 9.1 by Thursday 26 November/ });
   expect(line.getAttribute('href')).toBe('/you/settings/#deadline');
-  await within(line).findByText('You’re not on track yet, with 1 section and 1 check to do in 5 days.');
+  await within(line).findByText('1 section and 1 check left: about 1 per visit, over 2 visits.');
   expect(screen.getByRole('link', { name: 'Start section' }).getAttribute('href')).toBe('/learn/9.1/two-harbours/');
   await append(read, ...finished(true));
-  await within(line).findByText('You’re on track, with 3 cards to start in 5 days.');
+  await within(line).findByText('No sections or checks left.');
+  await within(line).findByText('3 new cards should fit your daily limit.');
 });
 
 test('a review that has no cards until a section is read says so, and isn’t a link', async () => {
@@ -311,7 +312,7 @@ test('Today says when the cards of a deadline do not fit into the daily limit', 
   services = fakeServices(fixtureContent(withManyCards(200)));
   await append(read, ...readyIn(1));
   await show();
-  await screen.findByText(/^You’re behind: about \d+ cards won’t fit/);
+  await screen.findByText(/^About \d+ cards won’t fit/);
 });
 
 test('after the course, a day without cards asks for nothing, and only offers the outage of the week', async () => {
