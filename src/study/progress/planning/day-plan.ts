@@ -8,6 +8,7 @@ import { studyDayOf } from '#scheduling/study-day.ts';
 import { deadlineOf, type Deadline, type DeadlineRequest } from './deadline.ts';
 import { nextStep, pathOfStep, sectionStep, type CourseStep } from './next-step.ts';
 import { isAfterLongBreak, isShortDay, isStudied } from './recent-days.ts';
+import { earlyRetake, isFailedToday, isRetake } from './retake.ts';
 import type { DayRow, SettingsRow } from '#progress/projections/rows.ts';
 
 interface PlanRequest extends DeadlineRequest {
@@ -73,20 +74,31 @@ export const FEW_CARDS = 5;
 const QUESTIONS_PER_MINUTE = 2;
 
 export function dayPlan(request: PlanRequest): DayPlan {
-  const { modules, standing, days, hasOwnCards, now } = request;
+  const { standing, days, hasOwnCards, now } = request;
   const done = days.find(({ day }) => day === studyDayOf(now));
   const deadline = deadlineOf(request);
-  const urgent = deadline?.module && nextStep([deadline.module], standing);
-  const step = urgent ?? nextStep(modules, standing) ?? closingStep(request);
+  const step = courseStep(request, deadline);
   const isCourseAsked = !hasOwnCards || deadline !== null || hasStartedCourse(request);
   const course = courseTask(isCourseAsked ? step : null, done, deadline);
   const isRequired = course?.kind === 'course' && deadline !== null && deadline.stepsAhead < 0;
   const laterCards = isRequired ? cardsJoining(course, request.cards?.stillToTeach ?? 0) : 0;
   const tasks = [reviewTask(request, done, laterCards > 0), course].filter((task) => task !== null);
   // The cards of the last sections before a deadline can't wait until tomorrow, so the review follows those sections.
-  if (deadline?.mayBeLastVisit) tasks.reverse();
+  // A retake still comes after the review, which has its mistakes.
+  if (deadline?.mayBeLastVisit && !(step && isRetake(step, standing, now))) tasks.reverse();
   const open = tasks.filter((task) => 'minutes' in task);
   return { tasks, open, laterMinutes: minutesForCards(laterCards), step, isCourseAsked, deadline };
+}
+
+function courseStep(request: PlanRequest, deadline: Deadline | null): CourseStep | null {
+  const { modules, standing, days, now } = request;
+  const urgent = deadline?.module && nextStep([deadline.module], standing);
+  const next = nextStep(modules, standing);
+  const isInCheck = next?.kind === 'check' && next.open !== undefined;
+  const retake = isInCheck || deadline?.mayBeLastVisit ? null : earlyRetake(standing, days, now);
+  const step = urgent ?? retake ?? next ?? closingStep(request);
+  const isMoreAsked = deadline !== null && deadline.stepsAhead < 0;
+  return step && isMoreAsked && isFailedToday(step, standing, now) ? (deadline.askable[0] ?? null) : step;
 }
 
 /** A step that was only begun counts from the next day, because otherwise taking up the offer would reopen a finished day. */
@@ -118,7 +130,7 @@ function courseTask(step: CourseStep | null, done: DayRow | undefined, deadline:
   const [sections, checks] = [done?.sectionsRead ?? 0, done?.checksFinished ?? 0];
   const owed = Math.max(1 - sections - checks, -(deadline?.stepsAhead ?? 0));
   if (!step || owed <= 0) return sections + checks > 0 ? { kind: 'courseDone', sections, checks } : null;
-  const moreSteps = stepsAfter(step, deadline?.steps ?? []).slice(0, owed - 1);
+  const moreSteps = stepsAfter(step, deadline?.askable ?? []).slice(0, owed - 1);
   const minutes = [step, ...moreSteps].reduce((sum, each) => sum + minutesForStep(each), 0);
   return { kind: 'course', step, moreSteps, minutes };
 }

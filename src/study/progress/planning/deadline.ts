@@ -3,6 +3,7 @@ import type { ModuleSummary } from '#content/compiled.ts';
 import { studyDayOf, type Instant, type StudyDay } from '#scheduling/study-day.ts';
 import { deadlinePace, stepsPerVisit, usualPace, visitsLeft } from './deadline-pace.ts';
 import { checkStep, sectionStep, type CourseStep } from './next-step.ts';
+import { isFailedToday } from './retake.ts';
 import type { DayRow, SettingsRow } from '#progress/projections/rows.ts';
 import type { Standing } from '#progress/course/standing.ts';
 
@@ -12,6 +13,8 @@ export interface Deadline {
   readonly module: ModuleSummary | null;
   /** Its core sections that are not done and its checks that are not passed, in the order of the course. */
   readonly steps: readonly CourseStep[];
+  /** Those that today may still ask for. */
+  readonly askable: readonly CourseStep[];
   /** How many steps were taken today beyond an even share among the remaining visits. Negative while some are left. */
   readonly stepsAhead: number;
   /** Today's share of the steps or, once that's done, the next visit's. */
@@ -43,14 +46,16 @@ export function deadlineOf(request: DeadlineRequest): Deadline | null {
       .map((section) => sectionStep(module, section, standing))
       .concat(checkStep(module, standing) ?? []),
   );
+  const askable = steps.filter((step) => !isFailedToday(step, standing, now));
   const taken = stepsTakenToday(wanted, request);
   const [pace, usual] = [deadlinePace(settings, days, today), usualPace(settings, days, today)];
-  const share = stepsPerVisit(pace, usual, today, steps.length + taken);
+  const share = stepsPerVisit(pace, usual, today, askable.length + taken);
   const nextVisit = Math.min(today + usual.gapDays, settings.readyBy);
   return {
     day: settings.readyBy,
     module: settings.readyByModule === '' ? null : (wanted[0] ?? null),
     steps,
+    askable,
     stepsAhead: taken - share,
     perVisit: taken < share ? share : stepsPerVisit(pace, usual, nextVisit, steps.length),
     gapDays: pace.gapDays,

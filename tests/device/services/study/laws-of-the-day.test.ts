@@ -113,7 +113,7 @@ function forAnyLearner(
       if (start.hasImports && imported !== null) await importFile(imported);
       for (const [work, number] of before) await works[work]!(number);
       await look(false);
-      await learner.finishDay();
+      await learner.finishDay(undefined, start.seed % 3 === 0 ? 6 : 9);
       const { isDone } = await learner.day();
       for (const [work, number] of after) {
         await works[work]!(number);
