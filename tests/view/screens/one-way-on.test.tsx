@@ -249,9 +249,11 @@ test('a review that runs out of time says that a missed card is left, and can go
   await expectReviewToAgree(model);
   expect(text()).toContain('You have 1 card to retry.');
   await show(todayScreen);
-  expect((await screen.findByRole('link', { name: /1 card to retry/ })).getAttribute('href')).toBe('/review/#more');
-  await model.goOn();
-  expect(model.state.value.session.waiting).toHaveLength(1);
+  expect((await screen.findByRole('link', { name: /1 card to retry/ })).getAttribute('href')).toBe('/review/#retry');
+  for (const load of [model.loadRetries, model.goOn]) {
+    await load();
+    expect(model.state.value.session.waiting).toHaveLength(1);
+  }
 });
 
 test('an attempt without an answer is listed nowhere', async () => {

@@ -16,7 +16,7 @@ export function countDueCards(queue: TodaysQueue): number {
   const { rows, cards, today, dueBy } = queue;
   const all = [...rows.values()];
   const returning = new Set(returningQuestions(queue.missed, rows, today).map(({ card }) => card));
-  const isCurrent = ({ card, major }: CardRow): boolean => cards.has(card) && major >= majorOf(cards.get(card) ?? {});
+  const isCurrent = ({ card, major }: CardRow): boolean => cards.has(card) && major === majorOf(cards.get(card) ?? {});
   const ofCourse = withReturning(all, returning, rows).filter((row) => isCurrent(row) && isDueOn(row, today));
   const ownRows = all.filter(({ card, isOnlyImported }) => isOwnCardId(card) && !isOnlyImported);
   const own = dueOwnCards({ rows: ownRows, imported: importedDueDays(queue), textOf: keyOfOwnCard }, today, Infinity);

@@ -49,7 +49,7 @@ export function newCardsOfDay(request: NewCardsRequest): NewCards {
   const isNew = (id: string, major = 1): boolean => {
     const row = rows.get(id);
     if (!row) return !ownDeck?.imported?.dueDays.has(id) && !ownDeck?.imported?.suspended.has(id);
-    const isHidden = row.isSuspended || isBuried(row.buriedUntil, today);
+    const isHidden = row.major > major || row.isSuspended || isBuried(row.buriedUntil, today);
     return !isHidden && (row.memory === null || row.major < major);
   };
   const unseen = deck.cards.filter((card) => isNew(card.id, majorOf(card)));

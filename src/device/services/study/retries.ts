@@ -10,7 +10,7 @@ import type { TodaysQueue } from './todays-queue.ts';
 export function cardsToRetry({ rows, cards, today, filter }: TodaysQueue): readonly string[] {
   return [...rows.values()]
     .filter((row) => row.reviewDay === today && row.isToRetry && !row.isSuspended && !isBuried(row.buriedUntil, today))
-    .filter(({ card, major }) => isOwnCardId(card) || (cards.has(card) && major >= majorOf(cards.get(card) ?? {})))
+    .filter(({ card, major }) => isOwnCardId(card) || (cards.has(card) && major === majorOf(cards.get(card) ?? {})))
     .map(({ card }) => card)
     .filter((card) => filter?.ids.has(card) ?? true);
 }

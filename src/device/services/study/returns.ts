@@ -35,7 +35,7 @@ export function nextDueDay(queue: TodaysQueue): StudyDay {
   let first = imported ? reviewDayOf(settings, imported[1], today + 1) : Infinity;
   for (const row of rows.values()) {
     const card = cards.get(row.card);
-    const isCurrent = card ? row.major >= majorOf(card) : isOwnCardId(row.card);
+    const isCurrent = card ? row.major === majorOf(card) : isOwnCardId(row.card);
     if (isCurrent) first = Math.min(first, returnDay(queue, row, today + 1) ?? Infinity);
   }
   return first;

@@ -94,7 +94,9 @@ export function queueOfDay(deck: Deck, studyRows: StudyRows, today: StudyDay, { 
   const cards = new Map(deck.cards.map((card) => [card.id, card]));
   const ownCards = ownCardsIn(ownDeck);
   const rows = rowsByCard(cardRows, ownCards);
-  const missed = returningQuestions(practice?.missed ?? [], rows, today).filter(({ day }) => day < dueBy);
+  const missed = returningQuestions(practice?.missed ?? [], rows, today).filter(
+    ({ card, day }) => day < dueBy && cards.has(card),
+  );
   const returning = new Set(missed.map(({ card }) => card));
   const studied = days.filter(({ graded, day }) => graded > 0 && !isImpossible(day, today)).map(({ day }) => day);
   const spent = isExtra ? undefined : days.find(({ day }) => day === today);
@@ -119,7 +121,7 @@ export function queueOfDay(deck: Deck, studyRows: StudyRows, today: StudyDay, { 
   const { busyTexts } = own;
   const fresh = newCardsOfDay({ deck, studyRows, rows, today, postponedNew, ownRows, mostOwn, busyTexts });
   const ofCourse = withReturning(courseRows, returning, rows).filter(
-    (row) => row.major >= majorOf(cards.get(row.card) ?? {}) && isDueBy(row, dueBy, today),
+    (row) => row.major === majorOf(cards.get(row.card) ?? {}) && isDueBy(row, dueBy, today),
   );
   const ownWaiting = own.due.filter((row) => isDueBy(row, dueBy, today));
   const hasDue = [...ofCourse, ...ownWaiting].some((row) => isDueOn(row, today));

@@ -11,11 +11,12 @@ import { previewGrades } from '#services/study/grading.ts';
 import { rowsByCard } from '#services/study/own-deck.ts';
 import { readStudyRows } from '#services/study/study-rows.ts';
 import type { Services } from '#services/services.ts';
-import { queueForMore, todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
+import { queueForMore, queueOfDay, todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
 import { prepareCards } from '#features/cards/prepare-cards.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { stateOf } from '#features/page/screen-model.ts';
 import { withRetries } from '#services/study/retries.ts';
+import { cardsLeftOf } from './review-size.ts';
 import {
   beginReview,
   closeDrill,
@@ -122,17 +123,12 @@ export function createReviewModel(services: Services) {
     return counted ? ok(counted) : todaysQueue(services);
   };
 
-  const readMore = async () => {
-    const read = await todaysQueue(services);
-    return read.ok ? ok(queueForMore(read.value)) : read;
-  };
-
   /** With `mostCards`, the review ends after the first cards of the day's queue. */
-  const load = (mostCards?: number, readCards = readQueue) =>
+  const load = (mostCards?: number, choose = (queue: TodaysQueue) => queue) =>
     writeQueue.add(async () => {
-      const read = await readCards();
+      const read = await readQueue();
       if (!read.ok) return read;
-      const queue = withRetries(read.value, mostCards);
+      const queue = withRetries(choose(read.value), mostCards);
       // Missed questions come first, so the review has to wait for them.
       const drills = queue.missed.length > 0 ? await drillsFrom('loadMissed', services, queue) : [];
       const own = await readOwn(services, queue, FIRST_TEXTS);
@@ -156,8 +152,18 @@ export function createReviewModel(services: Services) {
       query = given;
       return load();
     },
+    loadPromised: (cards: number) =>
+      load(cards, (queue) => ({
+        ...queue,
+        entries: queue.entries.slice(0, cardsLeftOf(cards, queue, services.navigation)),
+      })),
+    loadRetries: () =>
+      load(undefined, ({ deck, studyRows, today }) => ({
+        ...queueOfDay(deck, studyRows, today, { isExtra: true }),
+        entries: [],
+      })),
     /** Asks more of the due cards, even if the day's minutes are used up. */
-    goOn: () => (state.value.queue?.filter ? load() : load(undefined, readMore)),
+    goOn: () => (state.value.queue?.filter ? load() : load(undefined, queueForMore)),
     refresh,
     /**
      * Catches up when the learner returns. Cards that were graded elsewhere leave the review. On a new study day, an open

@@ -64,11 +64,13 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
     if (paused) return void model.catchUp();
     // A review that was paused earlier would ask the cards of this one again.
     navigation.setEntryState(PAUSED_REVIEW, undefined);
-    // The address /review/#5 asks for just five cards, /review/#more goes past the day's limit, and /review/?tag=raft
-    // takes only the cards that this filter finds.
+    // The URL /review/#5 asks for just five cards, #more goes past the day's limit, #retry asks only the retries, and
+    // ?tag=raft takes only the cards that this filter finds.
     const { query, fragment } = navigation.address();
     if (query && !fragment) void model.loadFiltered(query);
-    else void (fragment === 'more' ? model.goOn() : model.load(Number(fragment) || undefined));
+    else if (fragment === 'more') void model.goOn();
+    else if (fragment === 'retry') void model.loadRetries();
+    else void (Number(fragment) > 0 ? model.loadPromised(Number(fragment)) : model.load());
   }, []);
   useEffect(() => onTimePassed(() => void model.catchUp()), []);
   const { queue, session, counts, error, isWriting, undos, drill, preview } = model.state.value;

@@ -4,7 +4,8 @@ import { FEW_CARDS } from '#progress/planning/day-plan.ts';
 import { finishingPass, isListed } from '#progress/course/standing.ts';
 import { isWeekly } from '#progress/planning/weekly-review.ts';
 import type { Day } from '#services/study/read-day.ts';
-import { queueOfDay } from '#services/study/todays-queue.ts';
+import { withRetries } from '#services/study/retries.ts';
+import { queueForMore } from '#services/study/todays-queue.ts';
 import { comingWords, moreDueWords } from '#features/day/left-words.ts';
 import { FIVE_CARDS, STUDY_MORE, type Way } from '#features/day/step-words.ts';
 
@@ -44,16 +45,18 @@ export function outlookWords({ plan, queue, left, rows, today }: Day): string {
 /** The quiet buttons below the main one. */
 export const sideWays = (day: Day): readonly Way[] => [otherReview(day), otherStep(day)].filter((way) => way !== null);
 
-function otherReview({ plan, queue, left, rows, today }: Day): Way | null {
+function otherReview({ plan, queue, left, today }: Day): Way | null {
   const [first] = plan.open;
   if (!queue) return null;
   if (first?.kind === 'review') {
     if (first.isPart) return { label: `Full review · ${queue.minutes} min`, path: '/review/' };
-    return first.minutes > LONG_REVIEW_MINUTES ? FIVE_CARDS : null;
+    // The retries are asked anyway, so they count towards the five.
+    const others = FEW_CARDS - first.retries;
+    return first.minutes > LONG_REVIEW_MINUTES && others > 0 ? { ...FIVE_CARDS, path: `/review/#${others}` } : null;
   }
   if (left.due > 0) return STUDY_MORE;
   if (queue.dueBy === today) return null;
-  const early = queueOfDay(queue.deck, rows, today, { isExtra: true }).entries.length;
+  const early = withRetries(queueForMore(queue)).entries.length;
   return early > 0 ? { label: `Review ${counted(early, 'card')} now`, path: STUDY_MORE.path } : null;
 }
 

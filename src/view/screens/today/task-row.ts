@@ -2,10 +2,9 @@
 import { counted } from '#base/counted.ts';
 import type { Task } from '#progress/planning/day-plan.ts';
 import { stepsFinishedOn, type FinishedStep } from '#progress/course/finished-steps.ts';
-import { hasTimeForCard } from '#scheduling/review-time.ts';
 import { dayStartMs } from '#scheduling/study-day.ts';
 import type { Day } from '#services/study/read-day.ts';
-import { STUDY_MORE, taskWords } from '#features/day/step-words.ts';
+import { taskWords } from '#features/day/step-words.ts';
 
 interface TaskRow extends Readonly<Record<'title' | 'note', string>> {
   /** Absent while there's nothing to open. */
@@ -16,7 +15,7 @@ interface TaskRow extends Readonly<Record<'title' | 'note', string>> {
   readonly failedScore?: number;
 }
 
-const REVIEW = { title: 'Today’s review', path: '/review/' };
+const REVIEW = 'Today’s review';
 
 export function taskRow(task: Task, day: Day): TaskRow {
   const { laterMinutes } = day.plan;
@@ -29,12 +28,11 @@ export function taskRow(task: Task, day: Day): TaskRow {
       return { ...words, note, minutes: task.minutes + laterMinutes, isDone: false };
     }
     case 'reviewLater':
-      return { title: REVIEW.title, note: 'Opens after the next section', minutes: laterMinutes, isDone: false };
+      return { title: REVIEW, note: 'Opens after the next section', minutes: laterMinutes, isDone: false };
     case 'reviewDone': {
       const { toRetry } = day.left;
       const note = counted(task.cards, 'card') + (toRetry > 0 ? ` · ${counted(toRetry, 'card')} to retry` : '');
-      const isOutOfTime = toRetry > 0 && !hasTimeForCard(day.queue?.leftMs ?? 0);
-      return { ...REVIEW, note, ...(isOutOfTime && { path: STUDY_MORE.path }), minutes: 0, isDone: true };
+      return { title: REVIEW, note, ...(toRetry > 0 && { path: '/review/#retry' }), minutes: 0, isDone: true };
     }
     case 'courseDone':
       return { ...finishedWords(task, day), minutes: 0, isDone: true };

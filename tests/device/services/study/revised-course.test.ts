@@ -4,6 +4,8 @@ import { moduleState } from '#progress/course/module-state.ts';
 import { nextStep } from '#progress/planning/next-step.ts';
 import { loadMissed } from '#screens/review/load-card-drills.ts';
 import { countDueCards } from '#services/study/due-count.ts';
+import { readFilteredQueue } from '#services/cards/filtered-queue.ts';
+import { withRetries } from '#services/study/retries.ts';
 import { todaysQueue } from '#services/study/todays-queue.ts';
 import type { ContentService } from '#services/content/content-service.ts';
 import { soundFixture, type Fixture } from '#tests/authoring/fixture.ts';
@@ -68,6 +70,32 @@ test('a card that is removed is neither asked nor counted as due', async () => {
   const queue = await queueOf(learner);
   expect(queue.entries.map(({ card }) => card)).not.toContain('reply-is-lost');
   expect(countDueCards(queue)).toBe(0);
+});
+
+test('a missed question whose card is removed doesn’t keep the review open', async () => {
+  const learner = await reader();
+  learner.goTo(1);
+  await learner.review('easy');
+  await learner.grade('retired', 1, 'review', 'again');
+  await learner.append({ kind: 'questionAnswered', item: 'any', module: '9.1', card: 'retired', isRight: false });
+  learner.goTo(0);
+  expect(await queueOf(learner)).toMatchObject({ missed: [], hasDue: false });
+});
+
+test.each([
+  ['due', 9, []],
+  ['waiting for a retry', 0, []],
+  ['reset', 9, [{ kind: 'cardReset', card: 'reply-is-lost' }]],
+] as const)('a card that a newer device has revised isn’t asked here when it’s %s', async (_state, daysAgo, events) => {
+  const learner = await reader();
+  learner.goTo(daysAgo);
+  await learner.grade('reply-is-lost', 2, 'review', 'again');
+  for (const event of events) await learner.append(event);
+  learner.goTo(0);
+  await learner.review('easy');
+  const queue = await queueOf(learner);
+  const filtered = await valueOf(readFilteredQueue(learner.services, '?from=course'));
+  expect([withRetries(queue).entries, filtered.entries, countDueCards(queue)]).toEqual([[], [], 0]);
 });
 
 test('new cards of a finished section join the reviews a few each day, until all have come', async () => {

@@ -41,6 +41,38 @@ const answer = async (name: RegExp) => {
   press(name);
 };
 
+test.for([0, 8])(
+  'reloading "just five" asks only the rest of them, after a break of %d days',
+  async (days, { onTestFinished }) => {
+    history.pushState(null, '', '#5');
+    onTestFinished(() => history.replaceState(null, '', '/'));
+    await begin(withManyCards(30));
+    services.pass({ days });
+    const reload = async (text: string | RegExp) => {
+      cleanup();
+      await show();
+      await screen.findByText(text);
+    };
+    await reload('1 of 5');
+    for (const number of [1, 2, 3, 4]) await grade(services, `watch-${number}`);
+    await reload('1 of 1');
+    await grade(services, 'watch-5');
+    await reload('Done for now');
+    services.pass({ days: 1 });
+    await reload('1 of 5');
+  },
+);
+
+test('the link to the retries asks no other card', async ({ onTestFinished }) => {
+  history.pushState(null, '', '#retry');
+  onTestFinished(() => history.replaceState(null, '', '/'));
+  await begin();
+  await grade(services, 'watch-3', 'again');
+  await show();
+  await screen.findByText('1 of 1');
+  expect(await question()).toBe('watch-3');
+});
+
 test('"just five" ends after five cards, and does not claim that the day is done', async ({ onTestFinished }) => {
   location.hash = '5';
   onTestFinished(() => void (location.hash = ''));

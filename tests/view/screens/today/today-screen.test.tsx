@@ -273,6 +273,21 @@ test('a long review has five cards beside it', async () => {
   expect(screen.getByRole('link', { name: 'Just five cards' }).getAttribute('href')).toBe('/review/#5');
 });
 
+test('a card to retry counts as one of those five', async () => {
+  services = fakeServices(fixtureContent(withManyCards(40)));
+  await append(read, { kind: 'settingChanged', name: 'newCardsPerDay', value: 40 });
+  services.pass({ days: 1 });
+  await grade(services, 'watch-1', 'again');
+  await show();
+  expect((await screen.findByRole('link', { name: 'Just five cards' })).getAttribute('href')).toBe('/review/#4');
+});
+
+test('a finished review with nothing to retry isn’t a link', async () => {
+  await grade(services, 'ferry-needs-two');
+  await show();
+  expect((await screen.findByText('Today’s review')).closest('a')).toBeNull();
+});
+
 test('the ring has a node for each card of the day, and lights those that are done', async () => {
   services = fakeServices(fixtureContent(withManyCards(6)));
   await append(read);
