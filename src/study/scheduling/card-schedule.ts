@@ -48,7 +48,7 @@ export function nextMemory(memory: Memory, before: CardMemory, day: StudyDay, gr
  * The study day on which a card that is graded on `day` becomes due. It is tomorrow at the earliest, and hard ≤ good <
  * easy (equal only at the longest interval). After Again, it is always the next study day; `session.ts` also brings the
  * card back within the session. With `load`, this is the day with the fewest due cards within the fuzz range. Without
- * it, the card's id decides.
+ * it, the card's id decides. A replay must leave `leastGoodDays` alone, so that old logs keep their due days.
  */
 export function dueDay(
   memory: Memory,
@@ -57,6 +57,7 @@ export function dueDay(
   grade: Grade,
   retention: number,
   load?: Load,
+  leastGoodDays = 1,
 ): StudyDay {
   const intervalDays = (of: Success, bounds: DayRange): number => {
     const idealDays = idealIntervalDays(memory, nextMemory(memory, before, day, of), retention);
@@ -65,7 +66,7 @@ export function dueDay(
       ? fuzzedDay(range, before.card, before.reps)
       : leastLoadedDay(range, idealDays, (days) => load.get(day + days) ?? 0);
   };
-  const goodDays = (): number => intervalDays('good', { least: 1, most: LONGEST_INTERVAL_DAYS });
+  const goodDays = (): number => intervalDays('good', { least: leastGoodDays, most: LONGEST_INTERVAL_DAYS });
   switch (grade) {
     case 'again':
       return day + 1;
@@ -79,6 +80,12 @@ export function dueDay(
       return unreachable(grade);
   }
 }
+
+/**
+ * A card that's recalled on a later day gets at least one day off. Otherwise, a few misses can leave it so unstable that
+ * Good means "tomorrow" ten times in a row.
+ */
+export const leastDaysAfterGood = (daysSinceGrade: number): number => (daysSinceGrade > 0 ? 2 : 1);
 
 /**
  * Whether a grade on `day` can have promised this due day, given the memory after the grade. The limit is more generous
@@ -120,7 +127,7 @@ export function lastSeenDay({ lastDay, latestDay }: CardMemory, day: StudyDay): 
 }
 
 /** Whole study days since the last grade. It is 0 before the first grade, or if the clock was set back. */
-function elapsedDays(before: CardMemory, day: StudyDay): number {
+export function elapsedDays(before: CardMemory, day: StudyDay): number {
   return Math.max(0, day - (lastSeenDay(before, day) ?? day));
 }
 

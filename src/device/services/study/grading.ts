@@ -3,7 +3,7 @@ import type { Result } from '#base/result.ts';
 import type { EventBody } from '#progress/log/event.ts';
 import type { CardRow } from '#progress/projections/rows.ts';
 import { reviewDayOf, type Rhythm } from '#progress/planning/weekly-review.ts';
-import { type CardMemory, dueDay, memoryDigest } from '#scheduling/card-schedule.ts';
+import { type CardMemory, dueDay, elapsedDays, leastDaysAfterGood, memoryDigest } from '#scheduling/card-schedule.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { grades, type Grade } from '#scheduling/memory.ts';
 import { correctedRetention } from '#scheduling/own-forgetting.ts';
@@ -72,7 +72,11 @@ export function withDueDays(
   dueCounts?: ReadonlyMap<StudyDay, number>,
 ): GradePreview {
   const before = memoryOf(facts.card, facts.major, facts.row);
-  const days = grades.map((grade) => [grade, dueDay(fsrs, before, facts.today, grade, facts.retention, dueCounts)]);
+  const least = leastDaysAfterGood(elapsedDays(before, facts.today));
+  const days = grades.map((grade) => [
+    grade,
+    dueDay(fsrs, before, facts.today, grade, facts.retention, dueCounts, least),
+  ]);
   return { ...facts, dueDays: Object.fromEntries(days) as Record<Grade, StudyDay> };
 }
 

@@ -4,6 +4,7 @@
  * each card, so that it can follow a slider. It assumes that the learner does every review and reads far enough ahead.
  */
 import { type Random, randomFrom } from '#base/random.ts';
+import { leastDaysAfterGood } from '#scheduling/card-schedule.ts';
 import { recallProbability } from '#scheduling/forgetting-curve.ts';
 import type { Memory, MemoryState } from '#scheduling/memory.ts';
 import { newCardsToday } from '#scheduling/new-cards.ts';
@@ -205,7 +206,8 @@ function review(memory: Memory, plan: StudyPlan, card: PlayedCard, day: StudyDay
   const first = memory.next(card.memory, Math.max(0, day - card.lastDay), isRecalled ? 'good' : 'again');
   const state = isRecalled ? first : memory.next(first, 0, 'good');
   const intervalDays = memory.intervalDays(state, correctedRetention(plan.retention, plan.forgetting));
-  Object.assign(card, { memory: state, lastDay: day, dueDay: day + Math.max(1, Math.round(intervalDays)) });
+  const leastDays = isRecalled ? leastDaysAfterGood(day - card.lastDay) : 1;
+  Object.assign(card, { memory: state, lastDay: day, dueDay: day + Math.max(leastDays, Math.round(intervalDays)) });
   return isRecalled ? 1 : 2;
 }
 

@@ -1,5 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { fsrs } from '#scheduling/fsrs.ts';
+import { cardProjection } from '#progress/projections/card-projection.ts';
 import type { EventBody } from '#progress/log/event.ts';
 import { grades } from '#scheduling/memory.ts';
 import { cardGraded, memoryOf, previewGrades } from '#services/study/grading.ts';
@@ -57,4 +59,32 @@ test('if the card cannot be read, there is an error and no promised day', async 
   const services = fakeServices();
   services.breakStorage({ kind: 'lost' });
   expect(await previewGrades(services, 'fog', 1)).toEqual({ ok: false, error: { kind: 'lost' } });
+});
+
+test('Good gives an often missed card two days, except as a retry, and old grades replay as they did', async () => {
+  const services = fakeServices();
+  const preview = () => valueOf(previewGrades(services, 'ferry-needs-two', 1));
+  for (let day = 0; day < 5; day++) {
+    services.pass({ days: 1 });
+    await services.progress.append([cardGraded(await preview(), 'again', 'review', 0)], services.clock.now());
+  }
+  const retry = await preview();
+  expect(retry.dueDays.good - retry.today).toBe(1);
+  services.pass({ days: 1 });
+  const due = await preview();
+  expect(Object.values(due.dueDays).map((day) => day - due.today)).toEqual([1, 1, 2, 3]);
+  const good = {
+    ...cardGraded(due, 'good', 'review', 0),
+    ...services.clock.now(),
+    id: '',
+    device: '',
+    seq: 0,
+    tick: 0,
+  };
+  const [old, conflicting] = [
+    { ...good, dueDay: due.today + 1 },
+    { ...good, memoryBefore: 'other' },
+  ];
+  const replayed = [good, old, conflicting].map((event) => cardProjection.on.cardGraded!(due.row!, event, fsrs));
+  expect(replayed.map(({ dueDay }) => dueDay! - due.today)).toEqual([2, 1, 1]);
 });
