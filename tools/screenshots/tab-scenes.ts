@@ -105,5 +105,5 @@ export const tabScenes: readonly Scene[] = [
     shows: /concepts? (is|are) fading/,
   },
   { name: 'you-finished', path: 'you/', study: passedAll, shows: 'Course record' },
-  { name: 'you-unfolded', path: 'you/', study: asUsual, act: unfold, shows: 'This forecast includes new cards' },
+  { name: 'you-unfolded', path: 'you/', study: asUsual, act: unfold, shows: 'Your next review is' },
 ];

@@ -1,4 +1,7 @@
-/** Keeps the days on which a card counted as remembered, so that the growth of a memory needs no replay of the log. */
+/**
+ * The days on which a card counted as remembered. Only release 1.6.0 reads them, from rows of the same projection
+ * version, so they can go when that version changes.
+ */
 import { daysUntilRecall } from './forgetting-curve.ts';
 import type { StudyDay } from './study-day.ts';
 
@@ -8,13 +11,9 @@ import type { StudyDay } from './study-day.ts';
  */
 export type RememberedSpans = readonly (readonly [from: StudyDay, until: StudyDay])[];
 
-/** The measure never changes, so that the learner can compare today's number with any that they have seen. */
 const WEEK_DAYS = 7;
 /** This is the lowest retention that a learner can choose, so a card that is reviewed on time keeps counting. */
 const LEAST_RECALL = 0.8;
-
-export const isRememberedOn = (spans: RememberedSpans, day: StudyDay): boolean =>
-  spans.some(([from, until]) => from <= day && day < until);
 
 /** The spans after a grade on `day`. The card counts from then on if its memory lasts for longer than a week. */
 export function spansAfter(before: RememberedSpans, day: StudyDay, stability: number): RememberedSpans {

@@ -17,7 +17,7 @@ test('a finished learner sees what a weekly review costs, chooses it, and is lef
 }) => {
   await restoreFinished(page, site.url);
   await chooseWeekly(page, 'On Mondays');
-  await expect(page.getByText(/you would recall about \d+ of your \d+ cards/)).toBeVisible();
+  await expect(page.getByText(/You’ll forget more than with daily reviews/)).toBeVisible();
   await page.locator('summary', { hasText: 'reminder' }).tap();
   const [file] = await Promise.all([
     page.waitForEvent('download'),

@@ -1,7 +1,6 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { BarChart, niceTop } from '#ui/charts/bar-chart.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { Grades } from '#ui/answers/grades.tsx';
@@ -85,24 +84,4 @@ test('a notice can be dismissed only if the screen handles that', () => {
   expect(screen.queryByRole('button')).toBeNull();
   rerender(<Notice onDismiss={() => {}}>Kept</Notice>);
   expect(screen.getByRole('button', { name: 'Dismiss' })).toBeTruthy();
-});
-
-test('a screen reader presents charts as tables', () => {
-  render(<BarChart caption="Cards in the next days" unit="cards" bars={[{ name: 'Monday', tick: 'Mo', value: 7 }]} />);
-  const forecast = screen.getByRole('table', { name: 'Cards in the next days' });
-  expect(within(forecast).getByRole('rowheader', { name: 'Monday' })).toBeTruthy();
-  expect(within(forecast).getByRole('cell', { name: '7' })).toBeTruthy();
-});
-
-test.each([
-  [0, 2],
-  [2, 2],
-  [3, 4],
-  [10, 10],
-  [23, 40],
-  [61, 80],
-  [99, 100],
-  [100, 100],
-])('the axis for a value of %d ends at %d', (value, top) => {
-  expect(niceTop(value)).toBe(top);
 });

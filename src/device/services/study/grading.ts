@@ -25,7 +25,7 @@ export interface GradePreview {
 }
 
 /** How many days ahead we count the due cards, so that no day gets many more than the others. */
-export const BALANCED_DAYS = 90;
+const BALANCED_DAYS = 90;
 
 /** A card's memory before its next grade. If the content has a newer major revision, the card counts as new. */
 export function memoryOf(card: string, major: number, row: CardRow | undefined): CardMemory {
@@ -67,10 +67,7 @@ export function previewAt(preview: GradePreview, time: Instant): GradePreview {
 }
 
 /** `dueCounts` says how many cards are due on each of the coming days. */
-export function withDueDays(
-  facts: Omit<GradePreview, 'dueDays'>,
-  dueCounts?: ReadonlyMap<StudyDay, number>,
-): GradePreview {
+function withDueDays(facts: Omit<GradePreview, 'dueDays'>, dueCounts?: ReadonlyMap<StudyDay, number>): GradePreview {
   const before = memoryOf(facts.card, facts.major, facts.row);
   const least = leastDaysAfterGood(elapsedDays(before, facts.today));
   const days = grades.map((grade) => [

@@ -1,6 +1,6 @@
 /**
  * Answers when something comes back, for every screen that says so. It asks the queue about the later day, so the
- * answers hold if the learner does nothing until then. `coming-days.ts` also plays the reviews in between.
+ * answers hold if the learner does nothing until then.
  */
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import { majorOf } from '#content/revision.ts';
@@ -16,6 +16,10 @@ import { queueOfDay, type TodaysQueue } from './todays-queue.ts';
 /** The whole queue of today or of a later day, whichever part of the cards `queue` has. */
 export const queueOn = ({ deck, studyRows }: TodaysQueue, day: StudyDay): TodaysQueue =>
   queueOfDay(deck, studyRows, day);
+
+/** Today's review while it's open, and otherwise the next one. */
+export const upcomingReview = (queue: TodaysQueue): TodaysQueue | undefined =>
+  openReview(queue) ? queue : nextReview(queue);
 
 /** The first review after today that has any card, or `undefined` if none will. */
 export function nextReview(queue: TodaysQueue): TodaysQueue | undefined {

@@ -1,7 +1,7 @@
 /**
  * Estimates what a pace leads to over months, by playing the coming days through with the learner's own cards. It takes
  * the days of reviews, the new cards and the shares of a day from the rules of the queue, but keeps only the memory of
- * each card, so that it can follow a slider. It assumes that the learner does every review and reads far enough ahead.
+ * each card, because the real planner is too slow. It assumes that the learner does every review and reads far enough ahead.
  */
 import { type Random, randomFrom } from '#base/random.ts';
 import { leastDaysAfterGood } from '#scheduling/card-schedule.ts';
@@ -14,7 +14,7 @@ import { slotsOf } from '#scheduling/queue.ts';
 import { hasTimeForCard, SECONDS_PER_CARD } from '#scheduling/review-time.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { type DeadlinePace, sharePerVisit, visitsLeft } from './deadline-pace.ts';
-import { lastReviewDay, nextReviewDay, reviewMinutesOn, type Rhythm, WEEK_DAYS } from './weekly-review.ts';
+import { lastReviewDay, reviewMinutesOn, type Rhythm } from './weekly-review.ts';
 
 export const OUTLOOK_DAYS = 90;
 /** How far ahead a learner can plan. */
@@ -50,14 +50,8 @@ export interface StudyPlan extends DeadlinePace, Rhythm {
 
 export interface Outlook {
   readonly reviewsPerDay: number;
-  /** On how many days the minutes run out before the cards do. */
-  readonly fullDays: number;
   /** How many cards are still new at the end. */
   readonly toLearn: number;
-  /** How many cards are in the reviews at the end. */
-  readonly started: number;
-  /** How many cards the learner would recall on the day after. */
-  readonly remembered: number;
 }
 
 /** Each card has its own random numbers, so that two paces are compared with the same luck. */
@@ -69,7 +63,6 @@ export function outlook(memory: Memory, plan: StudyPlan, days = OUTLOOK_DAYS): O
   const end = plan.today + days;
   const unseen: Unseen = { planned: plan.toLearn, course: plan.unplanned ?? 0, own: plan.ownToLearn ?? 0 };
   let reviews = 0;
-  let fullDays = 0;
   for (let day = plan.today; day < end; day++) {
     if (day <= plan.readyBy && (day - plan.today) % plan.gapDays !== 0) continue;
     const dueBy = lastReviewDay(plan, day);
@@ -77,7 +70,6 @@ export function outlook(memory: Memory, plan: StudyPlan, days = OUTLOOK_DAYS): O
     if (dueBy < day && due.length === 0) continue;
     const fresh = newOn(day, unseen, plan);
     let leftMs = day === plan.today ? plan.leftMs : reviewMinutesOn(plan, day) * 60_000;
-    let asked = 0;
     for (const next of inTurn(due, fresh, leftMs, visitsLeft(plan, day) === 1)) {
       if (!hasTimeForCard(leftMs)) break;
       const card = typeof next === 'string' ? newCard(next, day, cards.length) : next;
@@ -86,14 +78,11 @@ export function outlook(memory: Memory, plan: StudyPlan, days = OUTLOOK_DAYS): O
         unseen[next]--;
       }
       const answers = review(memory, plan, card, day);
-      asked++;
       reviews += answers;
       leftMs -= answers * SECONDS_PER_CARD * 1000;
     }
-    if (asked < due.length + fresh.length) fullDays++;
   }
-  const remembered = cards.reduce((sum, card) => sum + recallOn(end, card, plan), 0);
-  return { reviewsPerDay: reviews / days, fullDays, toLearn: unseen.planned, started: cards.length, remembered };
+  return { reviewsPerDay: reviews / days, toLearn: unseen.planned };
 }
 
 type Source = 'planned' | 'course' | 'own';
@@ -146,40 +135,6 @@ function inTurn(
   const ownDue = own.slice(0, room).filter((card) => typeof card !== 'string');
   const courseRoom = left - ownDue.length;
   return [...ofCourse.slice(0, courseRoom), ...own.slice(0, room)];
-}
-
-export interface RhythmOutlook {
-  /** How many of the cards that are begun the learner would recall. */
-  readonly ifDaily: number;
-  readonly ifWeekly: number;
-  /** How long a weekly review takes on average, with its new cards. */
-  readonly minutesPerWeek: number;
-}
-
-const COMPARED_WEEKS = [4, 8, 13];
-
-/**
- * Compares daily reviews from tomorrow on with weekly ones, and leaves a deadline aside. The cards are counted just before
- * a weekly review, when the difference is largest, and averaged over one, two and three months to even out chance.
- */
-export function rhythmOutlook(memory: Memory, plan: StudyPlan): RhythmOutlook {
-  const startingWith = (reviewOn: Rhythm['reviewOn']): StudyPlan => {
-    const rhythm = { ...plan, reviewOn, readyBy: 0, introducedToday: 0 };
-    const today = nextReviewDay(rhythm, plan.today + 1);
-    return { ...rhythm, today, leftMs: reviewMinutesOn(rhythm, today) * 60_000 };
-  };
-  const weekly = startingWith(plan.reviewOn === 'everyDay' ? 'monday' : plan.reviewOn);
-  const recalledWith = (start: StudyPlan): number => {
-    const begun = { ...start, toLearn: 0, unplanned: 0, ownToLearn: 0 };
-    const lengths = COMPARED_WEEKS.map((weeks) => weekly.today + WEEK_DAYS * weeks - start.today);
-    return lengths.reduce((sum, days) => sum + outlook(memory, begun, days).remembered, 0) / lengths.length;
-  };
-  const { reviewsPerDay } = outlook(memory, weekly, WEEK_DAYS * Math.max(...COMPARED_WEEKS));
-  return {
-    ifDaily: recalledWith(startingWith('everyDay')),
-    ifWeekly: recalledWith(weekly),
-    minutesPerWeek: (WEEK_DAYS * reviewsPerDay * SECONDS_PER_CARD) / 60,
-  };
 }
 
 /** How many cards will still be new after the day `readyBy`, because the daily minutes leave no room for them. */

@@ -1,30 +1,22 @@
 import { counted } from '#base/counted.ts';
 import type { Settings } from '#progress/log/settings.ts';
-import { daysToCatchUp } from '#progress/planning/catching-up.ts';
 import { isWeekly, reviewMinutesOn } from '#progress/planning/weekly-review.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
+import { minutesForCards } from '#scheduling/review-time.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import type { PlannedSchedule } from '#services/cards/import-plan.ts';
-import { pauses } from '#services/cards/pauses.ts';
 
 /** Says what taking these schedules means for the learner's coming days. */
-export async function outlookWords(
-  schedules: readonly PlannedSchedule[],
-  settings: Settings,
-  today: StudyDay,
-): Promise<string> {
+export function outlookWords(schedules: readonly PlannedSchedule[], settings: Settings, today: StudyDay): string {
   const active = schedules.flatMap(({ after }) => (after.memory && !after.isSuspended ? after.memory : []));
   const away = schedules.filter(({ after }) => after.isSuspended).length;
   const kept = `Each card keeps its due date${away > 0 ? `, and ${counted(away, 'card stays', 'cards stay')} suspended` : ''}.`;
   const due = active.filter(({ dueDay }) => dueDay <= today).length;
   if (due === 0) return kept;
-  const pause = pauses();
-  const days = await daysToCatchUp(fsrs, active, { today, settings }, () => pause(0));
   const waiting = `${kept} ${counted(due, 'card is', 'cards are')} due now`;
-  if (days === 1) return `${waiting}.`;
-  const minutes = `${counted(reviewMinutesOn(settings, today), 'minute')} ${isWeekly(settings, today) ? 'a review' : 'a day'}`;
-  const time = days === null ? 'more than a year' : `about ${days} days`;
-  return `${waiting}. With half of your ${minutes}, catching up takes ${time}. The other half stays free for the course.`;
+  const minutes = reviewMinutesOn(settings, today);
+  if (minutesForCards(2 * due) <= minutes) return `${waiting}.`;
+  const limit = `${counted(minutes, 'minute')} ${isWeekly(settings, today) ? 'a review' : 'a day'}`;
+  return `${waiting}. Catching up may take a while, because your limit is ${limit} and the course keeps up to half of that.`;
 }
 
 /** Says how fast the imported cards that are new join the reviews. */

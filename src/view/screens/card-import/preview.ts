@@ -35,6 +35,6 @@ export async function previewOf(
   const found = await previewSource(services, source, choices, reading);
   if (!found.ok) return found;
   const [settings, today] = [await readSettings(services.progress), studyDayOf(services.clock.now())];
-  const outlook = await outlookWords(schedulesOf(found.value.plan), settings, today);
+  const outlook = outlookWords(schedulesOf(found.value.plan), settings, today);
   return ok({ ...found.value, outlook, pace: newCardsWords(settings, today) });
 }

@@ -1,9 +1,9 @@
 import { useId, useMemo } from 'preact/hooks';
-import { counted, nounFor } from '#base/counted.ts';
+import { counted } from '#base/counted.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { outlook, OUTLOOK_DAYS, type StudyPlan } from '#progress/planning/outlook.ts';
 import { isWeekly, reviewMinutesOn, WEEK_DAYS } from '#progress/planning/weekly-review.ts';
-import { SECONDS_PER_CARD } from '#scheduling/review-time.ts';
+import { minutesForCards } from '#scheduling/review-time.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { useDraft } from './use-draft.ts';
 import styles from './settings-screen.module.css';
@@ -45,54 +45,32 @@ export function RetentionSetting({ plan, value, onChange }: RetentionSettingProp
         </p>
       </div>
       <Disclosure summary="How many reviews that takes">
-        <div class="stack tight quiet">{plan && <Estimate plan={plan} retention={percent / 100} />}</div>
+        <div class="stack tight quiet">{plan && <Estimate plan={plan} />}</div>
       </Disclosure>
     </>
   );
 }
 
-/** The reviews that a retention takes, beside the cards that the learner would remember for it. */
-function Estimate({ plan, retention }: { readonly plan: StudyPlan; readonly retention: number }) {
-  const { reviewsPerDay, remembered, started, fullDays } = useMemo(
-    () => outlook(fsrs, { ...plan, retention, gapDays: 1 }),
-    [plan, retention],
-  );
-  const { cards, today } = plan;
-  const [days, period, limit] = isWeekly(plan, today) ? [WEEK_DAYS, 'week', 'weekly'] : [1, 'day', 'daily'];
-  const mostMinutes = reviewMinutesOn(plan, today);
-  const reviews = Math.ceil(days * reviewsPerDay);
-  const minutes = (days * reviewsPerDay * SECONDS_PER_CARD) / 60;
+/** The simulation is too slow to follow the slider with a large deck, so it uses the saved retention. */
+function Estimate({ plan }: { readonly plan: StudyPlan }) {
+  const { reviewsPerDay } = useMemo(() => outlook(fsrs, { ...plan, gapDays: 1 }), [plan]);
+  const [days, period, limit] = isWeekly(plan, plan.today) ? [WEEK_DAYS, 'week', 'weekly'] : [1, 'day', 'daily'];
+  const reviews = days * reviewsPerDay;
   return (
     <>
-      <p>
-        A change applies from each card’s next review. If you study {limit} for the next {OUTLOOK_DAYS} days:
+      <p aria-live="polite" aria-atomic="true">
+        If you study {limit} for the next {OUTLOOK_DAYS} days, expect{' '}
+        <b>
+          {counted(Math.ceil(reviews), 'review')} a {period}
+        </b>{' '}
+        on average, in {minutesForCards(reviews)} of your {counted(reviewMinutesOn(plan, plan.today), 'minute')}. That
+        includes the cards you haven’t started yet.
       </p>
-      <div class={styles.outlook} aria-live="polite" aria-atomic="true">
-        <p>
-          <b>{reviews}</b> <Bar share={minutes / mostMinutes} />
-          {nounFor(reviews, 'review')} a {period} on average, in {Math.ceil(minutes)} of your{' '}
-          {counted(mostMinutes, 'minute')}
-        </p>
-        <p>
-          <b>{Math.round(remembered)}</b> <Bar share={remembered / Math.max(1, started)} />
-          of {counted(started, 'card')} remembered by then
-        </p>
-      </div>
       <p>
-        Based on {counted(cards.length, 'card')} you’ve started and {started - cards.length} still to come.{' '}
-        {fullDays > 0
-          ? `On ${counted(fullDays, 'day')}, you would reach your ${limit} limit.`
-          : `You would stay within your ${limit} limit.`}
+        With a lower retention, you’ll forget more. With a higher one, you may reach your {limit} limit, and then some
+        cards have to wait. A change applies from each card’s next review.
       </p>
     </>
-  );
-}
-
-function Bar({ share }: { readonly share: number }) {
-  return (
-    <svg aria-hidden="true">
-      <rect width={`${share * 100}%`} height="100%" />
-    </svg>
   );
 }
 

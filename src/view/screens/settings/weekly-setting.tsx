@@ -1,14 +1,10 @@
 import { useMemo } from 'preact/hooks';
 import { capitalized } from '#base/capitalized.ts';
-import { counted } from '#base/counted.ts';
 import { weekdays, type Settings } from '#progress/log/settings.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
-import { rhythmOutlook, type StudyPlan } from '#progress/planning/outlook.ts';
-import { openReview, planOfQueue } from '#services/study/planned-day.ts';
-import { nextReview } from '#services/study/returns.ts';
-import type { TodaysQueue } from '#services/study/todays-queue.ts';
+import type { StudyPlan } from '#progress/planning/outlook.ts';
+import { upcomingReview } from '#services/study/returns.ts';
 import { useQueue } from '#features/memory/use-queue.ts';
-import { dayWords } from '#features/words/date-words.ts';
+import { upcomingWords } from '#features/day/upcoming-words.ts';
 import { ChoiceField } from '#features/cards/choice-field.tsx';
 
 interface WeeklySettingProps {
@@ -24,12 +20,14 @@ const options = (['everyDay', ...weekdays] as const).map((value) => [value, rhyt
 
 /** Lets a finished learner review on one weekday only, after saying what that costs. */
 export function WeeklySetting({ plan, value, onChange }: WeeklySettingProps) {
-  const cost = useMemo(() => costWords(plan), [plan]);
   const queue = useQueue();
-  const next = useMemo(() => queue && nextWords(queue), [queue]);
+  const next = useMemo(() => queue && upcomingWords(queue, upcomingReview(queue)), [queue]);
   return (
     <div class="stack">
-      <p>{cost}</p>
+      <p>
+        You’ll forget more than with daily reviews, especially the cards you’ve learned recently. Each review is also
+        longer, and can take up to seven times your daily limit.
+      </p>
       <ChoiceField
         label="When to review"
         {...{ value, options }}
@@ -43,25 +41,4 @@ export function WeeklySetting({ plan, value, onChange }: WeeklySettingProps) {
       </p>
     </div>
   );
-}
-
-/** An average says little about the first weekly review, which can be several times as long. */
-function nextWords(queue: TodaysQueue): string {
-  if (!openReview(queue) && planOfQueue(queue).laterMinutes > 0)
-    return 'Your next review is today, after the next section.';
-  const next = openReview(queue) ? queue : nextReview(queue);
-  const review = next && openReview(next);
-  if (!next || !review) return '';
-  const day = next === queue ? 'today' : `on ${dayWords(next.today)}`;
-  const cards = counted(review.cards + review.retries, 'card');
-  return `Your next review is ${day}, with ${cards} in about ${counted(review.minutes, 'minute')}.`;
-}
-
-function costWords(plan: StudyPlan): string {
-  if (plan.cards.length === 0) return 'Once you’ve started some cards, you’ll see here what a weekly review costs.';
-  const outlook = rhythmOutlook(fsrs, plan);
-  const [ifDaily, ifWeekly] = [Math.round(outlook.ifDaily), Math.round(outlook.ifWeekly)];
-  const comparison = ifWeekly < ifDaily ? `instead of ${ifDaily}` : 'which is no fewer than';
-  const minutes = counted(Math.ceil(outlook.minutesPerWeek), 'minute');
-  return `Just before a weekly review, you would recall about ${ifWeekly} of your ${counted(plan.cards.length, 'card')}, ${comparison} with daily reviews. Over the next three months, that review would take ${minutes} on average, including its new cards.`;
 }

@@ -1,12 +1,9 @@
 import { signal } from '@preact/signals';
 import { calibration, type Calibration } from '#assessment/calibration.ts';
-import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
-import { begunRows, conceptLevels, type ConceptLevels } from '#progress/memory/concept-level.ts';
-import type { GrownCard } from '#scheduling/memory-growth.ts';
+import { conceptLevels, type ConceptLevels } from '#progress/memory/concept-level.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { Services } from '#services/services.ts';
-import { comingDays, type ComingDay } from '#services/study/coming-days.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import { dayOf, type Day } from '#services/study/read-day.ts';
 import { readStudyRows, type StudyRows } from '#services/study/study-rows.ts';
@@ -21,17 +18,14 @@ export interface YouState extends StudyRows {
   /** Both are `null` if the course's cards are not on this device. */
   readonly queue: TodaysQueue | null;
   readonly levels: ConceptLevels | null;
-  /** The cards that the learner has graded, those of the course and their own. */
-  readonly graded: readonly GrownCard[];
   readonly calibration: readonly Calibration[];
-  readonly forecast: readonly ComingDay[];
   readonly looks: readonly NamedLook[];
 }
 
 const noAnswers = { guess: { right: 0, of: 0 }, think: { right: 0, of: 0 }, sure: { right: 0, of: 0 } };
 
 /** The progress of the learner, which is updated whenever the log changes. */
-export function createYouModel({ progress, content, clock }: Services, forecastDays = 0) {
+export function createYouModel({ progress, content, clock }: Services) {
   const state = signal<YouState | null>(null);
   const error = signal<StorageError | null>(null);
 
@@ -47,7 +41,6 @@ export function createYouModel({ progress, content, clock }: Services, forecastD
     }
     const day = dayOf({ modules: rows.value.modules, rows: rows.value, deck, index: null, now: clock.now() });
     const { today, queue } = day;
-    const forecast = queue ? await comingDays(progress, queue, forecastDays) : [];
     const looks = queue ? await loadLooks(content, queue) : [];
     if (!isLatest()) return;
     if (!answers.ok) error.value = answers.error;
@@ -56,12 +49,10 @@ export function createYouModel({ progress, content, clock }: Services, forecastD
       state.value = {
         ...rows.value,
         levels: queue && conceptLevels(queue),
-        graded: queue ? gradedCards(queue) : [],
         day,
         today,
         queue,
         calibration: calibration(answers.value?.counts ?? noAnswers),
-        forecast,
         looks,
       };
     }
@@ -69,8 +60,3 @@ export function createYouModel({ progress, content, clock }: Services, forecastD
 
   return { state, error, load, watch: () => keepLoading(progress, load) };
 }
-
-const gradedCards = ({ deck, rows }: TodaysQueue): readonly GrownCard[] => [
-  ...begunRows(deck.cards, rows),
-  ...[...rows.values()].filter(({ card, memory }) => memory && isOwnCardId(card)),
-];

@@ -8,7 +8,6 @@ import type { SettingName } from '#progress/log/settings.ts';
 import { filterCards, noFilter } from '#services/cards/card-filter.ts';
 import { readCardList } from '#services/cards/card-list.ts';
 import { countDecks } from '#services/cards/decks.ts';
-import { comingDays } from '#services/study/coming-days.ts';
 import { withRetries } from '#services/study/retries.ts';
 import { root } from '#tests/support/built-site.ts';
 import { createDailyLearner, type DailyLearner } from '#tests/support/daily-learner.ts';
@@ -154,7 +153,6 @@ test('the decks add up to all cards and to Today’s review, and each button rev
     const sumOf = (count: 'today' | 'cards') => shown.reduce((sum, id) => sum + (decks.get(id)?.[count] ?? 0), 0);
     expect([sumOf('today'), sumOf('cards')]).toEqual([today, filterCards(list, noFilter).length]);
     expect(filterCards(list, { ...noFilter, show: 'due' })).toHaveLength(today);
-    expect((await comingDays(learner.services.progress, list.queue, 1))[0]?.cards).toBe(today);
     for (const [id, count] of [
       ['', today],
       ...shown.map((each) => [each, decks.get(each)?.today ?? 0] as const),

@@ -10,7 +10,6 @@ import { fsrs } from '#scheduling/fsrs.ts';
 import { grades, type Grade } from '#scheduling/memory.ts';
 import { describeDue, studyDayOf } from '#scheduling/study-day.ts';
 import { readFilteredQueue } from '#services/cards/filtered-queue.ts';
-import { comingDays } from '#services/study/coming-days.ts';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { askedCards } from '#services/study/planned-day.ts';
 import { nextReview, returnDay, whenAskedAgain, whenMissReturns } from '#services/study/returns.ts';
@@ -130,19 +129,6 @@ test('a day brings what was announced for it, if the learner does nothing in bet
     }
   });
   return fc.assert(law, { seed: 60, numRuns: 100 });
-});
-
-test('each of the coming days brings as many cards as announced, if the learner does the reviews and knows the cards', () => {
-  const law = fc.asyncProperty(histories, async (history) => {
-    const { services, queue, review } = await studyAfter(history);
-    for (const announced of await comingDays(services.progress, await queue(), 14)) {
-      const asked = await queue();
-      expect({ day: asked.today, cards: askedCards(asked).length }).toEqual(announced);
-      await review(asked);
-      services.pass({ days: 1 });
-    }
-  });
-  return fc.assert(law, { seed: 60, numRuns: 30 });
 });
 
 test('an imported backlog does not make a deadline look out of reach, because the course keeps half of each day', async () => {

@@ -2,12 +2,9 @@ import { expect, test } from 'vitest';
 import type { EventBody } from '#progress/log/event.ts';
 import { weekdays } from '#progress/log/settings.ts';
 import { lastReviewDay, nextReviewDay } from '#progress/planning/weekly-review.ts';
-import { fsrs } from '#scheduling/fsrs.ts';
-import { rhythmOutlook } from '#progress/planning/outlook.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import { countDueCards } from '#services/study/due-count.ts';
 import { cardGraded, previewGrades, returnWords } from '#services/study/grading.ts';
-import { planOf } from '#services/study/study-plan.ts';
 import { queueForMore, todaysQueue } from '#services/study/todays-queue.ts';
 import { weekdayName } from '#features/words/date-words.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
@@ -84,23 +81,4 @@ test('a button names the review in which the card returns, while the card keeps 
   const preview = await valueOf(previewGrades(services, 'watch-25', 1));
   expect(returnWords(preview, 'good')).toBe('in 7 days');
   expect(preview.dueDays.good - preview.today).toBeLessThan(7);
-});
-
-test('a weekly review costs more with young memories than with old ones', async () => {
-  const plan = planOf(await (await weeklyLearner()).queue());
-  const costWith = (stability: number) => {
-    const card = { memory: { stability, difficulty: 5 }, lastDay: plan.today, dueDay: plan.today + stability };
-    const own = { ...plan, cards: Array.from({ length: 300 }, () => card) };
-    const { ifDaily, ifWeekly } = rhythmOutlook(fsrs, own);
-    return ifDaily - ifWeekly;
-  };
-  expect(costWith(1)).toBeGreaterThan(1);
-  expect(costWith(200)).toBe(0);
-});
-
-test('the minutes of a weekly review include its new cards', async () => {
-  const plan = planOf(await (await weeklyLearner()).queue());
-  const minutesWith = (toLearn: number) => rhythmOutlook(fsrs, { ...plan, toLearn }).minutesPerWeek;
-  // Ten new cards take more than three minutes, before any of them returns.
-  expect(minutesWith(300) - minutesWith(0)).toBeGreaterThan(3);
 });

@@ -1,7 +1,6 @@
 /** Exact examples, with learners who never forget, so that each figure can be worked out by hand. */
 import { expect, test } from 'vitest';
-import { daysToCatchUp } from '#progress/planning/catching-up.ts';
-import { outlook, reachableDay, rhythmOutlook, shortfall } from '#progress/planning/outlook.ts';
+import { outlook, reachableDay, shortfall } from '#progress/planning/outlook.ts';
 import { defaultSettings } from '#progress/log/settings.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 
@@ -19,17 +18,14 @@ const planWith = (cardsPerDay: number) => ({
 });
 
 test.each([
-  [3, 0],
-  [4, 1],
-  [7, 2],
-])('at three cards a day, %d due cards overfill %d days', (count, fullDays) => {
-  expect(outlook(once, { ...planWith(3), cards: dueCards(count) }, 10)).toEqual({
-    reviewsPerDay: count / 10,
-    fullDays,
-    toLearn: 0,
-    started: count,
-    remembered: count,
-  });
+  [5, 2.5],
+  [7, 3],
+])('at three cards a day, %d due cards make %d reviews a day over two days', (count, reviewsPerDay) => {
+  expect(outlook(once, { ...planWith(3), cards: dueCards(count) }, 2)).toEqual({ reviewsPerDay, toLearn: 0 });
+});
+
+test('a recalled card gets a day off, as it does in a real review', () => {
+  expect(outlook(askingEvery(1), { ...planWith(3), cards: dueCards(1) }, 10).reviewsPerDay).toBe(0.5);
 });
 
 test.each([
@@ -51,33 +47,4 @@ test('a date is suggested up to a year ahead', () => {
 test('new cards only go before due ones on the last visit', () => {
   const plan = { ...planWith(1), cards: dueCards(9), toLearn: 3, gapDays: 7, readyBy: today + 16 };
   expect(shortfall(once, plan)).toBe(2);
-});
-
-test('six cards that return every week take two minutes a week', () => {
-  const { minutesPerWeek, ...recalled } = rhythmOutlook(askingEvery(7), { ...planWith(3), cards: dueCards(6) });
-  expect(minutesPerWeek).toBeCloseTo(2, 10);
-  expect(recalled).toEqual({ ifDaily: 6, ifWeekly: 6 });
-});
-
-test.each([
-  [3, 1],
-  [4, 2],
-  [1095, 365],
-  [1096, null],
-])('with half of six cards a day, a backlog of %d cards takes %s days', async (length, days) => {
-  const cards = Array.from({ length }, () => ({ ...forever, lastDay: today - 1, dueDay: today }));
-  const settings = { ...defaultSettings, reviewMinutesPerDay: 2 };
-  expect(await daysToCatchUp(once, cards, { today, settings })).toBe(days);
-});
-
-test('forgotten cards make a backlog last longer', async () => {
-  const cards = Array.from({ length: 230 }, () => ({
-    stability: 200,
-    difficulty: 4,
-    lastDay: today - 210,
-    dueDay: today - 10,
-  }));
-  const days = await daysToCatchUp(fsrs, cards, { today, settings: defaultSettings });
-  expect(days).toBeGreaterThan(11);
-  expect(days).toBeLessThan(16);
 });

@@ -18,16 +18,16 @@ async function open(services = fakeServices(fixtureContent(withManyCards(200))))
 const chooseDate = (value: string) => fireEvent.change(screen.getByLabelText('Ready by'), { target: { value } });
 const figure = (words: RegExp) => Number.parseInt(screen.getByText(words).textContent);
 
-test('the slider shows reviews against remembered cards while it moves, and saves when it is released', async () => {
+test('the slider saves and estimates its reviews when it is released', async () => {
   const { progress } = await open();
-  const [reviews, remembered] = [figure(/reviews a day/), figure(/of 200 cards remembered/)];
+  const reviews = figure(/reviews a day/);
   const slider = screen.getByRole('slider', { name: /Desired retention/ });
   fireEvent.input(slider, { target: { value: '95' } });
-  expect(figure(/reviews a day/)).toBeGreaterThan(reviews);
-  expect(figure(/cards remembered/)).toBeGreaterThan(remembered);
+  expect(figure(/reviews a day/)).toBe(reviews);
   expect((await readSettings(progress)).retention).toBe(0.9);
   fireEvent.change(slider);
   await waitFor(async () => expect((await readSettings(progress)).retention).toBe(0.95));
+  await waitFor(() => expect(figure(/reviews a day/)).toBeGreaterThan(reviews));
 });
 
 test('a date spreads the new cards, and once it has passed the usual number applies again', async () => {

@@ -1,0 +1,12 @@
+import { expect, test } from 'vitest';
+import { defaultSettings } from '#progress/log/settings.ts';
+import { outlookWords } from '#screens/card-import/history-outlook.ts';
+import type { PlannedSchedule } from '#services/cards/import-plan.ts';
+
+test.each([
+  [22, /22 cards are due now\.$/],
+  [23, /23 cards are due now\. Catching up may take a while/],
+])('an import with %d due cards only warns if they need over half of a day’s review', (length, words) => {
+  const due = { after: { memory: { dueDay: 100 }, isSuspended: false } } as PlannedSchedule;
+  expect(outlookWords(Array<PlannedSchedule>(length).fill(due), defaultSettings, 100)).toMatch(words);
+});
