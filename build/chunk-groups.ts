@@ -45,7 +45,7 @@ export const chunks: Readonly<Record<string, Chunk>> = {
   today: { files: ['src/view/screens/today/returning.tsx'] },
 
   rules: { folders: ['src/study/scheduling', 'src/view/features/words'] },
-  progress: { folders: ['src/study/progress'] },
+  progress: { folders: ['src/study/progress', 'src/study/planner'] },
   widgets: {
     folders: [
       'src/view/ui/controls',

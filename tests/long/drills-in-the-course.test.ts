@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseDrillId } from '#assessment/drill-head.ts';
 import { headOf, startAttempt } from '#assessment/check-attempt.ts';
 import { loadCardDrills } from '#screens/review/load-card-drills.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
+import { readReview } from '#tests/support/read-review.ts';
 import { now, readCourse } from '#tools/screenshots/studied-weeks.ts';
 import { root } from '#tests/support/built-site.ts';
 import { createLearner } from '#tests/support/learner.ts';
@@ -32,7 +32,7 @@ test.each([1, 2])(
     const met: number[] = [];
     for (let day = 0; day < 10; day++) {
       learner.goTo(10 - day);
-      met.push((await loadCardDrills(services, await valueOf(todaysQueue(services)))).length);
+      met.push((await loadCardDrills(services, await readReview(services))).length);
       await learner.review();
       const section = module.sections[day / days];
       if (section) await learner.read(module, section.id);

@@ -6,7 +6,7 @@ import { compile } from '#authoring/compile/compile.ts';
 import type { CheckBank, Deck, DeeperContent, TrackIndex } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
 import type { LogEvent } from '#progress/log/event.ts';
-import { nextStep } from '#progress/planning/next-step.ts';
+import { nextStep } from '#progress/course/next-step.ts';
 import { outagesOf } from '#progress/course/outages.ts';
 import { replay } from '#progress/projections/replay.ts';
 import type { CheckRow, PromptRow, SectionRow } from '#progress/projections/rows.ts';
@@ -14,8 +14,8 @@ import { fsrs } from '#scheduling/fsrs.ts';
 import { nextItem, resultOf, withAnswer, withSubstitutes } from '#assessment/check-attempt.ts';
 import { namedContent, type ContentService } from '#services/content/content-service.ts';
 import { foreignShareOf } from '#services/content/foreign-share.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
 import { createLearner } from '#tests/support/learner.ts';
+import { idsToStart, readReview } from '#tests/support/read-review.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { standingFrom } from '#tests/support/standing.ts';
 import { linesOf, releases, sample } from './samples.ts';
@@ -133,7 +133,8 @@ test.each<[string, number]>([
   learner.goTo(30);
   await learner.grade(card, major, 'recall', 'good');
   learner.goTo(0);
-  const { entries, toStart } = await valueOf(todaysQueue(learner.services));
+  const { entries, collection } = await readReview(learner.services);
+  const toStart = idsToStart(collection);
   expect(deck.cards.find(({ id }) => id === card)?.isDeeper).toBe(true);
   expect(entries.map((entry) => entry.card)).toEqual([card]);
   expect(toStart).not.toContain(card);
@@ -151,7 +152,8 @@ test('every card of a deeper section keeps its schedule, so it does not matter w
   // A day has only so many reviews, and it asks only one of the cards that give each other away.
   for (let daysAgo = 20; daysAgo > 0; daysAgo--) {
     learner.goTo(daysAgo);
-    const { entries, toStart } = await valueOf(todaysQueue(learner.services));
+    const { entries, collection } = await readReview(learner.services);
+    const toStart = idsToStart(collection);
     expect(deeper.filter(({ id }) => toStart.includes(id))).toEqual([]);
     for (const { card } of entries) seen.add(card);
     await learner.review('easy');

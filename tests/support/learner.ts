@@ -13,6 +13,8 @@ import type { Item } from '#content/questions/item.ts';
 import { majorOf } from '#content/revision.ts';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import type { StepOption } from '#content/actions/action-rules.ts';
+import { queueOf } from '#planner/review.ts';
+import { readCollection } from '#services/study/read-collection.ts';
 import { optionsOfAsk } from '#tests/support/step-options.ts';
 import { firstHalvesEnded } from '#features/modules/first-halves.ts';
 import type { EventBody } from '#progress/log/event.ts';
@@ -22,7 +24,6 @@ import { studyDayOf, type Instant } from '#scheduling/study-day.ts';
 import { promptOfStep } from '#screens/lesson/lesson-answers.ts';
 import type { ContentService } from '#services/content/content-service.ts';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { responseTo } from './responses.ts';
 
@@ -73,9 +74,9 @@ export function createLearner(content: ContentService, now: Instant) {
 
     /** Answers all cards of the day's queue. */
     review: async (given?: Grade) => {
-      const { entries, cards } = valueOf(await todaysQueue(services));
-      for (const { card } of entries) {
-        const found = cards.get(card);
+      const collection = valueOf(await readCollection(services));
+      for (const { card } of queueOf(collection).entries) {
+        const found = collection.cards.get(card);
         if (found) await grade(card, majorOf(found), 'review', given ?? usualGrade());
       }
     },

@@ -1,9 +1,10 @@
 /** Lets a simulated learner study for 90 days, with the queue, the session, the due days and the log of the app. */
+import { reviewOf } from '#planner/review.ts';
 import type { EventBody } from '#progress/log/event.ts';
 import type { SettingName, Settings } from '#progress/log/settings.ts';
 import { currentCard, gradeCurrent, startSession } from '#scheduling/session.ts';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
+import { readCollection } from '#services/study/read-collection.ts';
 import { fixtureContent } from './fixture-content.ts';
 import { withManyCards } from './many-cards.ts';
 import { createMemoryStore } from './memory-store.ts';
@@ -43,7 +44,7 @@ export async function studyWithQuorum(learner: Learner, settings: Partial<Settin
 
   const answers: Answer[] = [];
   for (; day < FIRST_DAY + DAYS; day++) {
-    const queue = await valueOf(todaysQueue(services));
+    const queue = reviewOf(await valueOf(readCollection(services)));
     let session = startSession(queue.entries, queue.leftMs);
     for (let open = currentCard(session); open; open = currentCard(session)) {
       const { card } = open;

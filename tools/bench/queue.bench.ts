@@ -1,7 +1,13 @@
 import { randomFrom } from '#base/random.ts';
-import { type QueueRequest, reviewQueue } from '#scheduling/queue.ts';
+import { type Candidates, fillSlots } from '#planner/limit.ts';
+import { mixedGroups } from '#planner/order.ts';
 import type { Bench } from './bench-run.ts';
 import { counted, type Measured, median, milliseconds } from './measure.ts';
+
+interface QueueRequest extends Candidates {
+  readonly concepts: Parameters<typeof mixedGroups>[1];
+  readonly slots: number;
+}
 
 const CARDS = 100_000;
 const CONCEPTS = 200;
@@ -19,8 +25,8 @@ export function* benchQueue({ patience: { runs, scale } }: Bench): Iterable<Meas
     budget: '',
   });
   yield row('', usual);
-  yield row(', after a pause', { ...usual, lastStudyDay: TODAY - 30 });
-  yield row(', all of them asked', { ...usual, settings: { newCardsPerDay: 10, reviewMinutesPerDay: cards } });
+  yield row(', after a pause', { ...usual, isGentle: true });
+  yield row(', all of them asked', { ...usual, slots: cards });
 }
 
 /** A request for a day on which this many cards are due. */
@@ -33,7 +39,7 @@ function requestOf(count: number): QueueRequest {
     concept: concepts[below(CONCEPTS)] ?? '',
   }));
   return {
-    cards: cards.map(({ id }) => ({
+    due: cards.map(({ id }) => ({
       card: id,
       dueDay: TODAY - below(60),
       lastDay: TODAY - 60 - below(60),
@@ -42,21 +48,19 @@ function requestOf(count: number): QueueRequest {
       isSuspended: false,
       buriedUntil: null,
     })),
-    deck: { cards, lookAlikes: concepts.slice(1).map((concept, index) => [concept, concepts[index] ?? '']) },
-    newCards: [],
-    today: TODAY,
-    settings: { newCardsPerDay: 10, reviewMinutesPerDay: 15 },
-    introducedToday: 0,
-    spentMsToday: 0,
-    lastStudyDay: TODAY - 1,
-    secondsPerCard: 8,
+    concepts: {
+      cards: new Map(cards.map((card) => [card.id, card])),
+      deck: { lookAlikes: concepts.slice(1).map((concept, index) => [concept, concepts[index] ?? '']) },
+    },
+    fresh: [],
+    slots: 113,
   };
 }
 
 function medianMs(request: QueueRequest, runs: number): number {
   const times = Array.from({ length: runs }, () => {
     const start = performance.now();
-    reviewQueue(request);
+    mixedGroups(fillSlots(request, request.slots, TODAY), request.concepts);
     return performance.now() - start;
   });
   return median(times);

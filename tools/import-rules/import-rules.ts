@@ -20,7 +20,7 @@ export const layers = {
   base: ['base'],
   content: ['content'],
   simulation: ['simulator', 'protocols', 'narration', 'puzzles', 'lab', 'design'],
-  study: ['scheduling', 'assessment', 'progress', 'drills', 'text-search', 'card-files'],
+  study: ['scheduling', 'assessment', 'progress', 'planner', 'drills', 'text-search', 'card-files'],
   device: ['storage', 'sync', 'workers', 'services', 'service-worker', 'fallbacks'],
   view: ['ui', 'figures', 'features', 'screens', 'app'],
 } as const;
@@ -72,7 +72,7 @@ export const folders: Readonly<Record<string, Folder>> = {
     imports: ['protocols', 'simulator', 'base'],
   },
   scheduling: {
-    owns: 'FSRS, study days, due dates and the review queue',
+    owns: 'FSRS, study days, due dates and the review session',
     imports: ['base'],
   },
   assessment: {
@@ -82,6 +82,10 @@ export const folders: Readonly<Record<string, Folder>> = {
   progress: {
     owns: 'events, event ordering and projections',
     imports: ['scheduling', 'assessment', 'content', 'base'],
+  },
+  planner: {
+    owns: 'the day’s review, tasks, deadline and offers',
+    imports: ['progress', 'scheduling', 'assessment', 'content', 'base'],
   },
   drills: {
     owns: 'drill generators',

@@ -3,6 +3,9 @@ export const SECONDS_PER_CARD = 20;
 
 export const minutesForCards = (count: number): number => Math.ceil((count * SECONDS_PER_CARD) / 60);
 
+/** How many cards fit into this time, rounded up, because a card that was started in time may be finished. */
+export const slotsIn = (ms: number): number => Math.max(0, Math.ceil(ms / (SECONDS_PER_CARD * 1000)));
+
 const LONGEST_GRADE_MS = 60_000;
 
 /**

@@ -3,8 +3,12 @@
  * nothing about memory or due days, and its caller writes the events.
  */
 import type { Grade } from './memory.ts';
-import type { QueuedCard } from './queue.ts';
 import { countedMs, hasTimeForCard } from './review-time.ts';
+
+export interface QueuedCard {
+  readonly card: string;
+  readonly isNew: boolean;
+}
 
 /** How many other cards come before a card that was graded Again returns. */
 export const OTHERS_BEFORE_RETURN = 3;

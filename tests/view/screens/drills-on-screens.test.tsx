@@ -12,11 +12,11 @@ import { SectionQuestions } from '#screens/lesson/section-questions.tsx';
 import { loadCardDrills, loadMissed } from '#screens/review/load-card-drills.ts';
 import { reviewScreen } from '#screens/review/review-screen.tsx';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
 import { addTwin, soundFamily } from '#tests/authoring/fixture.ts';
 import { rightTexts } from '#tests/study/drills/guessers.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { readReview } from '#tests/support/read-review.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append, grade } from '#tests/support/studying.ts';
 import { wholeQuestion } from '#content/questions/question-words.ts';
@@ -196,7 +196,7 @@ test('in a review, a drill grades its card as soon as it is answered, and undoin
 test('missed drills all return, and their review gets no further one', async () => {
   for (const card of family.cards) await grade(services, card, 'good');
   services.pass({ days: 4 });
-  expect(await loadCardDrills(services, await valueOf(todaysQueue(services)))).toHaveLength(1);
+  expect(await loadCardDrills(services, await readReview(services))).toHaveLength(1);
   const [card] = family.cards;
   await append(services, cardGraded(await valueOf(previewGrades(services, card, 1)), 'again', 'recall', 0));
   for (const seed of [1, 2])
@@ -208,7 +208,7 @@ test('missed drills all return, and their review gets no further one', async () 
       isRight: false,
     });
   services.pass({ days: 1 });
-  const queue = await valueOf(todaysQueue(services));
+  const queue = await readReview(services);
   expect((await loadMissed(services, queue)).flatMap(({ items }) => items)).toHaveLength(2);
   expect(await loadCardDrills(services, queue)).toEqual([]);
   expect(await loadCardDrills(services, { ...queue, missed: [] })).toHaveLength(1);

@@ -2,21 +2,25 @@
 /** What extra steps bring, and where they are offered, outside their lesson. */
 import { act, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
+import type { Day } from '#planner/day.ts';
+import { queueOf } from '#planner/review.ts';
+import { studyPlanOf } from '#planner/study-plan.ts';
 import type { EventBody } from '#progress/log/event.ts';
 import { createConceptModel } from '#screens/concepts/concept-model.ts';
 import { learnScreen } from '#screens/learn/learn-screen.tsx';
 import { moduleScreen } from '#screens/module/module-screen.tsx';
 import { createMixedModel } from '#screens/practise/mixed-model.ts';
 import { loadCardDrills } from '#screens/review/load-card-drills.ts';
-import { readToday, type Day } from '#services/study/read-day.ts';
+import { readCollection } from '#services/study/read-collection.ts';
+import { readToday } from '#services/study/read-day.ts';
 import { filterCards, noFilter } from '#services/cards/card-filter.ts';
 import { readCardList } from '#services/cards/card-list.ts';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
 import { soundFamily, soundFixture } from '#tests/authoring/fixture.ts';
 import { withExtraSteps } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { readReview } from '#tests/support/read-review.ts';
 import { valueOf } from '#tests/support/stores.ts';
 
 let services: FakeServices;
@@ -34,7 +38,7 @@ const append = (...bodies: readonly EventBody[]) =>
   act(async () => void (await valueOf(services.progress.append(bodies, services.clock.now()))));
 const grade = async (card: string) =>
   append(cardGraded(await valueOf(previewGrades(services, card, 1)), 'good', 'review', 3000));
-const asked = async () => (await valueOf(todaysQueue(services))).entries.map(({ card }) => card);
+const asked = async () => queueOf(await valueOf(readCollection(services))).entries.map(({ card }) => card);
 const answer = (name: string): EventBody => ({
   kind: 'promptAnswered',
   prompt: `two-harbours#${name}`,
@@ -63,10 +67,10 @@ test.each(Object.entries({ read, skipped, passed }))(
     await append(...events);
     expect(await asked()).toContain('ferry-needs-two');
     expect(await asked()).not.toContain('reply-is-lost');
-    const { toLearn } = await valueOf(todaysQueue(services));
+    const { toLearn } = studyPlanOf(await valueOf(readCollection(services)));
     await append(playedOne);
     expect(await asked()).toContain('reply-is-lost');
-    expect((await valueOf(todaysQueue(services))).toLearn).toBe(toLearn + 2);
+    expect(studyPlanOf(await valueOf(readCollection(services))).toLearn).toBe(toLearn + 2);
   },
 );
 
@@ -109,7 +113,7 @@ test('no review has the drill of an extra step before it is played', async () =>
   await append(...read);
   await grade('ferry-needs-two');
   const drills = async (): Promise<number> => {
-    const queue = await valueOf(todaysQueue(services));
+    const queue = await readReview(services);
     const entries = ['water-is-between', 'ferry-needs-two'].map((card) => ({ ...queue.entries[0]!, card }));
     const inReview = await loadCardDrills(services, { ...queue, entries });
     return inReview.length;

@@ -3,7 +3,9 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readToday, type Day } from '#services/study/read-day.ts';
+import type { Day } from '#planner/day.ts';
+import { queueOf } from '#planner/review.ts';
+import { readToday } from '#services/study/read-day.ts';
 import { taskWords } from '#features/day/step-words.ts';
 import type { Params, Screen } from '#features/page/screen.ts';
 import type { EventBody } from '#progress/log/event.ts';
@@ -22,7 +24,7 @@ import { append } from '#tests/support/studying.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
 import { readCourse } from '#tools/screenshots/studied-weeks.ts';
 import buttonStyles from '#ui/controls/button.module.css';
-import { pathOfStep } from '#progress/planning/next-step.ts';
+import { pathOfStep } from '#progress/course/next-step.ts';
 import { todayScreen } from '#screens/today/today-screen.tsx';
 import { createLessonModel } from '#screens/lesson/lesson-model.ts';
 
@@ -128,12 +130,12 @@ function workOn(work: string, place: Place): Promise<unknown> | undefined {
 
 /** Returns the kind of Today's step. */
 async function expectReviewToAgree(model: ReviewModel): Promise<string> {
-  const View = () => <ReviewOver model={model} queue={model.state.value.queue!} modules={modules} />;
+  const View = () => <ReviewOver model={model} review={model.state.value.review!} modules={modules} />;
   await show({ load: async () => null, title: () => 'Review', View });
   const day = await dayNow();
   const [task] = day.plan.open;
   expect(text().includes('Done for today')).toBe(day.isDone);
-  if (day.queue!.entries.length + day.left.due + day.left.toRetry > 0)
+  if (queueOf(day.collection!).entries.length + day.left.due + day.left.toRetry > 0)
     expect(text()).not.toMatch(/cards are done|Nothing is due/);
   if (day.left.due > 0) expect(text()).toContain(`${day.left.due} more card`);
   if (task?.kind === 'review') expect(mainButton()?.textContent).toContain(taskWords(task, day.rows).label);

@@ -17,11 +17,11 @@ import { createMixedModel } from '#screens/practise/mixed-model.ts';
 import { mixedScreen } from '#screens/practise/mixed-screen.tsx';
 import { loadCardDrills } from '#screens/review/load-card-drills.ts';
 import { loadQuestion } from '#services/study/load-question.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
 import { soundFamily } from '#tests/authoring/fixture.ts';
 import { approvesKeyInMemory } from '#tests/study/drills/key-in-memory.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { readReview } from '#tests/support/read-review.ts';
 import { responseTo } from '#tests/support/responses.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append, grade } from '#tests/support/studying.ts';
@@ -111,7 +111,7 @@ test('the page of a family asks another drill, and resumes it after a reload', a
 test('a review asks another drill', async () => {
   for (const card of family.cards) await grade(services, card, 'good');
   services.pass({ days: 4 });
-  const [drill] = await loadCardDrills(services, await valueOf(todaysQueue(services)));
+  const [drill] = await loadCardDrills(services, await readReview(services));
   expectSoundDrill(drill?.items[0]);
 });
 

@@ -3,12 +3,13 @@ import { ok, type Result } from '#base/result.ts';
 import { plainWordsOf } from '#content/own-cards/card-words.ts';
 import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
 import { plainText } from '#content/text/markup.ts';
+import type { Collection } from '#planner/collection.ts';
 import { type Import, importsOf, noImports } from '#progress/decks/imports.ts';
 import { compareText } from '#progress/log/order.ts';
 import { IMPORT_FIELD, isPresent, textOf, type WritingRow } from '#progress/writing/writing.ts';
 import type { Services } from '#services/services.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
-import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
+import { readCollection } from '#services/study/read-collection.ts';
 import { mapInSlices } from './pauses.ts';
 import { ownCardsOf, type StudyCard, shownWords } from './study-card.ts';
 
@@ -27,7 +28,7 @@ export interface CardList {
   readonly cards: readonly ListedCard[];
   readonly own: readonly ListedCard[];
   readonly imports: readonly Import[];
-  readonly queue: TodaysQueue;
+  readonly collection: Collection;
 }
 
 /** If the own cards have not changed since an earlier list, pass its `own`, so that their texts are not read again. */
@@ -35,25 +36,25 @@ export async function readCardList(
   services: Pick<Services, 'content' | 'progress' | 'clock'>,
   knownOwn?: CardList['own'],
 ): Promise<Result<CardList, StorageError>> {
-  const [queued, importsRow, writings] = await Promise.all([
-    todaysQueue(services, 'all'),
+  const [read, importsRow, writings] = await Promise.all([
+    readCollection(services, 'all'),
     services.progress.row('imports', 'all'),
     knownOwn ? ok([]) : services.progress.rows('ownCard'),
   ]);
-  if (!queued.ok) return queued;
+  if (!read.ok) return read;
   if (!importsRow.ok) return importsRow;
   if (!writings.ok) return writings;
-  const queue = queued.value;
-  const names = new Map(queue.deck.concepts.map(({ id, name }) => [id, name]));
-  const own = knownOwn ?? (await listOwnCards(writings.value, queue, names));
-  const ofCourse = queue.deck.cards.map((card) => {
-    const shown = shownWords(card, queue.rows.get(card.id));
+  const collection = read.value;
+  const names = new Map(collection.deck.concepts.map(({ id, name }) => [id, name]));
+  const own = knownOwn ?? (await listOwnCards(writings.value, collection, names));
+  const ofCourse = collection.deck.cards.map((card) => {
+    const shown = shownWords(card, collection.rows.get(card.id));
     const texts = 'text' in shown ? [] : [shown.prompt, shown.answer ?? '', shown.note ?? ''].map(plainText);
     const words = searchable([...texts, names.get(card.concept) ?? ''].join('\n'));
     return { card, words, fromImport: '', isDeleted: false };
   });
   const imports = importsOf(writingsOf(own), importsRow.value ?? noImports);
-  return ok({ cards: [...own, ...ofCourse], own, imports, queue });
+  return ok({ cards: [...own, ...ofCourse], own, imports, collection });
 }
 
 /** The texts of the own cards among these, each once. */
@@ -64,7 +65,7 @@ export const writingsOf = (listed: readonly ListedCard[]): readonly WritingRow[]
 /** Cards that were made together keep the order of their file, which is the order in which they are introduced. */
 export async function listOwnCards(
   writings: readonly WritingRow[],
-  { deck, ownCards }: TodaysQueue,
+  { deck, ownCards }: Collection,
   conceptNames: ReadonlyMap<string, string>,
 ): Promise<readonly ListedCard[]> {
   const indexes = new Map(ownCards.map((id, index) => [id, index]));

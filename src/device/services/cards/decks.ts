@@ -4,7 +4,7 @@
  */
 import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
 import type { Import } from '#progress/decks/imports.ts';
-import { askedCards } from '#services/study/planned-day.ts';
+import { askedCards } from '#planner/plan.ts';
 import type { CardList } from './card-list.ts';
 import { isStarted } from './card-status.ts';
 import type { StudyCard } from './study-card.ts';
@@ -33,8 +33,8 @@ export interface DeckCounts {
 export const emptyDeck: DeckCounts = { today: 0, started: 0, cards: 0 };
 
 /** By deck id. A deck in which no card counts is left out. */
-export function countDecks({ cards, imports, queue }: CardList): ReadonlyMap<string, DeckCounts> {
-  const asked = new Set(askedCards(queue).map(({ card }) => card));
+export function countDecks({ cards, imports, collection }: CardList): ReadonlyMap<string, DeckCounts> {
+  const asked = new Set(askedCards(collection).map(({ card }) => card));
   const decks = new Map<string, DeckCounts>();
   for (const { card, isDeleted } of cards) {
     if (isDeleted) continue;
@@ -42,7 +42,7 @@ export function countDecks({ cards, imports, queue }: CardList): ReadonlyMap<str
     const before = decks.get(id) ?? emptyDeck;
     decks.set(id, {
       today: before.today + Number(asked.has(card.id)),
-      started: before.started + Number(isStarted(card, queue.rows.get(card.id))),
+      started: before.started + Number(isStarted(card, collection.rows.get(card.id))),
       cards: before.cards + 1,
     });
   }

@@ -1,15 +1,14 @@
 /** Reads only the newest cards of a very long list, so that it can be shown before all texts and schedules are read. */
 import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
+import { collectionOf, ownCardsIn } from '#planner/collection.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import type { Services } from '#services/services.ts';
-import { ownCardsIn } from '#services/study/own-deck.ts';
 import { readSettings } from '#services/study/settings.ts';
-import { queueOfDay } from '#services/study/todays-queue.ts';
 import { noStanding } from '#progress/course/standing.ts';
 import { type CardList, listOwnCards } from './card-list.ts';
 
-/** Its `queue` knows only the rows of these cards. */
-export interface FirstCards extends Pick<CardList, 'own' | 'queue'> {
+/** Its `collection` knows only the rows of these cards. */
+export interface FirstCards extends Pick<CardList, 'own' | 'collection'> {
   /** How many own cards there are in all. */
   readonly count: number;
 }
@@ -36,7 +35,7 @@ export async function readFirstCards(
     Promise.all(ids.map((id) => progress.row('card', id))),
   ]);
   const none = { ...noStanding, concepts: [], puzzles: [], days: [], practice: undefined, offset: 0 };
-  const queue = queueOfDay(
+  const collection = collectionOf(
     deck,
     {
       ...none,
@@ -47,6 +46,6 @@ export async function readFirstCards(
     studyDayOf(clock.now()),
   );
   const texts = writings.flatMap((row) => (row.ok && row.value) || []);
-  const own = (await listOwnCards(texts, queue, new Map())).filter(({ card }) => ids.includes(card.id));
-  return { own: own.slice(0, FIRST_CARDS), queue, count };
+  const own = (await listOwnCards(texts, collection, new Map())).filter(({ card }) => ids.includes(card.id));
+  return { own: own.slice(0, FIRST_CARDS), collection, count };
 }

@@ -2,7 +2,7 @@
 import type { Result } from '#base/result.ts';
 import type { EventBody } from '#progress/log/event.ts';
 import type { CardRow } from '#progress/projections/rows.ts';
-import { reviewDayOf, type Rhythm } from '#progress/planning/weekly-review.ts';
+import { reviewDayOf, type Rhythm } from '#planner/rhythm.ts';
 import { type CardMemory, dueDay, elapsedDays, leastDaysAfterGood, memoryDigest } from '#scheduling/card-schedule.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { grades, type Grade } from '#scheduling/memory.ts';

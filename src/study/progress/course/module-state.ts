@@ -1,6 +1,6 @@
 import type { ModuleSummary } from '#content/compiled.ts';
 import { moduleProgress, type ModuleProgress } from './module-progress.ts';
-import { stepInModule, type CourseStep } from '#progress/planning/next-step.ts';
+import { stepInModule, type CourseStep } from './next-step.ts';
 import type { CheckRow } from '#progress/projections/rows.ts';
 import type { Standing } from './standing.ts';
 

@@ -3,12 +3,11 @@ import { counted, nounFor } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import { STUDY_MORE, taskWords } from '#features/day/step-words.ts';
+import { reviewForMore } from '#planner/review.ts';
 import { type CardFilter, filterCards, queryOfFilter } from '#services/cards/card-filter.ts';
 import type { CardList, ListedCard } from '#services/cards/card-list.ts';
-import { filteredQueue } from '#services/cards/filtered-queue.ts';
-import { openReview } from '#services/study/planned-day.ts';
-import { withRetries } from '#services/study/retries.ts';
-import { queueForMore } from '#services/study/todays-queue.ts';
+import { openReview } from '#planner/plan.ts';
+import { reviewOfFilter } from '#services/cards/read-filtered-review.ts';
 
 export interface StudyAction {
   /** Only `review` is part of today's plan. */
@@ -25,12 +24,13 @@ export function reviewAction(
 ): StudyAction | undefined {
   const query = queryOfFilter(filter);
   if (query !== '') {
-    const queue = filteredQueue(list, filter, found);
-    return actionFor(queue.filter?.isShareOfToday ? 'review' : 'more', queue.entries.length, `/review/${query}`);
+    const filtered = reviewOfFilter(list, filter, found);
+    return actionFor(filtered.filter.isShareOfToday ? 'review' : 'more', filtered.entries.length, `/review/${query}`);
   }
-  const review = openReview(list.queue);
-  if (review) return actionFor('review', review.cards + review.retries, taskWords(review, list.queue.studyRows).path);
-  return actionFor('more', withRetries(queueForMore(list.queue)).entries.length, STUDY_MORE.path);
+  const review = openReview(list.collection);
+  if (review)
+    return actionFor('review', review.cards + review.retries, taskWords(review, list.collection.studyRows).path);
+  return actionFor('more', reviewForMore(list.collection).entries.length, STUDY_MORE.path);
 }
 
 function actionFor(kind: 'review' | 'more', count: number, path: string): StudyAction | undefined {
@@ -40,7 +40,7 @@ function actionFor(kind: 'review' | 'more', count: number, path: string): StudyA
 
 /** There is none if all the cards are suspended. */
 export function cramAction(list: CardList, filter: CardFilter, found: readonly ListedCard[]): StudyAction | undefined {
-  const left = found.filter(({ card }) => !list.queue.rows.get(card.id)?.isSuspended).length;
+  const left = found.filter(({ card }) => !list.collection.rows.get(card.id)?.isSuspended).length;
   const path = `/cards/cram/${queryOfFilter(filter)}`;
   return left > 0 ? { kind: 'cram', label: `Cram ${counted(left, 'card')}`, path } : undefined;
 }
@@ -57,7 +57,7 @@ export function conceptAction(
 
 function sectionAction(
   concept: Pick<Concept, 'module'>,
-  { queue: { studyRows, cards } }: CardList,
+  { collection: { studyRows, cards } }: CardList,
   found: readonly ListedCard[],
 ): StudyAction | undefined {
   const { modules, known } = studyRows;

@@ -1,6 +1,6 @@
 /** The verdict on a deadline, which Today and Settings both show. */
 import { counted } from '#base/counted.ts';
-import type { Deadline } from '#progress/planning/deadline.ts';
+import type { Deadline } from '#planner/deadline.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 
 /** It never says "on track", because that depends on visits that the learner hasn't made yet. */

@@ -1,11 +1,11 @@
 /** What Today and the ending of a review say about the cards that no task asks for. */
 import { counted } from '#base/counted.ts';
 import { listed } from '#base/listed.ts';
-import { isWeekly } from '#progress/planning/weekly-review.ts';
+import type { Collection } from '#planner/collection.ts';
+import { isWeekly } from '#planner/rhythm.ts';
 import { describeDue } from '#scheduling/study-day.ts';
-import { askedCards, planOfQueue } from '#services/study/planned-day.ts';
-import { nextReview, queueOn } from '#services/study/returns.ts';
-import type { TodaysQueue } from '#services/study/todays-queue.ts';
+import { askedCards, planOf } from '#planner/plan.ts';
+import { nextReview } from '#planner/returns.ts';
 import { dayWords } from '#features/words/date-words.ts';
 import { stepCounts } from './step-words.ts';
 
@@ -16,13 +16,13 @@ export const moreDueWords = (count: number): string =>
  * What tomorrow's plan asks for, and when the next review is. While today's step is still open, tomorrow's step isn't
  * known, and it may get more cards. Empty if nothing is coming.
  */
-export function comingWords(queue: TodaysQueue): string {
-  const { open, laterMinutes } = planOfQueue(queue);
+export function comingWords(collection: Collection): string {
+  const { open, laterMinutes } = planOf(collection);
   if (laterMinutes > 0) return 'New cards will join today’s review as you read.';
   const isSettled = open.every(({ kind }) => kind !== 'course');
-  const next = nextReview(queue);
-  const tomorrow = next?.today === queue.today + 1 ? next : queueOn(queue, queue.today + 1);
-  const steps = planOfQueue(tomorrow).open.flatMap((task) =>
+  const next = nextReview(collection);
+  const tomorrow = next?.today === collection.today + 1 ? next : { ...collection, today: collection.today + 1 };
+  const steps = planOf(tomorrow).open.flatMap((task) =>
     task.kind === 'course' && isSettled ? [task.step, ...task.moreSteps] : [],
   );
   if (next === tomorrow) {
@@ -31,6 +31,7 @@ export function comingWords(queue: TodaysQueue): string {
   }
   const course = steps.length > 0 ? `Tomorrow: ${listed(stepCounts(steps))}.` : '';
   if (!next) return course;
-  if (isWeekly(queue.settings, next.today)) return `${course} Your next review is on ${dayWords(next.today)}.`.trim();
-  return `${course} ${isSettled ? 'Your' : 'So far, your'} next review is ${describeDue(next.today, queue.today)}.`.trim();
+  if (isWeekly(collection.settings, next.today))
+    return `${course} Your next review is on ${dayWords(next.today)}.`.trim();
+  return `${course} ${isSettled ? 'Your' : 'So far, your'} next review is ${describeDue(next.today, collection.today)}.`.trim();
 }

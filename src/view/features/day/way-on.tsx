@@ -1,9 +1,9 @@
 /** Where the endings lead. Those inside the course go on through it, and all others only to what the day still asks for. */
 import type { VNode } from 'preact';
-import { minutesForStep } from '#progress/planning/day-plan.ts';
-import { successorOf, type CourseStep } from '#progress/planning/next-step.ts';
+import type { Day } from '#planner/day.ts';
+import { minutesForStep } from '#planner/tasks.ts';
+import { successorOf, type CourseStep } from '#progress/course/next-step.ts';
 import { href } from '#services/device/navigation-service.ts';
-import type { Day } from '#services/study/read-day.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { stepWords, taskWords, type Way } from './step-words.ts';

@@ -6,7 +6,7 @@ import { href } from '#services/device/navigation-service.ts';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import { Icon } from '#ui/styles/icon.tsx';
 import { WORD_GAP } from '#ui/text/word-gap.ts';
-import { pathOfStep } from '#progress/planning/next-step.ts';
+import { pathOfStep } from '#progress/course/next-step.ts';
 import { CheckRing, checkWords } from './check-ring.tsx';
 import type { ExtraOffers } from './extra-offers.ts';
 import css from './section-list.module.css';

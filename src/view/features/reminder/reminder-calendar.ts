@@ -4,7 +4,7 @@
  */
 import { counted } from '#base/counted.ts';
 import type { Settings } from '#progress/log/settings.ts';
-import { nextReviewDay, reviewMinutesOn } from '#progress/planning/weekly-review.ts';
+import { nextReviewDay, reviewMinutesOn } from '#planner/rhythm.ts';
 import { DAY_MS, localDateOf, studyDayOf, type StudyDay } from '#scheduling/study-day.ts';
 
 const LONGEST_LINE_OCTETS = 75;

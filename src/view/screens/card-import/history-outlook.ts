@@ -1,6 +1,6 @@
 import { counted } from '#base/counted.ts';
 import type { Settings } from '#progress/log/settings.ts';
-import { isWeekly, reviewMinutesOn } from '#progress/planning/weekly-review.ts';
+import { isWeekly, reviewMinutesOn } from '#planner/rhythm.ts';
 import { minutesForCards } from '#scheduling/review-time.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import type { PlannedSchedule } from '#services/cards/import-plan.ts';

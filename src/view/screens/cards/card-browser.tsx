@@ -90,7 +90,11 @@ function FoundCards({
         <ReviewButton model={model} />
         <CramButton model={model} />
       </SelectionBar>
-      <CardRows {...{ found, query, ticked, modules }} queue={list.queue} onPress={ticked ? model.toggle : onPress} />
+      <CardRows
+        {...{ found, query, ticked, modules }}
+        collection={list.collection}
+        onPress={ticked ? model.toggle : onPress}
+      />
     </>
   );
 }
@@ -117,9 +121,9 @@ function FirstRows({ model, modules, onPress }: CardBrowserProps): VNode | null 
   return (
     <>
       <div class={`row ${styles.bar}`}>
-        <h2>{counted(first.count + (query === '' ? first.queue.deck.cards.length : 0), 'card')}</h2>
+        <h2>{counted(first.count + (query === '' ? first.collection.deck.cards.length : 0), 'card')}</h2>
       </div>
-      <CardRows found={first.own} ticked={null} queue={first.queue} {...{ query, modules, onPress }} />
+      <CardRows found={first.own} ticked={null} collection={first.collection} {...{ query, modules, onPress }} />
     </>
   );
 }

@@ -24,7 +24,7 @@ import { ChangeButtons } from './change-buttons.tsx';
 
 interface CardDetailsProps {
   readonly listed: ListedCard;
-  readonly queue: CardList['queue'];
+  readonly collection: CardList['collection'];
   readonly onApply: (change: CardChange) => void;
   readonly onClose: () => void;
 }
@@ -39,11 +39,11 @@ const labels = {
 };
 
 /** One card with its answer, its history and the paragraph that teaches it, and what can be done with it. */
-export function CardDetails({ listed, queue, onApply, onClose }: CardDetailsProps) {
+export function CardDetails({ listed, collection, onApply, onClose }: CardDetailsProps) {
   const { card, isDeleted, fromImport } = listed;
   const { progress } = useServices();
-  const row = queue.rows.get(card.id);
-  const status = statusOf(card, row, queue.today);
+  const row = collection.rows.get(card.id);
+  const status = statusOf(card, row, collection.today);
   const [saved, setSaved] = useState('');
   const { open, dialog } = useCardDialog(setSaved);
   const [history, setHistory] = useState<CardHistory>([]);
@@ -57,7 +57,7 @@ export function CardDetails({ listed, queue, onApply, onClose }: CardDetailsProp
       <Dialog title={isOwn ? 'Your card' : 'Card'} isOpen onClose={onClose}>
         <CardFace card={shownWords(card, row)} isShown />
         <p class="quiet">
-          {aboutCard(listed, queue)}
+          {aboutCard(listed, collection)}
           {status.kind === 'learning' && ` · estimated recall ${Math.round(status.recall * 100)}\u00a0%`}
         </p>
         {isOwn && card.text.tags.length > 0 && <p class="quiet">Tags: {card.text.tags.join(', ')}</p>}
@@ -78,7 +78,7 @@ export function CardDetails({ listed, queue, onApply, onClose }: CardDetailsProp
           )}
           {history.length > 0 && (
             <Disclosure summary="History">
-              <HistoryTable history={history} today={queue.today} />
+              <HistoryTable history={history} today={collection.today} />
             </Disclosure>
           )}
         </div>
@@ -86,7 +86,7 @@ export function CardDetails({ listed, queue, onApply, onClose }: CardDetailsProp
           {!isDeleted && <Button onClick={() => open({ kind: 'edit', card, row })}>Edit</Button>}
           {!isOwn && <Button onClick={() => open({ kind: 'report', what: 'card', reported: card })}>Report</Button>}
         </div>
-        <ChangeButtons changes={changesFor([listed], queue.rows)} onApply={onApply} />
+        <ChangeButtons changes={changesFor([listed], collection.rows)} onApply={onApply} />
         <p class="quiet" role="status">
           {saved}
         </p>

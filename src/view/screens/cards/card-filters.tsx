@@ -47,8 +47,8 @@ function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
   const wasWide = useRef(false);
   wasWide.current ||= isWide;
   const tags = useMemo(() => mostUsedTags(list?.own ?? []), [list?.own]);
-  const concepts = useMemo(() => conceptOptions(list?.queue.deck.concepts ?? []), [list?.queue.deck]);
-  const hasOptionalCards = list?.queue.deck.cards.some(({ isDeeper }) => isDeeper);
+  const concepts = useMemo(() => conceptOptions(list?.collection.deck.concepts ?? []), [list?.collection.deck]);
+  const hasOptionalCards = list?.collection.deck.cards.some(({ isDeeper }) => isDeeper);
   const imported = list?.imports.find((each) => importDeck(each) === filter.from);
   const toggle = (name: keyof typeof filter, value: string, words: string, isFromMenu = false) => (
     <Button
@@ -149,8 +149,8 @@ interface YourCardsProps {
 }
 
 /** Leads to the cards that the learner has written, edited or taken out of the reviews, if there are any. */
-function YourCards({ list: { cards, own, queue }, onChoose }: YourCardsProps) {
-  const rows = cards.flatMap(({ card, isDeleted }) => (isDeleted ? [] : (queue.rows.get(card.id) ?? [])));
+function YourCards({ list: { cards, own, collection }, onChoose }: YourCardsProps) {
+  const rows = cards.flatMap(({ card, isDeleted }) => (isDeleted ? [] : (collection.rows.get(card.id) ?? [])));
   const groups = [
     { name: 'Your own cards', filter: { from: 'mine' }, count: own.filter(({ isDeleted }) => !isDeleted).length },
     { name: 'Edited cards', filter: { show: 'edited' }, count: rows.filter(({ reworded }) => reworded).length },

@@ -14,7 +14,7 @@ const CARDS_PER_PAGE = 20;
 interface CardRowsProps {
   readonly found: readonly ListedCard[];
   readonly modules: readonly ModuleSummary[];
-  readonly queue: CardList['queue'];
+  readonly collection: CardList['collection'];
   /** Changes with the filter, which begins the list anew. */
   readonly query: string;
   /** `null` unless the learner is selecting cards. */
@@ -24,7 +24,7 @@ interface CardRowsProps {
   readonly deck?: NamedDeck;
 }
 
-export function CardRows({ found, modules, queue, query, ticked, onPress, deck }: CardRowsProps) {
+export function CardRows({ found, modules, collection, query, ticked, onPress, deck }: CardRowsProps) {
   const { list, count, showMore } = useShownRows<HTMLUListElement>(query, CARDS_PER_PAGE);
   const shown = found.slice(0, count);
   const next = Math.min(found.length - shown.length, 5 * CARDS_PER_PAGE);
@@ -35,8 +35,8 @@ export function CardRows({ found, modules, queue, query, ticked, onPress, deck }
           const { id } = listed.card;
           const words = (
             <span>
-              <CardLine card={listed.card} row={queue.rows.get(id)} />{' '}
-              <span class={`quiet ${styles.about}`}>{aboutCard(listed, queue, deck)}</span>
+              <CardLine card={listed.card} row={collection.rows.get(id)} />{' '}
+              <span class={`quiet ${styles.about}`}>{aboutCard(listed, collection, deck)}</span>
             </span>
           );
           return (
@@ -48,7 +48,7 @@ export function CardRows({ found, modules, queue, query, ticked, onPress, deck }
                 </label>
               ) : (
                 <button class={styles.card} type="button" data-print="yes" onClick={() => onPress(id)}>
-                  <i data-status={statusOf(listed.card, queue.rows.get(id), queue.today).kind} />
+                  <i data-status={statusOf(listed.card, collection.rows.get(id), collection.today).kind} />
                   {words}
                 </button>
               )}

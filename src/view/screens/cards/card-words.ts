@@ -4,23 +4,27 @@ import { needsChoice } from '#progress/writing/writing.ts';
 import type { CardList, ListedCard } from '#services/cards/card-list.ts';
 import { statusOf } from '#services/cards/card-status.ts';
 import { deckOf } from '#services/cards/study-card.ts';
-import { isAsked } from '#services/study/planned-day.ts';
-import { dueWords } from '#services/study/returns.ts';
+import { isAsked } from '#planner/plan.ts';
+import { dueWords } from '#planner/returns.ts';
 import type { NamedDeck } from './named-decks.ts';
 
 export const conceptName = ({ concepts }: Deck, id: string): string | undefined =>
   concepts.find((concept) => concept.id === id)?.name;
 
 /** The line below a card in the list: "Mine · Leases · missed on 3 days · due tomorrow". */
-export function aboutCard({ card, isDeleted }: ListedCard, queue: CardList['queue'], shownIn?: NamedDeck): string {
-  const { rows, today, deck } = queue;
+export function aboutCard(
+  { card, isDeleted }: ListedCard,
+  collection: CardList['collection'],
+  shownIn?: NamedDeck,
+): string {
+  const { rows, today, deck } = collection;
   const row = rows.get(card.id);
   const status = statusOf(card, row, today);
   const writing = 'text' in card ? card.writing : row?.wording;
-  const asNew = isAsked(queue, card.id) ? 'new today' : 'new';
+  const asNew = isAsked(collection, card.id) ? 'new today' : 'new';
   const outOfReviews = status.kind === 'suspended' ? 'suspended' : asNew;
   const topic = conceptName(deck, card.concept) ?? deckOf(card);
-  const standing = row && status.kind === 'learning' ? dueWords(queue, row) : outOfReviews;
+  const standing = row && status.kind === 'learning' ? dueWords(collection, row) : outOfReviews;
   return [
     !shownIn && 'text' in card && 'Mine',
     topic?.toLowerCase() !== shownIn?.name.toLowerCase() && topic,

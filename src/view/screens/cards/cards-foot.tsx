@@ -72,7 +72,7 @@ function Outcome({ model }: { readonly model: CardsModel }) {
 /** What can be done with the ticked cards. */
 function SelectionDialog({ model, onClose }: { readonly model: CardsModel; readonly onClose: () => void }) {
   const chosen = model.chosen.value;
-  const rows = model.list.value?.queue.rows ?? new Map<string, never>();
+  const rows = model.list.value?.collection.rows ?? new Map<string, never>();
   const [isExporting, setExporting] = useState(false);
   if (isExporting) return <ExportChosen {...{ model, onClose }} />;
   return (
@@ -95,7 +95,7 @@ export function ExportChosen({ model, onClose }: { readonly model: CardsModel; r
   return (
     <ExportDialog
       cards={cards}
-      rows={model.list.value?.queue.rows ?? new Map<string, never>()}
+      rows={model.list.value?.collection.rows ?? new Map<string, never>()}
       startsWithCourse={!cards.some((card) => 'text' in card)}
       onClose={(outcome) => {
         onClose();

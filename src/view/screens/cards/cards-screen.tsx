@@ -48,7 +48,7 @@ function CardsView({ data }: { readonly data: CardsData }): VNode {
   const title = { decks: 'Flashcards', deck: deck?.name ?? 'Deck', browser: 'All cards' }[view];
   useEffect(() => void (document.title = documentTitle(title)), [title]);
   const newCard = useNewCard(model, deck);
-  const { queue, own } = list ?? model.first.value ?? {};
+  const { collection, own } = list ?? model.first.value ?? {};
   const opened = openId === '' ? undefined : (list?.cards ?? own)?.find(({ card }) => card.id === openId);
   return (
     // Orca jumps to any `select` that appears, unless it shares an article with the focus.
@@ -85,11 +85,11 @@ function CardsView({ data }: { readonly data: CardsData }): VNode {
         />
       )}
       {newCard.dialog}
-      {queue && opened && (
+      {collection && opened && (
         <CardDetails
           key={openId}
           listed={opened}
-          queue={queue}
+          collection={collection}
           onClose={() => setOpenId('')}
           onApply={(chosen) => {
             setOpenId('');

@@ -11,7 +11,7 @@ export function CramButton({ model }: { readonly model: CardsModel }) {
   const { navigation } = useServices();
   const [list, filter, chosen] = [model.list.value, model.filter.value, model.chosen.value];
   const isSelecting = model.ticked.value !== null;
-  const cards = list ? crammable(chosen, list.queue, isSelecting || filter.show === 'away') : [];
+  const cards = list ? crammable(chosen, list.collection, isSelecting || filter.show === 'away') : [];
   if (isSelecting) {
     const handOver = () =>
       handOverTicked(

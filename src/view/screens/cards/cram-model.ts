@@ -15,7 +15,7 @@ import { cardsToCram, startsWithCore, TICKED_CARDS, TICKED_QUERY } from './cram-
 import { keepRound, keptRound, type CramRound } from './kept-rounds.ts';
 
 interface CramState {
-  readonly queue: CardList['queue'] | null;
+  readonly collection: CardList['collection'] | null;
   readonly cards: ReadonlyMap<string, StudyCard>;
   readonly round: CramRound | null;
   /** The cards of optional sections that the address selects. */
@@ -38,7 +38,7 @@ export type CramModel = ReturnType<typeof createCramModel>;
 export function createCramModel(services: Services) {
   const { navigation } = services;
   const { state, set } = stateOf<CramState>({
-    queue: null,
+    collection: null,
     cards: new Map(),
     round: null,
     optional: new Set(),
@@ -83,7 +83,7 @@ export function createCramModel(services: Services) {
     if (!isOpen) return;
     chosen = ids;
     const optional = new Set(chosen.filter((id) => 'isDeeper' in (cards.get(id) ?? {})));
-    set({ queue: list.value.queue, cards, optional, error: null });
+    set({ collection: list.value.collection, cards, optional, error: null });
     const kept = keptRound(query);
     if (hasMovedElsewhere()) set({ round: null, past: [], isShown: false, isResting: false });
     seenPlace = JSON.stringify(kept);

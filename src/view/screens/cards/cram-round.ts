@@ -19,7 +19,7 @@ export function handOverTicked(navigation: NavigationService, ids: readonly stri
 }
 
 /** Cards that are put away are only crammed if the learner has asked for exactly them. */
-export const crammable = (cards: readonly ListedCard[], { rows }: CardList['queue'], withPutAway: boolean) =>
+export const crammable = (cards: readonly ListedCard[], { rows }: CardList['collection'], withPutAway: boolean) =>
   cards.filter(({ card, isDeleted }) => !isDeleted && (withPutAway || rows.get(card.id)?.isSuspended !== true));
 
 /** Whoever crams a whole module or everything gets the core first, because the checks ask nothing else. */
@@ -35,7 +35,7 @@ const OPTIONAL_RANK = 5;
  */
 export function cardsToCram(list: CardList, query: string, ticked: readonly string[] = []): readonly string[] {
   const handedOver = new Set(ticked);
-  const { rows, today } = list.queue;
+  const { rows, today } = list.collection;
   const filter = filterOfQuery(query);
   const isTicked = query === TICKED_QUERY;
   const chosen = isTicked ? list.cards.filter(({ card }) => handedOver.has(card.id)) : filterCards(list, filter);
@@ -49,7 +49,7 @@ export function cardsToCram(list: CardList, query: string, ticked: readonly stri
     const place = typeof part === 'number' ? part : { front: 1, back: 2 }[part];
     return SEEN_RANK - 1 / place;
   };
-  return crammable(chosen, list.queue, isTicked || filter.show === 'away')
+  return crammable(chosen, list.collection, isTicked || filter.show === 'away')
     .map((listed) => ({ id: listed.card.id, rank: rankOf(listed) }))
     .sort((one, other) => one.rank - other.rank)
     .map(({ id }) => id);

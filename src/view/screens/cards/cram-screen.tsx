@@ -87,17 +87,17 @@ function batchBeads(cram: Cram): readonly Bead[] {
 }
 
 function OpenCard({ card, model }: { readonly card: StudyCard; readonly model: CramModel }) {
-  const { queue, isShown, round, past } = model.state.value;
+  const { collection, isShown, round, past } = model.state.value;
   const { open, dialog } = useCardDialog();
-  const row = queue?.rows.get(card.id);
+  const row = collection?.rows.get(card.id);
   const isRetry = round?.cram.retries.some(({ place }) => round.ids[place] === card.id);
   // The name of the concept is often the answer.
-  const concept = isShown ? queue?.deck.concepts.find(({ id }) => id === card.concept)?.name : undefined;
+  const concept = isShown ? collection?.deck.concepts.find(({ id }) => id === card.concept)?.name : undefined;
   return (
     <>
       <CardSurface kicker={concept ?? (isRetry ? 'Retry' : 'Question')}>
         <CardFace card={shownWords(card, row)} isShown={isShown} takesFocus />
-        <CardOrigin card={card} row={row} isShown={isShown} sources={queue?.deck.sources ?? []} />
+        <CardOrigin card={card} row={row} isShown={isShown} sources={collection?.deck.sources ?? []} />
         {isShown && (
           <div class={styles.cardActions}>
             <Button variant="quiet" onClick={() => open({ kind: 'edit', card, row })}>

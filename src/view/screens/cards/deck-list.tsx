@@ -9,12 +9,12 @@ import { Rows } from '#features/page/fold-row.tsx';
 import grid from '#features/page/tile-grid.module.css';
 import { begunRows, conceptLevels } from '#progress/memory/concept-level.ts';
 import { isDueBy } from '#scheduling/next-day.ts';
-import { cardsOfConcept } from '#services/cards/cards-of-concept.ts';
+import { cardsOfConcept } from '#planner/cards-of-concept.ts';
 import { noFilter } from '#services/cards/card-filter.ts';
 import type { CardList } from '#services/cards/card-list.ts';
 import { countDecks, type DeckCounts, emptyDeck } from '#services/cards/decks.ts';
 import { href } from '#services/device/navigation-service.ts';
-import { planOfQueue } from '#services/study/planned-day.ts';
+import { planOf } from '#planner/plan.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';
@@ -99,7 +99,7 @@ interface ConceptTilesProps extends Pick<CountedProps, 'counts'> {
 }
 
 function ConceptTiles({ data, list, counts }: ConceptTilesProps): VNode {
-  const levels = useMemo(() => list && conceptLevels(list.queue), [list]);
+  const levels = useMemo(() => list && conceptLevels(list.collection), [list]);
   const labelOf = (concept: string, { today, cards }: DeckCounts): ComponentChildren => {
     if (!list || !levels) return null;
     // An earlier module can bring in a few of a concept's cards, and "Not started" would contradict their being due.
@@ -131,7 +131,7 @@ function ConceptTiles({ data, list, counts }: ConceptTilesProps): VNode {
   );
 }
 
-const hasDueCard = (concept: string, { queue: { deck, rows, today } }: CardList): boolean =>
+const hasDueCard = (concept: string, { collection: { deck, rows, today } }: CardList): boolean =>
   begunRows(cardsOfConcept(deck, concept), rows).some((row) => !row.isSuspended && isDueBy(row, today, today));
 
 interface DeckRowProps {
@@ -163,7 +163,7 @@ function TodayBadge({ count }: { readonly count: number }): VNode | null {
 function TodayActions({ list }: { readonly list: CardList }): VNode {
   const { action, coming } = useMemo(() => {
     const found = reviewAction(list, noFilter) ?? cramAction(list, noFilter, list.cards);
-    return { action: found, coming: found?.kind === 'review' ? '' : comingWords(list.queue) };
+    return { action: found, coming: found?.kind === 'review' ? '' : comingWords(list.collection) };
   }, [list]);
   if (action?.kind === 'review')
     return (
@@ -173,7 +173,7 @@ function TodayActions({ list }: { readonly list: CardList }): VNode {
         </Button>
       </div>
     );
-  const { tasks, open } = planOfQueue(list.queue);
+  const { tasks, open } = planOf(list.collection);
   const isReviewed = tasks.some(({ kind }) => kind === 'reviewDone');
   const state = isReviewed ? 'Today’s review is done' : 'Nothing to review now';
   return (

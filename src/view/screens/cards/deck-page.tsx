@@ -10,7 +10,7 @@ import { type Import, nameInLabel, timeInLabel } from '#progress/decks/imports.t
 import type { CardList } from '#services/cards/card-list.ts';
 import { countDecks, emptyDeck } from '#services/cards/decks.ts';
 import { href } from '#services/device/navigation-service.ts';
-import { askedCards } from '#services/study/planned-day.ts';
+import { askedCards } from '#planner/plan.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { IconButton } from '#ui/controls/icon-button.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
@@ -39,7 +39,7 @@ export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageP
   const [list, found, ticked] = [model.list.value, model.found.value, model.ticked.value];
   const [isMenuOpen, setMenuOpen] = useState(false);
   const todayFirst = useMemo(() => {
-    const asked = new Set(list ? askedCards(list.queue).map(({ card }) => card) : []);
+    const asked = new Set(list ? askedCards(list.collection).map(({ card }) => card) : []);
     return [...found.filter(({ card }) => asked.has(card.id)), ...found.filter(({ card }) => !asked.has(card.id))];
   }, [found]);
   return (
@@ -60,7 +60,7 @@ export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageP
             <CardRows
               found={todayFirst}
               query={deck.id}
-              queue={list.queue}
+              collection={list.collection}
               modules={data.modules}
               onPress={ticked ? model.toggle : onOpenCard}
               {...{ ticked, deck }}

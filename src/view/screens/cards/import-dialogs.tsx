@@ -25,7 +25,7 @@ export function RemoveDialog({ chosen, list, onApply, onClose }: ImportDialogPro
   useEffect(() => void readEditedKeys(progress).then((read) => setEdited(read.ok ? read.value : 'unknown')), []);
   if (edited === undefined) return null;
   const { deleted, spared } = removal;
-  const reviewed = deleted.filter(({ card }) => list.queue.rows.get(card.id)?.memory).length;
+  const reviewed = deleted.filter(({ card }) => list.collection.rows.get(card.id)?.memory).length;
   const edits = edited === 'unknown' ? '' : editWords(deleted.filter(({ card }) => edited.has(keyOfOwnCard(card.id))));
   const sentences = [
     deleted.length === 0 && 'No cards will be deleted.',

@@ -8,8 +8,8 @@ import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { focusHowSure, HowSure } from '#features/item/how-sure.tsx';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
 import { AskedItem } from '#features/item/asked-item.tsx';
-import { useQueue } from '#features/memory/use-queue.ts';
-import { whenAskedAgain, whenMissReturns } from '#services/study/returns.ts';
+import { useCollection } from '#features/memory/use-collection.ts';
+import { whenAskedAgain, whenMissReturns } from '#planner/returns.ts';
 import { nextItem } from '#assessment/check-attempt.ts';
 import type { OpenCheckItem } from './check-item.ts';
 import type { CheckModel } from './check-model.ts';
@@ -54,10 +54,10 @@ export function ItemView({ bank, model, open, onNext }: ItemViewProps) {
 
 /** A question that is opened with its answer may have been missed days ago. An extra question is not saved at all. */
 function useComesBack({ item, given, isVariant }: OpenCheckItem): string | null {
-  const queue = useQueue();
+  const collection = useCollection();
   const wasAnswered = useMemo(() => given !== null, [item.id]);
-  if (!queue || isVariant || given?.isRight !== false) return null;
-  return wasAnswered ? whenAskedAgain(queue, item.card) : whenMissReturns(queue, item.card);
+  if (!collection || isVariant || given?.isRight !== false) return null;
+  return wasAnswered ? whenAskedAgain(collection, item.card) : whenMissReturns(collection, item.card);
 }
 
 /**

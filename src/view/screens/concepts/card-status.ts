@@ -1,12 +1,12 @@
 /** The cards of a concept as its page shows them. */
 import type { DeckCard } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
+import type { Collection } from '#planner/collection.ts';
 import type { CardRow } from '#progress/projections/rows.ts';
 import type { CardHistory } from '#scheduling/card-history.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { type CardStatus, statusOf } from '#services/cards/card-status.ts';
-import { dueWords } from '#services/study/returns.ts';
-import type { TodaysQueue } from '#services/study/todays-queue.ts';
+import { dueWords } from '#planner/returns.ts';
 
 export interface CardWithStatus {
   readonly card: DeckCard;
@@ -29,7 +29,7 @@ export const percent = (share: number): string => `${Math.round(share * 100)}\u0
 
 export function statusWords(
   { status, row }: Pick<CardWithStatus, 'status' | 'row'>,
-  queue: TodaysQueue | null,
+  collection: Collection | null,
 ): string {
   switch (status.kind) {
     case 'new':
@@ -37,7 +37,7 @@ export function statusWords(
     case 'suspended':
       return 'suspended';
     case 'learning':
-      return `${queue && row ? `${dueWords(queue, row)} · ` : ''}estimated recall ${percent(status.recall)}`;
+      return `${collection && row ? `${dueWords(collection, row)} · ` : ''}estimated recall ${percent(status.recall)}`;
   }
 }
 

@@ -12,7 +12,7 @@ import { YourMemory } from './your-memory.tsx';
 export function ConceptCards({ concept, model }: { readonly concept: Concept; readonly model: ConceptModel }) {
   const state = model.state.value;
   if (state === null) return null;
-  const { cards, queue } = state;
+  const { cards, collection } = state;
   return (
     <>
       <YourMemory state={state} />
@@ -26,7 +26,7 @@ export function ConceptCards({ concept, model }: { readonly concept: Concept; re
               <a href={href(`/cards/?concept=${concept.id}&card=${card.id}`)}>
                 <CardLine card={card} row={row} />
               </a>
-              <p class="quiet">{statusWords({ status, row }, queue)}</p>
+              <p class="quiet">{statusWords({ status, row }, collection)}</p>
             </li>
           ))}
         </ul>

@@ -2,13 +2,13 @@ import { signal } from '@preact/signals';
 import { itemsOnMainSteps } from '#assessment/main-items.ts';
 import { situationsOf } from '#assessment/twins.ts';
 import type { Concept } from '#content/reference/concept.ts';
+import type { Collection } from '#planner/collection.ts';
 import { isTaught } from '#progress/course/played-steps.ts';
 import { conceptLevels, type ConceptLevel } from '#progress/memory/concept-level.ts';
 import { readCardList } from '#services/cards/card-list.ts';
-import { cardsOfConcept } from '#services/cards/cards-of-concept.ts';
+import { cardsOfConcept } from '#planner/cards-of-concept.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
-import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { withStatus, type CardWithStatus } from './card-status.ts';
 import { conceptAction, type StudyAction } from '#features/cards/study-actions.ts';
@@ -17,7 +17,7 @@ import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
 
 export interface ConceptState {
   readonly isKept: boolean;
-  readonly queue: TodaysQueue;
+  readonly collection: Collection;
   /** Only a key concept has these two. */
   readonly level: ConceptLevel | undefined;
   readonly action: StudyAction | undefined;
@@ -50,8 +50,8 @@ export function createConceptModel(services: Services, concept: Concept) {
       error.value = list.error;
       return;
     }
-    const { queue } = list.value;
-    const { deck, rows, today, studyRows } = queue;
+    const { collection } = list.value;
+    const { deck, rows, today, studyRows } = collection;
     const own = cardsOfConcept(deck, concept.id);
     const histories = await progress.cardHistories(own.map(({ id }) => id).filter((id) => rows.has(id)));
     if (!isLatest()) return;
@@ -60,8 +60,8 @@ export function createConceptModel(services: Services, concept: Concept) {
     const cardsFromPuzzles = new Set(studyRows.puzzles.flatMap((puzzle) => puzzle.cards));
     state.value = {
       isKept: studyRows.concepts.some((row) => row.concept === concept.id && row.isKept),
-      queue,
-      level: conceptLevels(queue).get(concept.id),
+      collection,
+      level: conceptLevels(collection).get(concept.id),
       action: conceptAction(concept, list.value, { ...noFilter, from: `concept:${concept.id}` }),
       cards: own.map((card) =>
         withStatus(card, rows.get(card.id), today, histories.ok ? histories.value.get(card.id) : []),

@@ -1,9 +1,9 @@
 import { signal } from '@preact/signals';
 import { conceptLevels, type ConceptLevels } from '#progress/memory/concept-level.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
 import type { Services } from '#services/services.ts';
 import { keepLoading } from '#features/page/screen-model.ts';
+import { readCollection } from '#services/study/read-collection.ts';
 
 export interface ConceptsState {
   readonly levels: ConceptLevels;
@@ -16,11 +16,11 @@ export function createConceptsModel(services: Services) {
   const state = signal<ConceptsState | null>(null);
 
   const load = async () => {
-    const queue = await todaysQueue(services).catch(nullIfUnavailable);
-    if (!queue?.ok) return;
-    const { concepts } = queue.value.studyRows;
+    const collection = await readCollection(services).catch(nullIfUnavailable);
+    if (!collection?.ok) return;
+    const { concepts } = collection.value.studyRows;
     state.value = {
-      levels: conceptLevels(queue.value),
+      levels: conceptLevels(collection.value),
       kept: new Set(concepts.filter(({ isKept }) => isKept).map(({ concept }) => concept)),
     };
   };

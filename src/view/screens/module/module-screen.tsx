@@ -21,7 +21,7 @@ import { OnPaper } from '#features/print/on-paper.tsx';
 import { citedOrder } from '#features/reading/cited-order.ts';
 import { References } from '#features/reading/references.tsx';
 import { WORD_GAP } from '#ui/text/word-gap.ts';
-import { pathOfStep } from '#progress/planning/next-step.ts';
+import { pathOfStep } from '#progress/course/next-step.ts';
 import { noStanding } from '#progress/course/standing.ts';
 import { AboutModule } from './about-module.tsx';
 import { createModuleModel } from './module-model.ts';

@@ -5,8 +5,8 @@ import type { DrillAnswer } from '#drills/next-level.ts';
 import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { DrillsUnavailable } from '#features/item/drills-unavailable.tsx';
 import { UnscoredQuestion } from '#features/item/unscored-question.tsx';
-import { useQueue } from '#features/memory/use-queue.ts';
-import { whenAskedAgain } from '#services/study/returns.ts';
+import { useCollection } from '#features/memory/use-collection.ts';
+import { whenAskedAgain } from '#planner/returns.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -42,9 +42,9 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
   // The last drill of a set stays open after its answer.
   const setStart = DRILLS_PER_SET * Math.floor((answers.length - (open?.number ?? 0) + 1) / DRILLS_PER_SET);
   const isOpen = open !== null;
-  const queue = useQueue();
+  const collection = useCollection();
   const hasMissed = answers.some(({ isRight }) => !isRight);
-  const comesBack = queue && hasMissed && !isOpen ? whenAskedAgain(queue, family.cards[0]) : null;
+  const comesBack = collection && hasMissed && !isOpen ? whenAskedAgain(collection, family.cards[0]) : null;
   useEffect(() => void model.load(), []);
   useEffect(() => (isOpen ? services.navigation.holdUpdates() : undefined), [isOpen]);
   return (

@@ -1,14 +1,14 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { TrackIndex } from '#content/compiled.ts';
+import type { Collection } from '#planner/collection.ts';
 import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { ReturningQuestion } from '#features/item/returning-question.tsx';
 import { UnscoredQuestion } from '#features/item/unscored-question.tsx';
-import { useQueue } from '#features/memory/use-queue.ts';
-import { whenAllAskedAgain } from '#services/study/returns.ts';
+import { useCollection } from '#features/memory/use-collection.ts';
+import { whenAllAskedAgain } from '#planner/returns.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
-import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
@@ -33,7 +33,7 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
   const model = useMemo(() => createMixedModel(services, modules), []);
   const { questions, at, extra, work, error } = model.state.value;
   // It is read while the questions are open, so that the last screen is complete when it appears.
-  const queue = useQueue();
+  const collection = useCollection();
   const open = questions?.[at];
   const isOpen = open !== undefined;
   const shared = { restored: work, onWork: model.keepWork, onNext: model.next };
@@ -83,7 +83,7 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
       )}
       {questions === null && <p class="read">Five questions from the sections you’ve read.</p>}
       {questions?.length === 0 && <NothingRead />}
-      {questions && questions.length > 0 && !open && <Afterwards model={model} queue={queue} />}
+      {questions && questions.length > 0 && !open && <Afterwards model={model} collection={collection} />}
       <StorageNotice error={error} onRetry={() => void model.retry()} />
     </StudyFrame>
   );
@@ -108,7 +108,7 @@ function NothingRead() {
 }
 
 /** How many answers were right, and where to read about the others. */
-function Afterwards({ model, queue }: { readonly model: MixedModel; readonly queue: TodaysQueue | null }) {
+function Afterwards({ model, collection }: { readonly model: MixedModel; readonly collection: Collection | null }) {
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
@@ -118,9 +118,9 @@ function Afterwards({ model, queue }: { readonly model: MixedModel; readonly que
   const nodes = (questions ?? []).map((each) => ({ isLit: !missed.includes(each), hue: each.bank.module.hue }));
   const right = nodes.length - missed.length;
   const when =
-    queue &&
+    collection &&
     whenAllAskedAgain(
-      queue,
+      collection,
       missed.map(({ item }) => item.card),
     );
   const returning = when ? `${counted(missed.length, 'question')} will come back ${when}. ` : '';

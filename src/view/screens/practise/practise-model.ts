@@ -1,16 +1,17 @@
+import type { Collection } from '#planner/collection.ts';
 import type { PuzzleRow } from '#progress/projections/rows.ts';
 import { isPresent } from '#progress/writing/writing.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { Services } from '#services/services.ts';
-import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
 import { keepLoading, latestLoad, stateOf } from '#features/page/screen-model.ts';
+import { readCollection } from '#services/study/read-collection.ts';
 import { readStanding } from '#services/study/read-standing.ts';
 import { noStanding, type Standing } from '#progress/course/standing.ts';
 
 /** The page works without the log, and then looks as it does on the first day. */
 export interface PractiseState {
   /** `null` for as long as it is not known. */
-  readonly queue: TodaysQueue | null;
+  readonly collection: Collection | null;
   readonly standing: Standing;
   readonly puzzles: readonly PuzzleRow[];
   readonly reviews: number;
@@ -18,17 +19,17 @@ export interface PractiseState {
 
 export function createPractiseModel(services: Services) {
   const { progress } = services;
-  const { state, set } = stateOf<PractiseState>({ queue: null, standing: noStanding, puzzles: [], reviews: 0 });
+  const { state, set } = stateOf<PractiseState>({ collection: null, standing: noStanding, puzzles: [], reviews: 0 });
   const load = latestLoad(async (isLatest) => {
-    const [queue, standing, puzzles, reviews] = await Promise.all([
-      todaysQueue(services).catch(nullIfUnavailable),
+    const [collection, standing, puzzles, reviews] = await Promise.all([
+      readCollection(services).catch(nullIfUnavailable),
       readStanding(services),
       progress.rows('puzzle'),
       progress.rows('designReview'),
     ]);
     if (!isLatest()) return;
     set({
-      queue: queue?.ok ? queue.value : null,
+      collection: collection?.ok ? collection.value : null,
       standing: standing.ok ? standing.value : noStanding,
       puzzles: puzzles.ok ? puzzles.value : [],
       reviews: reviews.ok ? reviews.value.filter(isPresent).length : 0,

@@ -6,8 +6,8 @@ import { Dialog } from '#ui/controls/dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { Icon } from '#ui/styles/icon.tsx';
 import { plainText } from '#content/text/markup.ts';
-import { useQueue } from '#features/memory/use-queue.ts';
-import { whenAskedAgain } from '#services/study/returns.ts';
+import { useCollection } from '#features/memory/use-collection.ts';
+import { whenAskedAgain } from '#planner/returns.ts';
 import { focusGoal } from './goal.tsx';
 import styles from './guess.module.css';
 import type { StageProps } from './stage-props.ts';
@@ -68,7 +68,7 @@ export function GuessVerdict({ model }: Pick<StageProps, 'model'>) {
 }
 
 function CardReturn({ card }: { readonly card: string }) {
-  const queue = useQueue();
-  const when = queue && whenAskedAgain(queue, card);
+  const collection = useCollection();
+  const when = collection && whenAskedAgain(collection, card);
   return when ? <> A card about this comes back {when}.</> : null;
 }

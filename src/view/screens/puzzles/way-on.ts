@@ -1,6 +1,6 @@
 import type { PuzzleSummary } from '#content/compiled.ts';
+import type { Day } from '#planner/day.ts';
 import { href } from '#services/device/navigation-service.ts';
-import type { Day } from '#services/study/read-day.ts';
 import { wayAfterSection } from '#features/day/way-on.tsx';
 import { nextPuzzle } from './next-puzzle.ts';
 import type { PuzzleModel } from './puzzle-model.ts';

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import type { StudyCard } from '#services/cards/study-card.ts';
 import { useServices } from '#services/services.ts';
-import { whenAskedAgain } from '#services/study/returns.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
+import { whenAskedAgain } from '#planner/returns.ts';
+import { readCollection } from '#services/study/read-collection.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { MenuDialog } from '#ui/controls/menu-dialog.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
@@ -73,8 +73,8 @@ function useCardActions({ card, model, onSetAside }: CardActionsProps): CardActi
   return {
     bury: async () => {
       if (!(await model.bury())) return;
-      const queue = await todaysQueue(services);
-      const when = queue.ok && whenAskedAgain(queue.value, card.id);
+      const collection = await readCollection(services);
+      const when = collection.ok && whenAskedAgain(collection.value, card.id);
       onSetAside(when ? `Postponed. It comes back ${when}.` : 'Postponed.');
     },
     suspend: async () => {

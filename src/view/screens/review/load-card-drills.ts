@@ -5,10 +5,10 @@ import { majorOf } from '#content/revision.ts';
 import { chooseCardDrill } from '#drills/card-drills.ts';
 import { isTaught } from '#progress/course/played-steps.ts';
 import type { MissedQuestion } from '#progress/projections/rows.ts';
+import type { LoadedReview } from '#services/cards/read-filtered-review.ts';
 import { loadDrills } from '#services/content/load-drills.ts';
 import type { Services } from '#services/services.ts';
 import { loadQuestion } from '#services/study/load-question.ts';
-import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import type { CardDrill } from './card-drill.ts';
 
 /**
@@ -17,8 +17,9 @@ import type { CardDrill } from './card-drill.ts';
  */
 export async function loadCardDrills(
   { newSeed }: Pick<Services, 'newSeed'>,
-  { entries, cards, rows, deck, studyRows, missed }: TodaysQueue,
+  { entries, missed, collection }: LoadedReview,
 ): Promise<readonly CardDrill[]> {
+  const { cards, rows, deck, studyRows } = collection;
   if (missed.some(({ item }) => parseDrillId(item, deck.drills))) return [];
   const due = entries.slice(1).flatMap(({ card }) => {
     const row = rows.get(card);
@@ -44,7 +45,7 @@ export async function loadCardDrills(
 /** The questions that the learner missed on an earlier day, grouped by their cards. */
 export async function loadMissed(
   { content }: Pick<Services, 'content'>,
-  { missed }: TodaysQueue,
+  { missed }: LoadedReview,
 ): Promise<readonly CardDrill[]> {
   const returning = ({ module, item }: MissedQuestion): Promise<Item | undefined> =>
     loadQuestion(content, module, item);

@@ -1,21 +1,22 @@
 /** Runs the transitions of a review, and reads and writes the log for them. */
 import { computed } from '@preact/signals';
-import { ok } from '#base/result.ts';
+import { ok, type Result } from '#base/result.ts';
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import { majorOf } from '#content/revision.ts';
+import { type Collection, collectionOf } from '#planner/collection.ts';
+import { type Review, reviewForMore, reviewOf } from '#planner/review.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
+import type { LoadedReview } from '#services/cards/read-filtered-review.ts';
 import { readOwnCards } from '#services/cards/read-own-cards.ts';
-import { takeCountedQueue } from '#services/study/counted-queue.ts';
+import { takeCountedCollection } from '#services/study/counted-collection.ts';
 import { previewGrades } from '#services/study/grading.ts';
-import { rowsByCard } from '#services/study/own-deck.ts';
-import { readStudyRows } from '#services/study/study-rows.ts';
+import type { StorageError } from '#services/study/progress-service.ts';
+import { readStudyRows, readCollection } from '#services/study/read-collection.ts';
 import type { Services } from '#services/services.ts';
-import { queueForMore, queueOfDay, todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
 import { prepareCards } from '#features/cards/prepare-cards.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { stateOf } from '#features/page/screen-model.ts';
-import { withRetries } from '#services/study/retries.ts';
 import { cardsLeftOf } from './review-size.ts';
 import {
   beginReview,
@@ -40,13 +41,13 @@ import {
 const FIRST_TEXTS = 2;
 
 /** If the drills cannot be loaded, the review simply asks the cards themselves. */
-const drillsFrom = (loader: 'loadCardDrills' | 'loadMissed', services: Services, queue: TodaysQueue) =>
-  import('./load-card-drills.ts').then((file) => file[loader](services, queue)).catch(() => []);
+const drillsFrom = (loader: 'loadCardDrills' | 'loadMissed', services: Services, review: LoadedReview) =>
+  import('./load-card-drills.ts').then((file) => file[loader](services, review)).catch(() => []);
 
-const readOwn = ({ progress }: Services, { entries, deck }: TodaysQueue, count?: number) =>
+const readOwn = ({ progress }: Services, { entries, collection }: LoadedReview, count?: number) =>
   readOwnCards(
     progress,
-    deck,
+    collection.deck,
     entries.slice(0, count).map(({ card }) => card),
   );
 
@@ -69,16 +70,15 @@ export function createReviewModel(services: Services) {
   const readNext = async () => {
     const openCard = card.peek();
     if (openCard) {
-      const preview = await previewGrades(services, openCard.id, majorOf(openCard), state.value.queue?.forgetting);
+      const preview = await previewGrades(services, openCard.id, majorOf(openCard), state.value.review?.forgetting);
       if (preview.ok && card.peek()?.id === openCard.id) set({ preview: preview.value });
       return preview;
     }
     const read = await readStudyRows(services);
-    const { queue } = state.value;
-    if (!read.ok || !queue) return read;
-    const [studyRows, today] = [read.value, studyDayOf(clock.now())];
-    const rows = rowsByCard(studyRows.cardRows, queue.ownCards);
-    set({ queue: { ...queue, today, rows, studyRows }, isWriting: false });
+    const { review } = state.value;
+    if (!read.ok || !review) return read;
+    const collection = collectionOf(review.collection.deck, read.value, studyDayOf(clock.now()));
+    set({ review: { ...review, collection }, isWriting: false });
     return read;
   };
 
@@ -102,44 +102,49 @@ export function createReviewModel(services: Services) {
   /** Reads the texts of all own cards, also after an edit. */
   const refresh = () =>
     writeQueue.add(async () => {
-      const own = state.value.queue ? await readOwn(services, state.value.queue) : ok(state.value.own);
+      const own = state.value.review ? await readOwn(services, state.value.review) : ok(state.value.own);
       if (!own.ok) return own;
       void prepareCards(own.value.values());
       set(ownCardsRead(state.value, own.value));
       return readNext();
     });
 
-  const prepareDrills = async (queue: TodaysQueue) => {
+  const prepareDrills = async (review: LoadedReview) => {
     await writeQueue.add(readNext);
-    const drills = await drillsFrom('loadCardDrills', services, queue);
+    const drills = await drillsFrom('loadCardDrills', services, review);
     if (drills.length > 0) set({ drills: [...state.value.drills, ...drills] });
   };
 
   /** The filter of the list of cards, if the learner reviews only what it finds. */
   let query = '';
-  const readQueue = async () => {
-    if (query) return (await import('#services/cards/filtered-queue.ts')).readFilteredQueue(services, query);
-    const counted = takeCountedQueue(services);
-    return counted ? ok(counted) : todaysQueue(services);
+  const readReview = async (
+    choose: (collection: Collection) => Review,
+  ): Promise<Result<LoadedReview, StorageError>> => {
+    if (query) return (await import('#services/cards/read-filtered-review.ts')).readFilteredReview(services, query);
+    const counted = takeCountedCollection(services);
+    const read = counted ? ok(counted) : await readCollection(services);
+    return read.ok ? ok({ ...choose(read.value), collection: read.value }) : read;
   };
 
   /** With `mostCards`, the review ends after the first cards of the day's queue. */
-  const load = (mostCards?: number, choose = (queue: TodaysQueue) => queue) =>
+  const load = (mostCards?: number, choose = (collection: Collection) => reviewOf(collection, { most: mostCards })) =>
     writeQueue.add(async () => {
-      const read = await readQueue();
+      const read = await readReview(choose);
       if (!read.ok) return read;
-      const queue = withRetries(choose(read.value), mostCards);
+      const review = read.value;
+      // A query that names no filter, such as a tracking parameter, gives the day's usual review.
+      if (!review.filter) query = '';
       // Missed questions come first, so the review has to wait for them.
-      const drills = queue.missed.length > 0 ? await drillsFrom('loadMissed', services, queue) : [];
-      const own = await readOwn(services, queue, FIRST_TEXTS);
+      const drills = review.missed.length > 0 ? await drillsFrom('loadMissed', services, review) : [];
+      const own = await readOwn(services, review, FIRST_TEXTS);
       if (!own.ok) return own;
       void prepareCards(own.value.values());
       // A formatted card is blank without its parser, but a plain card before it doesn't have to wait.
-      const first = own.value.get(queue.entries[0]?.card ?? '');
+      const first = own.value.get(review.entries[0]?.card ?? '');
       if (first) await prepareCards([first]);
-      set(beginReview(state.value, { queue, own: own.value, drills, mostCards }, pageAgeMs()));
+      set(beginReview(state.value, { review, own: own.value, drills, mostCards }, pageAgeMs()));
       const { waiting } = state.value.session;
-      if (waiting.length > 0) void prepareDrills(queue);
+      if (waiting.length > 0) void prepareDrills(review);
       if (waiting.some(({ card }) => isOwnCardId(card) && !own.value.has(card))) void refresh();
       return read;
     });
@@ -153,27 +158,20 @@ export function createReviewModel(services: Services) {
       return load();
     },
     loadPromised: (cards: number) =>
-      load(cards, (queue) => ({
-        ...queue,
-        entries: queue.entries.slice(0, cardsLeftOf(cards, queue, services.navigation)),
-      })),
-    loadRetries: () =>
-      load(undefined, ({ deck, studyRows, today }) => ({
-        ...queueOfDay(deck, studyRows, today, { isExtra: true }),
-        entries: [],
-      })),
+      load(cards, (collection) => reviewOf(collection, { most: cardsLeftOf(cards, collection, services.navigation) })),
+    loadRetries: () => load(undefined, (collection) => reviewOf(collection, { most: 0, isExtra: true })),
     /** Asks more of the due cards, even if the day's minutes are used up. */
-    goOn: () => (state.value.queue?.filter ? load() : load(undefined, queueForMore)),
+    goOn: () => load(undefined, reviewForMore),
     refresh,
     /**
      * Catches up when the learner returns. Cards that were graded elsewhere leave the review. On a new study day, an open
      * card stays and gets new due days, and a finished review makes way for today's.
      */
     catchUp: async () => {
-      const { queue, drill, isWriting, mostCards } = state.value;
-      if (!queue || isWriting) return;
+      const { review, drill, isWriting, mostCards } = state.value;
+      if (!review || isWriting) return;
       if (card.peek() || drill) await writeQueue.add(dropGradedElsewhere);
-      else if (queue.today !== studyDayOf(clock.now())) await load(mostCards);
+      else if (review.collection.today !== studyDayOf(clock.now())) await load(mostCards);
     },
     show: () => set(showAnswer(state.value, pageAgeMs())),
     grade: async (grade: Grade) => void (await take(gradeCard(state.value, grade, pageAgeMs(), clock.now()))),
@@ -183,7 +181,7 @@ export function createReviewModel(services: Services) {
     suspend: () => take(setCardAside(state.value, pageAgeMs())),
     /** Puts the open card off until tomorrow. */
     bury: () => take(setCardAside(state.value, pageAgeMs(), studyDayOf(clock.now()) + 1)),
-    moduleOf: (id: string) => (state.value.queue?.cards.get(id) ?? state.value.own.get(id))?.module,
+    moduleOf: (id: string) => (state.value.review?.collection.cards.get(id) ?? state.value.own.get(id))?.module,
     rowOf: (id: string) => rowInReview(state.value, id),
     /** Repeats the read or write that failed, then does everything that waits for it. */
     retry: writeQueue.flush,

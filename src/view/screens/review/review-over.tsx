@@ -4,25 +4,26 @@ import type { ModuleSummary } from '#content/compiled.ts';
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import { hourWords, keepReminderHour } from '#features/reminder/reminder-hour.ts';
 import { saveReminder } from '#features/reminder/save-reminder.ts';
+import type { Collection } from '#planner/collection.ts';
+import { type Day, dayOf } from '#planner/day.ts';
+import { cardsToRetry, countDueCards } from '#planner/due-cards.ts';
+import { narrowedTo } from '#planner/filtered-review.ts';
+import { cardsToStart, ownCardsToStart } from '#planner/new-cards.ts';
 import type { Settings } from '#progress/log/settings.ts';
 import { firstGrades } from '#scheduling/session.ts';
 import { describeDue } from '#scheduling/study-day.ts';
+import type { LoadedReview } from '#services/cards/read-filtered-review.ts';
 import { dismiss, isDismissed } from '#services/device/dismissals.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
-import { countDueCards } from '#services/study/due-count.ts';
-import { narrowedQueue } from '#services/study/narrowed-queue.ts';
-import { askedCards } from '#services/study/planned-day.ts';
-import { nextDueDay } from '#services/study/returns.ts';
-import type { TodaysQueue } from '#services/study/todays-queue.ts';
+import { askedCards } from '#planner/plan.ts';
+import { nextDueDay } from '#planner/returns.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
 import { StudyFoot } from '#ui/layout/study-foot.tsx';
 import { Milestone } from '#ui/layout/milestone.tsx';
 import { comingWords, moreDueWords } from '#features/day/left-words.ts';
-import { dayOf, type Day } from '#services/study/read-day.ts';
 import { WayOnFoot, wayThroughDay } from '#features/day/way-on.tsx';
-import { cardsToRetry } from '#services/study/retries.ts';
 import { reviewBeads } from './review-beads.ts';
 import { knownWords } from './known-words.ts';
 import type { ReviewModel } from './review-model.ts';
@@ -30,18 +31,22 @@ import styles from './review-screen.module.css';
 
 interface ReviewOverProps {
   readonly model: ReviewModel;
-  readonly queue: TodaysQueue;
+  readonly review: LoadedReview;
   readonly modules: readonly ModuleSummary[];
 }
 
 /** The end of the review: lights a node for each card that the learner knew, and says what is left. */
-export function ReviewOver({ model, modules, queue }: ReviewOverProps) {
-  const { cards, today, entries, deck, settings, filter } = queue;
-  const reviewed = filter ? narrowedQueue(queue, filter.ids) : queue;
+export function ReviewOver({ model, modules, review }: ReviewOverProps) {
+  const { collection, entries, filter } = review;
+  const { cards, today, deck, settings } = collection;
+  const reviewed = filter ? narrowedTo(collection, filter.ids) : collection;
   const { session, rowsAtStart } = model.state.value;
   const { clock } = useServices();
   // The review has just read the rows, so its ending waits for nothing.
-  const day = useMemo(() => dayOf({ modules, rows: queue.studyRows, deck, index: null, now: clock.now() }), [queue]);
+  const day = useMemo(
+    () => dayOf({ modules, rows: collection.studyRows, deck, index: null, now: clock.now() }),
+    [review],
+  );
   const [isReminderOffered] = useState(() => !isDismissed('reminderDismissed'));
   // The card that had the focus has disappeared. If the page has just been opened, the focus stays on its heading.
   const heading = useFocus<HTMLHeadingElement>(session.past !== null);
@@ -50,14 +55,18 @@ export function ReviewOver({ model, modules, queue }: ReviewOverProps) {
   );
   const graded = new Map(firstGrades(session));
   // A card that has come back from an earlier sitting was not known at the first try.
-  for (const card of cardsToRetry({ ...queue, rows: rowsAtStart })) if (graded.has(card)) graded.set(card, 'again');
+  for (const card of cardsToRetry({ ...collection, rows: rowsAtStart }))
+    if (graded.has(card)) graded.set(card, 'again');
   const doneEarlier = scheduled.filter(({ lastDay }) => lastDay === today).map(({ card }) => card);
   const task = filter ? undefined : day.plan.open.find((each) => each.kind === 'review');
-  const left = filter ? { due: countDueCards(reviewed), fresh: 0, toRetry: cardsToRetry(queue).length } : day.left;
+  const left = filter
+    ? { due: countDueCards(reviewed, today), fresh: 0, toRetry: cardsToRetry(reviewed).length }
+    : day.left;
   const waiting = waitingWords(task ? { ...left, toRetry: 0 } : left, task ? task.cards + task.retries : 0);
   const canGoOn = waiting !== '';
   const state = stateWords(day, canGoOn, graded.size + doneEarlier.length > 0, filter !== undefined);
-  const ahead = (): string => (filter ? nextOfFilterWords(reviewed) : nextReviewWords(day.queue ?? queue));
+  const ahead = (): string =>
+    filter ? nextOfFilterWords(collection, filter) : nextReviewWords(day.collection ?? collection);
   const others = filter ? restOfTodayWords(day) : '';
   const outlook = (waiting || ahead()) + others;
   const asked = graded.size > 0 ? entries.map(({ card }) => card).filter((card) => graded.has(card)) : doneEarlier;
@@ -94,7 +103,7 @@ function ReviewFoot({
 }: {
   readonly model: ReviewModel;
   readonly day: Day;
-  readonly filter: TodaysQueue['filter'];
+  readonly filter: LoadedReview['filter'];
 }) {
   if (filter)
     return (
@@ -127,21 +136,21 @@ function waitingWords({ due, fresh, toRetry }: Day['left'], asked: number): stri
   return sentences.filter(Boolean).join(' ');
 }
 
-const nextReviewWords = (queue: TodaysQueue): string =>
-  comingWords(queue) || 'Read a section to add cards to your reviews.';
+const nextReviewWords = (collection: Collection): string =>
+  comingWords(collection) || 'Read a section to add cards to your reviews.';
 
-function nextOfFilterWords(reviewed: TodaysQueue): string {
-  const { filter, rows, settings, today } = reviewed;
-  const next = nextDueDay(reviewed);
+function nextOfFilterWords(collection: Collection, { ids, isAtLimit }: NonNullable<LoadedReview['filter']>): string {
+  const { rows, settings, today } = collection;
+  const next = nextDueDay(narrowedTo(collection, ids));
   const due = next === Infinity ? '' : `The next one is due ${describeDue(next, today)}.`;
-  const isWaiting = (card: string): boolean => filter?.ids.has(card) === true && !rows.get(card)?.memory;
-  if (!filter?.isAtLimit || ![...reviewed.toStart, ...reviewed.ownToStart()].some(isWaiting))
-    return due || 'None of them is in your reviews yet.';
+  const isWaiting = (card: string): boolean => ids.has(card) && !rows.get(card)?.memory;
+  const unseen = [...cardsToStart(collection).map(({ id }) => id), ...ownCardsToStart(collection)];
+  if (!isAtLimit || !unseen.some(isWaiting)) return due || 'None of them is in your reviews yet.';
   return `${due} New cards are on hold because your limit is ${counted(settings.newCardsPerDay, 'new card')} a day.`.trim();
 }
 
-function restOfTodayWords({ queue }: Day): string {
-  const count = queue ? askedCards(queue).length : 0;
+function restOfTodayWords({ collection }: Day): string {
+  const count = collection ? askedCards(collection).length : 0;
   return count > 0 ? ` Today’s review has ${counted(count, 'card')} left.` : '';
 }
 

@@ -3,13 +3,13 @@ import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
 import type { Grade } from '#scheduling/memory.ts';
 import { firstGrades, sessionCounts, type Session } from '#scheduling/session.ts';
+import type { LoadedReview } from '#services/cards/read-filtered-review.ts';
 import { returnWords } from '#services/study/grading.ts';
 import { keepsBeingMissed } from '#services/cards/card-status.ts';
 import { deckOf, shownWords } from '#services/cards/study-card.ts';
 import type { EntryKey } from '#services/device/navigation-service.ts';
 import { onTimePassed } from '#services/device/time-passed.ts';
 import { useServices } from '#services/services.ts';
-import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import { StudyFrame } from '#ui/layout/study-frame.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Deferred } from '#ui/layout/deferred.tsx';
@@ -73,8 +73,8 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
     else void (Number(fragment) > 0 ? model.loadPromised(Number(fragment)) : model.load());
   }, []);
   useEffect(() => onTimePassed(() => void model.catchUp()), []);
-  const { queue, session, counts, error, isWriting, undos, drill, preview } = model.state.value;
-  const card = drill ? queue?.cards.get(drill.card) : model.card.value;
+  const { review, session, counts, error, isWriting, undos, drill, preview } = model.state.value;
+  const card = drill ? review?.collection.cards.get(drill.card) : model.card.value;
   const isOpen = card !== undefined;
   // We do not ask the learner to reload in the middle of a card.
   const isUnfinished = isOpen || isWriting;
@@ -98,15 +98,15 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
           {!drill && <h1 class="hidden-text">Review</h1>}
           <PageHeader
             title={
-              queue && isOpen
+              review && isOpen
                 ? `${counts.at} of ${counts.of}${counts.retry ? ` · retry ${counts.retry}` : ''}`
                 : 'Review'
             }
             isHeading={false}
-            back={wayBack(queue)}
+            back={wayBack(review)}
             onSearch={pause}
             end={
-              queue && (
+              review && (
                 <>
                   <IconButton
                     icon="undo"
@@ -131,7 +131,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
       progress={isOpen && <Progress model={model} modules={modules} />}
     >
       <StorageNotice error={error} onRetry={() => void model.retry()} />
-      {!queue && !error && (
+      {!review && !error && (
         <p class="read">
           Answer each card in your head, then rate how well you knew it. Your rating decides when the card comes back.
         </p>
@@ -155,13 +155,13 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
       {card && !drill && (
         <OpenCard key={`${card.id} ${session.answered}`} {...{ card, model }} onSetAside={showNotice} onLeave={pause} />
       )}
-      {queue && !isUnfinished && <Deferred load={loadReviewOver} props={{ model, queue, modules }} />}
+      {review && !isUnfinished && <Deferred load={loadReviewOver} props={{ model, review, modules }} />}
     </StudyFrame>
   );
 }
 
-const wayBack = (queue: TodaysQueue | null): { readonly path: string; readonly name: string } =>
-  queue?.filter?.origin ?? { path: '/', name: 'Today' };
+const wayBack = (review: LoadedReview | null): { readonly path: string; readonly name: string } =>
+  review?.filter?.origin ?? { path: '/', name: 'Today' };
 
 /** The same keys as in Anki: Space shows the answer and then grades it Good, and U undoes. */
 function useReviewKeys(model: ReviewModel) {
@@ -182,19 +182,19 @@ function undo(model: ReviewModel): void {
 
 /** One bead for each card, which lights up once the card is known. */
 function Progress({ model, modules }: { readonly model: ReviewModel; readonly modules: readonly ModuleSummary[] }) {
-  const { queue, session } = model.state.value;
+  const { review, session } = model.state.value;
   const waiting = new Set(session.waiting.map(({ card }) => card));
   const graded = firstGrades(session);
-  const cards = queue?.entries.map(({ card }) => card).filter((card) => waiting.has(card) || graded.has(card)) ?? [];
+  const cards = review?.entries.map(({ card }) => card).filter((card) => waiting.has(card) || graded.has(card)) ?? [];
   const beads = reviewBeads(cards, (card) => !waiting.has(card), model.moduleOf, modules);
   return <Beads beads={beads} at={cards.indexOf(shownSession(model.state.value).waiting[0]?.card ?? '')} />;
 }
 
 function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: () => void }) {
   const { card, model } = props;
-  const { isShown, preview, queue, session } = model.state.value;
+  const { isShown, preview, review, session } = model.state.value;
   const row = model.rowOf(card.id);
-  const concept = queue?.deck.concepts.find(({ id }) => id === card.concept);
+  const concept = review?.collection.deck.concepts.find(({ id }) => id === card.concept);
   const isRestarted = preview?.row && preview.row.major > 0 && preview.row.major < majorOf(card);
   const { at, of, retry } = sessionCounts(session);
   return (
@@ -211,7 +211,10 @@ function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: 
           <p class="quiet">This card has changed, so it starts over: {card.revReason}</p>
         )}
         {isShown && keepsBeingMissed(row) && <Deferred load={loadMissedOffer} props={props} />}
-        <Deferred load={loadCardOrigin} props={{ card, row, isShown, sources: queue?.deck.sources ?? [], onLeave }} />
+        <Deferred
+          load={loadCardOrigin}
+          props={{ card, row, isShown, sources: review?.collection.deck.sources ?? [], onLeave }}
+        />
       </CardSurface>
       <AnswerButtons model={model} />
     </>

@@ -1,5 +1,6 @@
 /** The state of one review and its transitions. They are pure, so the model does all reading and writing. */
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
+import type { Collection } from '#planner/collection.ts';
 import type { EventBody, LogEvent } from '#progress/log/event.ts';
 import type { CardRow } from '#progress/projections/rows.ts';
 import type { Grade } from '#scheduling/memory.ts';
@@ -14,9 +15,9 @@ import {
   type Session,
 } from '#scheduling/session.ts';
 import type { Instant } from '#scheduling/study-day.ts';
+import type { LoadedReview } from '#services/cards/read-filtered-review.ts';
 import type { StudyCard } from '#services/cards/study-card.ts';
 import { cardGraded, previewAt, type GradePreview } from '#services/study/grading.ts';
-import type { TodaysQueue } from '#services/study/todays-queue.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import { isDoubleTap } from '#features/cards/double-tap.ts';
 import { gradesUndone } from '#features/cards/grades-undone.ts';
@@ -26,11 +27,11 @@ import type { CardDrill } from './card-drill.ts';
 type Undo = readonly EventBody[];
 
 export interface ReviewState {
-  readonly queue: TodaysQueue | null;
+  readonly review: LoadedReview | null;
   /** The learner's own cards in this review. No other texts are read. */
   readonly own: ReadonlyMap<string, StudyCard>;
-  /** These tell which cards were graded elsewhere. The rows of the queue are read again at the end. */
-  readonly rowsAtStart: TodaysQueue['rows'];
+  /** These tell which cards were graded elsewhere. The rows of the collection are read again at the end. */
+  readonly rowsAtStart: Collection['rows'];
   /** Set if the learner has asked for only a part of the queue. */
   readonly mostCards?: number | undefined;
   /** The order of the cards in this review, without anything that is saved. */
@@ -72,7 +73,7 @@ export interface PendingStep {
 const noSession = startSession([]);
 
 export const unloadedReview: ReviewState = {
-  queue: null,
+  review: null,
   own: new Map(),
   rowsAtStart: new Map(),
   session: noSession,
@@ -89,24 +90,27 @@ export const unloadedReview: ReviewState = {
   answerShownAtMs: 0,
 };
 
-export function openCardOf({ session, queue, own }: ReviewState): StudyCard | undefined {
+export function openCardOf({ session, review, own }: ReviewState): StudyCard | undefined {
   const queued = currentCard(session);
-  return queued && (queue?.cards.get(queued.card) ?? own.get(queued.card));
+  return queued && (review?.collection.cards.get(queued.card) ?? own.get(queued.card));
 }
 
-/** The row in the preview is newer, because the rows in the queue were read at the start. */
-export const rowInReview = ({ preview, queue }: ReviewState, card: string): CardRow | undefined =>
-  preview?.card === card ? preview.row : queue?.rows.get(card);
+/** The row in the preview is newer, because the rows in the collection were read at the start. */
+export const rowInReview = ({ preview, review }: ReviewState, card: string): CardRow | undefined =>
+  preview?.card === card ? preview.row : review?.collection.rows.get(card);
 
 export function beginReview(
   state: ReviewState,
-  loaded: Pick<ReviewState, 'own' | 'drills' | 'mostCards'> & { readonly queue: TodaysQueue },
+  loaded: Pick<ReviewState, 'own' | 'drills' | 'mostCards'> & { readonly review: LoadedReview },
   nowMs: number,
 ): ReviewState {
-  const { entries, leftMs, rows } = loaded.queue;
+  const { entries, leftMs, collection } = loaded.review;
   const session = startSession(entries, leftMs);
   const counts = sessionCounts(session);
-  return askCard({ ...state, ...loaded, rowsAtStart: rows, session, counts, undos: [], askedCards: new Set() }, nowMs);
+  return askCard(
+    { ...state, ...loaded, rowsAtStart: collection.rows, session, counts, undos: [], askedCards: new Set() },
+    nowMs,
+  );
 }
 
 /** Begins to ask the open card. Its drill takes its place, unless the card was asked before in this review. */
@@ -186,7 +190,7 @@ export function withoutGradedElsewhere(state: ReviewState, rows: readonly CardRo
   const gradedHere = firstGrades(state.session);
   const waiting = new Set(state.session.waiting.map(({ card }) => card));
   const hasNewGrade = ({ card, lastDay, reps }: CardRow): boolean =>
-    (lastDay ?? 0) >= (state.queue?.today ?? 0) && reps !== (state.rowsAtStart.get(card)?.reps ?? 0);
+    (lastDay ?? 0) >= (state.review?.collection.today ?? 0) && reps !== (state.rowsAtStart.get(card)?.reps ?? 0);
   // A card that was graded here only waits for its retry, and its own Again must not count as a new grade.
   const isDone = (row: CardRow): boolean => (gradedHere.has(row.card) ? !row.isToRetry : hasNewGrade(row));
   const gone = rows.filter((row) => waiting.has(row.card) && isDone(row)).map(({ card }) => card);

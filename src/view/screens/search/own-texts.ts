@@ -43,8 +43,8 @@ export function ownTextsOf(notes: readonly Note[], list: CardList | null | undef
 }
 
 /** Whether the learner has written or edited the card. */
-const isOwn = ({ card, isDeleted }: ListedCard, { queue }: CardList): boolean =>
-  !isDeleted && ('text' in card || Boolean(queue.rows.get(card.id)?.reworded));
+const isOwn = ({ card, isDeleted }: ListedCard, { collection }: CardList): boolean =>
+  !isDeleted && ('text' in card || Boolean(collection.rows.get(card.id)?.reworded));
 
 const findableNote = ({ title, path, text, quote }: Note): Findable => ({
   kind: 'note',
@@ -56,7 +56,7 @@ const findableNote = ({ title, path, text, quote }: Note): Findable => ({
 });
 
 /** The cards that have the most of the terms. This only looks for substrings, which is fast enough for 20,000. */
-function closestCards({ cards, queue }: CardList, terms: readonly WeighedTerm[]): readonly Findable[] {
+function closestCards({ cards, collection }: CardList, terms: readonly WeighedTerm[]): readonly Findable[] {
   const wanted = terms.map(({ forms, rarity }) => {
     const likeliest = [...forms].sort(([, one], [, other]) => other - one).slice(0, MOST_FORMS);
     // The stem of "retry" is "retri", which is no substring of it.
@@ -70,7 +70,7 @@ function closestCards({ cards, queue }: CardList, terms: readonly WeighedTerm[])
     .sort((one, other) => other.score - one.score)
     .slice(0, MOST_CARDS)
     .map(({ card }) => {
-      const row = queue.rows.get(card.id);
+      const row = collection.rows.get(card.id);
       const shown = shownWords(card, row);
       const back =
         'text' in shown

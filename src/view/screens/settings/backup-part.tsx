@@ -112,7 +112,7 @@ function ForOtherPrograms({ model }: { readonly model: KeepingModel }) {
           load={loadExportDialog}
           props={{
             cards: toExport.cards.filter(({ isDeleted }) => !isDeleted).map(({ card }) => card),
-            rows: toExport.queue.rows,
+            rows: toExport.collection.rows,
             startsWithCourse: false,
             onClose: model.closeCardExport,
           }}

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { StudyPlan } from '#progress/planning/outlook.ts';
+import type { StudyPlan } from '#planner/outlook.ts';
 import type { Settings } from '#progress/log/settings.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';

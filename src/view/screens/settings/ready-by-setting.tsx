@@ -1,9 +1,9 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { sharePerVisit } from '#progress/planning/deadline-pace.ts';
-import { LONGEST_PLAN_DAYS, reachableDay, shortfall, type StudyPlan } from '#progress/planning/outlook.ts';
-import { isWeekly } from '#progress/planning/weekly-review.ts';
+import { sharePerVisit } from '#planner/deadline-pace.ts';
+import { LONGEST_PLAN_DAYS, reachableDay, shortfall, type StudyPlan } from '#planner/outlook.ts';
+import { isWeekly } from '#planner/rhythm.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { DAY_MS, type StudyDay } from '#scheduling/study-day.ts';
 import { queryOfFilter } from '#services/cards/card-filter.ts';
@@ -13,7 +13,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { ChoiceField } from '#features/cards/choice-field.tsx';
 import { dateWords } from '#features/words/date-words.ts';
 import { cardsVerdict, stepsVerdict } from '#features/day/deadline-words.ts';
-import type { Deadline } from '#progress/planning/deadline.ts';
+import type { Deadline } from '#planner/deadline.ts';
 import styles from './settings-screen.module.css';
 import { useDraft } from './use-draft.ts';
 

@@ -2,7 +2,7 @@ import { useId, useLayoutEffect, useState } from 'preact/hooks';
 import { hourWords, keepReminderHour, keptReminderHour } from '#features/reminder/reminder-hour.ts';
 import { saveReminder } from '#features/reminder/save-reminder.ts';
 import type { Settings } from '#progress/log/settings.ts';
-import { isWeekly } from '#progress/planning/weekly-review.ts';
+import { isWeekly } from '#planner/rhythm.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';

@@ -1,8 +1,8 @@
 import { useId, useMemo } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
-import { outlook, OUTLOOK_DAYS, type StudyPlan } from '#progress/planning/outlook.ts';
-import { isWeekly, reviewMinutesOn, WEEK_DAYS } from '#progress/planning/weekly-review.ts';
+import { outlook, OUTLOOK_DAYS, type StudyPlan } from '#planner/outlook.ts';
+import { isWeekly, reviewMinutesOn, WEEK_DAYS } from '#planner/rhythm.ts';
 import { minutesForCards } from '#scheduling/review-time.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { useDraft } from './use-draft.ts';

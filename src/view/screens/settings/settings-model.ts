@@ -1,15 +1,15 @@
 import { computed, signal } from '@preact/signals';
 import { defaultSettings, type SettingName, type Settings } from '#progress/log/settings.ts';
-import type { StudyPlan } from '#progress/planning/outlook.ts';
+import type { StudyPlan } from '#planner/outlook.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
-import type { Deadline } from '#progress/planning/deadline.ts';
-import { planOfQueue } from '#services/study/planned-day.ts';
-import { planOf } from '#services/study/study-plan.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
+import type { Deadline } from '#planner/deadline.ts';
+import { planOf } from '#planner/plan.ts';
+import { studyPlanOf } from '#planner/study-plan.ts';
 import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
+import { readCollection } from '#services/study/read-collection.ts';
 
 export type SettingsModel = ReturnType<typeof createSettingsModel>;
 
@@ -31,16 +31,16 @@ export function createSettingsModel(services: Services) {
   });
 
   const load = latestLoad(async (isLatest) => {
-    const [row, queue] = await Promise.all([
+    const [row, collection] = await Promise.all([
       progress.row('settings', 'all'),
-      todaysQueue(services, 'all').catch(nullIfUnavailable),
+      readCollection(services, 'all').catch(nullIfUnavailable),
     ]);
     if (!isLatest()) return;
     if (!row.ok) error.value = row.error;
     saved.value = { ...defaultSettings, ...(row.ok && row.value) };
-    hasFinished.value = queue?.ok === true && queue.value.studyRows.isCoursePassed;
-    deadline.value = queue?.ok ? planOfQueue(queue.value).deadline : null;
-    const next = queue?.ok ? planOf(queue.value) : null;
+    hasFinished.value = collection?.ok === true && collection.value.studyRows.isCoursePassed;
+    deadline.value = collection?.ok ? planOf(collection.value).deadline : null;
+    const next = collection?.ok ? studyPlanOf(collection.value) : null;
     // A new plan is played through again, which a change of the theme should not have to wait for.
     if (JSON.stringify(next) !== JSON.stringify(plan.peek())) plan.value = next;
   });

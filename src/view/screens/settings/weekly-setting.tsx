@@ -1,9 +1,9 @@
 import { useMemo } from 'preact/hooks';
 import { capitalized } from '#base/capitalized.ts';
 import { weekdays, type Settings } from '#progress/log/settings.ts';
-import type { StudyPlan } from '#progress/planning/outlook.ts';
-import { upcomingReview } from '#services/study/returns.ts';
-import { useQueue } from '#features/memory/use-queue.ts';
+import type { StudyPlan } from '#planner/outlook.ts';
+import { upcomingReview } from '#planner/returns.ts';
+import { useCollection } from '#features/memory/use-collection.ts';
 import { upcomingWords } from '#features/day/upcoming-words.ts';
 import { ChoiceField } from '#features/cards/choice-field.tsx';
 
@@ -20,8 +20,8 @@ const options = (['everyDay', ...weekdays] as const).map((value) => [value, rhyt
 
 /** Lets a finished learner review on one weekday only, after saying what that costs. */
 export function WeeklySetting({ plan, value, onChange }: WeeklySettingProps) {
-  const queue = useQueue();
-  const next = useMemo(() => queue && upcomingWords(queue, upcomingReview(queue)), [queue]);
+  const collection = useCollection();
+  const next = useMemo(() => collection && upcomingWords(collection, upcomingReview(collection)), [collection]);
   return (
     <div class="stack">
       <p>

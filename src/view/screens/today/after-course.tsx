@@ -1,15 +1,15 @@
+import type { Day } from '#planner/day.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { TotalsRow } from '#features/memory/totals-row.tsx';
-import type { Day } from '#services/study/read-day.ts';
 import { totalsOf } from '#progress/course/totals.ts';
 
 /** The end of the page for somebody who has passed the course. */
-export function AfterCourse({ day: { rows, puzzles, queue, plan } }: { readonly day: Day }) {
+export function AfterCourse({ day: { rows, puzzles, collection, plan } }: { readonly day: Day }) {
   return (
     <>
-      <TotalsRow totals={totalsOf(rows, puzzles, queue?.deck.incidents ?? [])} />
-      {queue?.settings.reviewOn === 'everyDay' && !plan.deadline && (
+      <TotalsRow totals={totalsOf(rows, puzzles, collection?.deck.incidents ?? [])} />
+      {collection?.settings.reviewOn === 'everyDay' && !plan.deadline && (
         <Button variant="quiet" href={href('/you/settings/#weekly')}>
           Review once a week instead?
         </Button>

@@ -1,9 +1,9 @@
 import type { ModuleSummary } from '#content/compiled.ts';
+import type { Day } from '#planner/day.ts';
 import { moduleProgress } from '#progress/course/module-progress.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { DrawingView } from '#ui/drawing/drawing-view.tsx';
 import styles from './course-path.module.css';
-import type { Day } from '#services/study/read-day.ts';
 
 /** The whole course as one wire, beside the day on a wide screen. The module that the learner is in shows its sections. */
 export function CoursePath({ day }: { readonly day: Day }) {

@@ -1,20 +1,21 @@
 /** What Today says around its list. */
 import { counted } from '#base/counted.ts';
-import { FEW_CARDS } from '#progress/planning/day-plan.ts';
+import type { Day } from '#planner/day.ts';
+import { dueByOf } from '#planner/due-cards.ts';
+import { queueOf, reviewForMore } from '#planner/review.ts';
+import { FEW_CARDS } from '#planner/tasks.ts';
 import { finishingPass, isListed } from '#progress/course/standing.ts';
-import { isWeekly } from '#progress/planning/weekly-review.ts';
-import type { Day } from '#services/study/read-day.ts';
-import { withRetries } from '#services/study/retries.ts';
-import { queueForMore } from '#services/study/todays-queue.ts';
+import { isWeekly } from '#planner/rhythm.ts';
 import { comingWords, moreDueWords } from '#features/day/left-words.ts';
 import { FIVE_CARDS, STUDY_MORE, type Way } from '#features/day/step-words.ts';
+import { minutesForCards } from '#scheduling/review-time.ts';
 
 const LONG_REVIEW_MINUTES = 10;
 
-export function headline({ plan: { tasks, open, laterMinutes }, queue, isDone }: Day): string {
+export function headline({ plan: { tasks, open, laterMinutes }, collection, isDone }: Day): string {
   const [first] = open;
   if (isDone) return 'Done for today';
-  if (!first) return queue ? 'Nothing is due' : 'Cards not downloaded yet';
+  if (!first) return collection ? 'Nothing is due' : 'Cards not downloaded yet';
   if (first.kind === 'review' && first.isWelcome) return 'Welcome back';
   const minutes = counted(
     open.reduce((sum, task) => sum + task.minutes, laterMinutes),
@@ -26,9 +27,9 @@ export function headline({ plan: { tasks, open, laterMinutes }, queue, isDone }:
 }
 
 /** Says what still waits once the review is over, and what comes next once the day is. */
-export function outlookWords({ plan, queue, left, rows, today }: Day): string {
+export function outlookWords({ plan, collection, left, rows, today }: Day): string {
   const [first] = plan.open;
-  if (!queue) return first ? '' : 'Go online to download them.';
+  if (!collection) return first ? '' : 'Go online to download them.';
   if (first?.kind === 'review') {
     if (!first.isWelcome) return '';
     return first.cards > FEW_CARDS
@@ -37,7 +38,7 @@ export function outlookWords({ plan, queue, left, rows, today }: Day): string {
   }
   const sentences = [
     left.due > 0 && moreDueWords(left.due),
-    (!first || isWeekly(rows.settings, today)) && comingWords(queue),
+    (!first || isWeekly(rows.settings, today)) && comingWords(collection),
   ];
   return sentences.filter(Boolean).join(' ');
 }
@@ -45,18 +46,19 @@ export function outlookWords({ plan, queue, left, rows, today }: Day): string {
 /** The quiet buttons below the main one. */
 export const sideWays = (day: Day): readonly Way[] => [otherReview(day), otherStep(day)].filter((way) => way !== null);
 
-function otherReview({ plan, queue, left, today }: Day): Way | null {
+function otherReview({ plan, collection, left, today }: Day): Way | null {
   const [first] = plan.open;
-  if (!queue) return null;
+  if (!collection) return null;
   if (first?.kind === 'review') {
-    if (first.isPart) return { label: `Full review · ${queue.minutes} min`, path: '/review/' };
+    if (first.isPart)
+      return { label: `Full review · ${minutesForCards(queueOf(collection).entries.length)} min`, path: '/review/' };
     // The retries are asked anyway, so they count towards the five.
     const others = FEW_CARDS - first.retries;
     return first.minutes > LONG_REVIEW_MINUTES && others > 0 ? { ...FIVE_CARDS, path: `/review/#${others}` } : null;
   }
   if (left.due > 0) return STUDY_MORE;
-  if (queue.dueBy === today) return null;
-  const early = withRetries(queueForMore(queue)).entries.length;
+  if (dueByOf(collection) === today) return null;
+  const early = reviewForMore(collection).entries.length;
   return early > 0 ? { label: `Review ${counted(early, 'card')} now`, path: STUDY_MORE.path } : null;
 }
 

@@ -1,12 +1,12 @@
-import type { Deadline } from '#progress/planning/deadline.ts';
+import type { Deadline } from '#planner/deadline.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
-import { shortfall } from '#progress/planning/outlook.ts';
+import { shortfall } from '#planner/outlook.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { Services } from '#services/services.ts';
-import { planOf } from '#services/study/study-plan.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
+import { studyPlanOf } from '#planner/study-plan.ts';
 import { keepLoading, latestLoad, stateOf, useWatched } from '#features/page/screen-model.ts';
 import { cardsVerdict } from '#features/day/deadline-words.ts';
+import { readCollection } from '#services/study/read-collection.ts';
 
 /** How many cards of the deadline are still new, and for how many of them the daily minutes leave no room. */
 interface CardsLeft {
@@ -23,9 +23,9 @@ export function DeadlineVerdict({ deadline }: { readonly deadline: Deadline }) {
 function watchCardsLeft(services: Services) {
   const { state, set } = stateOf<{ readonly cards: CardsLeft | null }>({ cards: null });
   const load = latestLoad(async (isLatest) => {
-    const queue = await todaysQueue(services, 'all').catch(nullIfUnavailable);
-    if (!isLatest() || !queue?.ok) return;
-    const plan = planOf(queue.value);
+    const collection = await readCollection(services, 'all').catch(nullIfUnavailable);
+    if (!isLatest() || !collection?.ok) return;
+    const plan = studyPlanOf(collection.value);
     set({ cards: { toLearn: plan.toLearn, missing: shortfall(fsrs, plan) } });
   });
   return { state, watch: () => keepLoading(services.progress, load) };

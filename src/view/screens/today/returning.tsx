@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import type { Drawings, TrackIndex } from '#content/compiled.ts';
 import { dayWords } from '#features/words/date-words.ts';
+import type { Day } from '#planner/day.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { Deferred } from '#ui/layout/deferred.tsx';
@@ -12,7 +13,7 @@ import { StorageNotice } from '#features/saving/storage-notice.tsx';
 import { loadSyncLine } from '#features/sync/sync-entry.ts';
 import { Icon } from '#ui/styles/icon.tsx';
 import { stepsVerdict } from '#features/day/deadline-words.ts';
-import type { Deadline } from '#progress/planning/deadline.ts';
+import type { Deadline } from '#planner/deadline.ts';
 import { NeedsYou } from './needs-you.tsx';
 import styles from './returning.module.css';
 import { DayList } from './day-list.tsx';
@@ -20,7 +21,6 @@ import { Offers } from './offers.tsx';
 import { createTodayModel, type TodayState } from './today-model.ts';
 import { Week } from './week.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
-import type { Day } from '#services/study/read-day.ts';
 
 /**
  * Who has opened the page, as far as the log tells. It is `unreadable` if the log could not be read, in which case a

@@ -1,9 +1,9 @@
 /** What a row of Today's list says. */
 import { counted } from '#base/counted.ts';
-import type { Task } from '#progress/planning/day-plan.ts';
+import type { Day } from '#planner/day.ts';
+import type { Task } from '#planner/tasks.ts';
 import { stepsFinishedOn, type FinishedStep } from '#progress/course/finished-steps.ts';
 import { dayStartMs } from '#scheduling/study-day.ts';
-import type { Day } from '#services/study/read-day.ts';
 import { taskWords } from '#features/day/step-words.ts';
 
 interface TaskRow extends Readonly<Record<'title' | 'note', string>> {
@@ -42,7 +42,7 @@ export function taskRow(task: Task, day: Day): TaskRow {
 /** The task keeps the name of the day's first step. A deadline asks for several, and then a failed check must not hide among them. */
 function finishedWords(
   { sections, checks }: Extract<Task, { kind: 'courseDone' }>,
-  { rows, today, plan, queue }: Day,
+  { rows, today, plan, collection }: Day,
 ): Omit<TaskRow, 'minutes' | 'isDone'> {
   const steps = stepsFinishedOn({ at: dayStartMs(today, rows.offset), offset: rows.offset }, rows).filter(
     ({ kind }) => kind === 'check' || sections > 0,
@@ -50,8 +50,8 @@ function finishedWords(
   // A section whose cards were started before today was probably only reopened to look something up.
   const isNew = (step: FinishedStep): boolean =>
     step.kind === 'check' ||
-    !queue?.deck.cards.some(
-      ({ id, section }) => section === step.section.id && (queue.rows.get(id)?.introducedDay ?? today) < today,
+    !collection?.deck.cards.some(
+      ({ id, section }) => section === step.section.id && (collection.rows.get(id)?.introducedDay ?? today) < today,
     );
   const failed = steps.find((step) => plan.deadline && step.kind === 'check' && !step.result.passed);
   const step = failed ?? steps.find(isNew) ?? steps[0];

@@ -1,11 +1,12 @@
 import { signal } from '@preact/signals';
 import type { TrackIndex } from '#content/compiled.ts';
+import type { Day } from '#planner/day.ts';
 import { readFirstPaint } from '#services/device/first-paint.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
-import { beginCounting, endCounting } from '#services/study/counted-queue.ts';
+import { beginCounting, endCounting } from '#services/study/counted-collection.ts';
 import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
-import { loadDayContent, readToday, type Day } from '#services/study/read-day.ts';
+import { loadDayContent, readToday } from '#services/study/read-day.ts';
 
 export interface TodayState {
   /** The answer to the first question of the course, or `null`. */
@@ -28,7 +29,7 @@ export function createTodayModel(services: Services, { modules }: TrackIndex) {
     error.value = read.ok ? null : read.error;
     if (!read.ok) return;
     const day = read.value.dayAt(clock.now());
-    if (day?.queue) keepForReview(day.queue);
+    if (day?.collection) keepForReview(day.collection);
     state.value = { answered: read.value.answered, day };
   });
 

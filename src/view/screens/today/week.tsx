@@ -1,11 +1,11 @@
 import { counted } from '#base/counted.ts';
-import { recentDays, studiedDays } from '#progress/planning/recent-days.ts';
+import type { Day } from '#planner/day.ts';
+import { recentDays, studiedDays } from '#planner/recent-days.ts';
 import type { DayRow } from '#progress/projections/rows.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { Beads } from '#ui/drawing/beads.tsx';
 import styles from './returning.module.css';
-import type { Day } from '#services/study/read-day.ts';
-import { WEEK_DAYS } from '#progress/planning/weekly-review.ts';
+import { WEEK_DAYS } from '#planner/rhythm.ts';
 
 /**
  * All days of study as a count, and the last seven days, lit where the learner studied. In the first week, the days that

@@ -7,7 +7,7 @@ import { Prose } from '#figures/prose.tsx';
 import { attemptDay } from '#progress/course/attempt-day.ts';
 import { moduleState } from '#progress/course/module-state.ts';
 import { finishingPass, isListed } from '#progress/course/standing.ts';
-import { studiedDays } from '#progress/planning/recent-days.ts';
+import { studiedDays } from '#planner/recent-days.ts';
 import type { CheckRow } from '#progress/projections/rows.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';

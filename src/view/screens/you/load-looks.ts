@@ -1,9 +1,9 @@
 import { nameOfQuestion } from '#content/questions/question-words.ts';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
-import { anotherLook, questionBehind } from '#progress/planning/another-look.ts';
+import type { Collection } from '#planner/collection.ts';
+import { anotherLook, questionBehind } from '#progress/memory/another-look.ts';
 import type { ContentService } from '#services/content/content-service.ts';
 import { loadQuestion } from '#services/study/load-question.ts';
-import type { TodaysQueue } from '#services/study/todays-queue.ts';
 
 export interface NamedLook {
   readonly name: string;
@@ -15,7 +15,7 @@ export interface NamedLook {
 /** What is worth another look, named after the card or the question that the learner was really asked. */
 export function loadLooks(
   content: ContentService,
-  { deck, rows, studyRows }: TodaysQueue,
+  { deck, rows, studyRows }: Collection,
 ): Promise<readonly NamedLook[]> {
   const looks = anotherLook(deck.cards, rows).map(async ({ card, row }): Promise<NamedLook> => {
     const asked = questionBehind(row, studyRows.checks, studyRows.practice?.missed ?? []);

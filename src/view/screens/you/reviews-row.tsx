@@ -2,24 +2,27 @@ import { useMemo } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { Tombstone } from '#content/ledger.ts';
 import { plainText } from '#content/text/markup.ts';
+import type { Collection } from '#planner/collection.ts';
 import type { CardRow } from '#progress/projections/rows.ts';
 import { describeDue } from '#scheduling/study-day.ts';
-import { askedCards } from '#services/study/planned-day.ts';
-import { upcomingReview } from '#services/study/returns.ts';
-import type { TodaysQueue } from '#services/study/todays-queue.ts';
+import { askedCards } from '#planner/plan.ts';
+import { upcomingReview } from '#planner/returns.ts';
 import { upcomingWords } from '#features/day/upcoming-words.ts';
 import { FoldRow } from '#features/page/fold-row.tsx';
 
 type RetiredCard = Tombstone & Pick<CardRow, 'reworded'>;
 
 /** When the next review is, and which cards an update has taken out of the reviews. */
-export function ReviewsRow({ queue }: { readonly queue: TodaysQueue }) {
-  const next = useMemo(() => upcomingReview(queue), [queue]);
-  const retired = retiredCards(queue);
+export function ReviewsRow({ collection }: { readonly collection: Collection }) {
+  const next = useMemo(() => upcomingReview(collection), [collection]);
+  const retired = retiredCards(collection);
   if (!next && retired.length === 0) return null;
   return (
-    <FoldRow title="Your reviews" end={next && `${askedCards(next).length} ${describeDue(next.today, queue.today)}`}>
-      {next && <p>{upcomingWords(queue, next)}</p>}
+    <FoldRow
+      title="Your reviews"
+      end={next && `${askedCards(next).length} ${describeDue(next.today, collection.today)}`}
+    >
+      {next && <p>{upcomingWords(collection, next)}</p>}
       {retired.length > 0 && <h3>An update has removed {counted(retired.length, 'card')} from your reviews</h3>}
       {retired.map(({ id, prompt, reason, reworded }) => (
         <div key={id} class="stack tight">
@@ -37,7 +40,7 @@ export function ReviewsRow({ queue }: { readonly queue: TodaysQueue }) {
 }
 
 /** The cards that the learner has studied or edited, and that an update has removed from the course. */
-function retiredCards({ deck, rows }: TodaysQueue): readonly RetiredCard[] {
+function retiredCards({ deck, rows }: Collection): readonly RetiredCard[] {
   return (deck.tombstones ?? []).flatMap((tombstone) => {
     const row = rows.get(tombstone.id);
     return row && (row.reps > 0 || row.reworded) ? [{ ...tombstone, reworded: row.reworded }] : [];

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
+import type { Day } from '#planner/day.ts';
 import { href } from '#services/device/navigation-service.ts';
-import type { Day } from '#services/study/read-day.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/styles/icon.tsx';
 import { comingWords, moreDueWords } from '#features/day/left-words.ts';
@@ -24,7 +24,7 @@ export function SuggestionCard({ suggestion, day }: SuggestionCardProps): VNode 
           <Icon name="check" />
           <b>Done for today </b>
           {day.left.due > 0 && <p class="quiet">{moreDueWords(day.left.due)}</p>}
-          {!suggestion && day.queue && <p class="quiet">{comingWords(day.queue)}</p>}
+          {!suggestion && day.collection && <p class="quiet">{comingWords(day.collection)}</p>}
         </div>
       )}
       {suggestion && (

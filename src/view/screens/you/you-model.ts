@@ -1,13 +1,13 @@
 import { signal } from '@preact/signals';
 import { calibration, type Calibration } from '#assessment/calibration.ts';
+import type { Collection, StudyRows } from '#planner/collection.ts';
+import { type Day, dayOf } from '#planner/day.ts';
 import { conceptLevels, type ConceptLevels } from '#progress/memory/concept-level.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { Services } from '#services/services.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
-import { dayOf, type Day } from '#services/study/read-day.ts';
-import { readStudyRows, type StudyRows } from '#services/study/study-rows.ts';
-import type { TodaysQueue } from '#services/study/todays-queue.ts';
+import { readStudyRows } from '#services/study/read-collection.ts';
 import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
 import { loadLooks, type NamedLook } from './load-looks.ts';
 
@@ -16,7 +16,7 @@ export interface YouState extends StudyRows {
   readonly today: StudyDay;
   readonly day: Day;
   /** Both are `null` if the course's cards are not on this device. */
-  readonly queue: TodaysQueue | null;
+  readonly collection: Collection | null;
   readonly levels: ConceptLevels | null;
   readonly calibration: readonly Calibration[];
   readonly looks: readonly NamedLook[];
@@ -40,18 +40,18 @@ export function createYouModel({ progress, content, clock }: Services) {
       return;
     }
     const day = dayOf({ modules: rows.value.modules, rows: rows.value, deck, index: null, now: clock.now() });
-    const { today, queue } = day;
-    const looks = queue ? await loadLooks(content, queue) : [];
+    const { today, collection } = day;
+    const looks = collection ? await loadLooks(content, collection) : [];
     if (!isLatest()) return;
     if (!answers.ok) error.value = answers.error;
     else {
       error.value = null;
       state.value = {
         ...rows.value,
-        levels: queue && conceptLevels(queue),
+        levels: collection && conceptLevels(collection),
         day,
         today,
-        queue,
+        collection,
         calibration: calibration(answers.value?.counts ?? noAnswers),
         looks,
       };

@@ -171,10 +171,10 @@ test('a colleague imports a shared file with the same Markdown and pictures, and
     incoming({ markup: 'markdown', prompt: '| a |\n|---|\n| {{c1::$x^2$}} "b" |' }),
     incoming({ prompt: '# of nodes?', answer: 'a*b*c <p>' }),
   ]);
-  const { own, queue } = await valueOf(readCardList(laptop));
+  const { own, collection } = await valueOf(readCardList(laptop));
   const { images, textWith } = exportCards(
     own.map(({ card }) => card),
-    queue.rows,
+    collection.rows,
   );
   const { name, content } = await valueOf(fileWithImages(laptop.images, images, 'quorum-cards.txt', textWith));
   const importOn = async (services: ReturnType<typeof device>) => {

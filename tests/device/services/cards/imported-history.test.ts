@@ -2,15 +2,17 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isOwnCardId, keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
+import { ownCardsToStart } from '#planner/new-cards.ts';
+import { queueOf, reviewOf } from '#planner/review.ts';
 import { isPresent, textsOf } from '#progress/writing/writing.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import { filterCards, noFilter } from '#services/cards/card-filter.ts';
 import { undoImport } from '#services/cards/card-import.ts';
 import { readCardList } from '#services/cards/card-list.ts';
 import { keepsBeingMissed, statusOf } from '#services/cards/card-status.ts';
-import { readFilteredQueue } from '#services/cards/filtered-queue.ts';
-import { importedDueDays } from '#services/study/own-deck.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
+import { readFilteredReview } from '#services/cards/read-filtered-review.ts';
+import { importedDueDays } from '#planner/own-cards.ts';
+import { readCollection } from '#services/study/read-collection.ts';
 import { validateEvent } from '#storage/event-schema.ts';
 import { ankiPackage, cloze, FIRST_DAY, reversed, type TestCard, type TestNote } from '#tests/support/anki-packages.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -26,12 +28,13 @@ const today = studyDayOf(packageNow);
 const dueIn = (days: number, ivl = 50): TestCard => ({ type: 2, due: today + days - FIRST_DAY, ivl, factor: 2500 });
 const importNotes = async (services: FakeServices, notes: readonly TestNote[], wins?: 'file') =>
   importCards(services, (await valueOf(readBytes(ankiPackage(notes)))).cards, wins);
-const queued = async (services: FakeServices) => (await valueOf(todaysQueue(services))).entries.map(({ card }) => card);
+const queued = async (services: FakeServices) =>
+  queueOf(await valueOf(readCollection(services))).entries.map(({ card }) => card);
 const texts = async (services: FakeServices) =>
   (await valueOf(services.progress.rows('ownCard'))).filter(isPresent).map(textsOf);
 
 async function standing(services: FakeServices) {
-  const { ownCards, rows } = await valueOf(todaysQueue(services, 'all'));
+  const { ownCards, rows } = await valueOf(readCollection(services, 'all'));
   return ownCards.map((id) => {
     const status = statusOf({}, rows.get(id), today);
     return status.kind === 'learning' ? status.dueDay - today : status.kind;
@@ -70,7 +73,7 @@ test('a later package brings only newer schedules, and replaces neither a memory
   const notes = (...cards: TestCard[]) => cards.map((card, index) => ({ fields: [`q${index}`, 'a'], cards: [card] }));
   const first = notes(dueIn(0), dueIn(5), { ...dueIn(7), queue: -1 }, dueIn(9));
   await importNotes(services, first);
-  const [graded = '', , away = '', reset = ''] = (await valueOf(todaysQueue(services))).ownCards;
+  const [graded = '', , away = '', reset = ''] = (await valueOf(readCollection(services))).ownCards;
   await grade(services, graded, 'again');
   await append(services, { kind: 'cardResumed', card: away }, { kind: 'cardReset', card: reset });
   const later = await importNotes(services, notes(dueIn(30), dueIn(20), { ...dueIn(7), queue: -1 }, dueIn(9)));
@@ -116,7 +119,7 @@ test('a filter reaches its due cards behind another deck’s backlog, even when 
     { fields: ['tori', 'japanese'], cards: [{ ...dueIn(-1), queue: -1 }] },
   ]);
   const filtered = async (query: string) =>
-    (await valueOf(readFilteredQueue(services, query))).entries.map(({ card }) => card);
+    (await valueOf(readFilteredReview(services, query))).entries.map(({ card }) => card);
   expect(await filtered('?utm_source=mail')).toEqual(await queued(services));
   for (const card of await queued(services)) await grade(services, card);
   expect(await queued(services)).toEqual([]);
@@ -142,7 +145,7 @@ test('the daily path reads no row that only an import has changed, and knows its
     const notes = (cards: typeof first) =>
       cards.map((card, index) => ({ fields: [`q${index}`, 'a'], cards: [cardOf(card)] }));
     let plan = await importNotes(services, notes(first));
-    const { ownCards } = await valueOf(todaysQueue(services));
+    const { ownCards } = await valueOf(readCollection(services));
     expect(await valueOf(services.progress.touchedCards())).toEqual([]);
     for (const [kind, cards, index] of steps) {
       const card = ownCards[index] ?? '';
@@ -155,8 +158,11 @@ test('the daily path reads no row that only an import has changed, and knows its
       else if ((await texts(services)).some(({ prompt }) => prompt === `q${index}`))
         await deleteCard(services, `q${index}`);
     }
-    const [light, whole] = [await valueOf(todaysQueue(services)), await valueOf(todaysQueue(services, 'all'))];
-    expect([light.entries, light.ownToStart()]).toEqual([whole.entries, whole.ownToStart()]);
+    const [light, whole] = [await valueOf(readCollection(services)), await valueOf(readCollection(services, 'all'))];
+    expect([reviewOf(light).entries, ownCardsToStart(light)]).toEqual([
+      reviewOf(whole).entries,
+      ownCardsToStart(whole),
+    ]);
     const waiting = [...whole.rows.values()].filter((row) => row.isOnlyImported && row.memory && !row.isSuspended);
     expect(new Map(importedDueDays(light))).toEqual(new Map(waiting.map(({ card, dueDay }) => [card, dueDay])));
   });
@@ -170,8 +176,8 @@ test('several imports share the new cards of a day', async () => {
       services,
       Array.from({ length: 20 }, (_, index) => ({ guid: deck + index, fields: [deck + index, 'x'] })),
     );
-  const { cards, queue } = await valueOf(readCardList(services));
-  const asked = cards.filter(({ card }) => queue.entries.some((entry) => entry.card === card.id));
+  const { cards, collection } = await valueOf(readCardList(services));
+  const asked = cards.filter(({ card }) => reviewOf(collection).entries.some((entry) => entry.card === card.id));
   const prompts = asked.map(({ card }) => ('text' in card ? card.text.prompt : '')).sort();
   expect(prompts.join(' ')).toBe('a0 a1 a2 a3 a4 b0 b1 b2 b3 b4');
 });

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
+import { queueOf } from '#planner/review.ts';
 import type { EventBody } from '#progress/log/event.ts';
 import { deletionOf, editOf, textsWritten } from '#progress/writing/writing-edits.ts';
 import { needsChoice, rivalsOf } from '#progress/writing/writing.ts';
@@ -11,7 +12,7 @@ import { filterCards, noFilter } from '#services/cards/card-filter.ts';
 import { undoImport } from '#services/cards/card-import.ts';
 import { readCardList } from '#services/cards/card-list.ts';
 import { newVersion } from '#services/study/new-version.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
+import { readCollection } from '#services/study/read-collection.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
@@ -22,7 +23,8 @@ import { append, grade } from '#tests/support/studying.ts';
 
 const content = fixtureContent(withManyCards(30));
 const read: EventBody = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' };
-const queued = async (services: FakeServices) => (await valueOf(todaysQueue(services))).entries.map(({ card }) => card);
+const queued = async (services: FakeServices) =>
+  queueOf(await valueOf(readCollection(services))).entries.map(({ card }) => card);
 const mine = async (services: FakeServices) =>
   filterCards(await valueOf(readCardList(services)), { ...noFilter, from: 'mine' }).flatMap(({ card }) =>
     'text' in card ? [card] : [],
@@ -94,7 +96,7 @@ test('the list of ids and the texts agree after any imports, undos and deletions
         if (after === 'delete' && first)
           await append(services, ...textsWritten('ownCard', [deletionOf(first.writing)], newVersion(services)));
       }
-      const { ownCards } = await valueOf(todaysQueue(services));
+      const { ownCards } = await valueOf(readCollection(services));
       expect(ownCards.toSorted()).toEqual((await mine(services)).map(({ id }) => id).toSorted());
     }),
     { seed: 1, numRuns: 60 },

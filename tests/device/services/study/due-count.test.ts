@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { countDueCards } from '#services/study/due-count.ts';
+import { countDueCards } from '#planner/due-cards.ts';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
-import { queueForMore, todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
+import { reviewForMore, reviewOf } from '#planner/review.ts';
+import { readCollection } from '#services/study/read-collection.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
@@ -19,10 +20,10 @@ test('of 100 due cards the day takes 45, and going on asks exactly the 55 that w
       ),
     );
   };
-  const review = async (choose = (queue: TodaysQueue) => queue) => {
-    const { entries } = choose(await valueOf(todaysQueue(services)));
+  const review = async (choose = reviewOf) => {
+    const { entries } = choose(await valueOf(readCollection(services)));
     await grade(entries.map(({ card }) => card));
-    return { asked: entries.length, due: countDueCards(await valueOf(todaysQueue(services))) };
+    return { asked: entries.length, due: countDueCards(await valueOf(readCollection(services))) };
   };
   await progress.append([{ kind: 'sectionRead', section: 'two-harbours', module: '9.1' }], clock.now());
   await grade((await services.content.deck()).cards.slice(0, 100).map(({ id }) => id));
@@ -30,6 +31,6 @@ test('of 100 due cards the day takes 45, and going on asks exactly the 55 that w
 
   expect(await review()).toEqual({ asked: 45, due: 55 });
   expect(await review()).toEqual({ asked: 0, due: 55 });
-  expect(await review(queueForMore)).toEqual({ asked: 45, due: 10 });
-  expect(await review(queueForMore)).toEqual({ asked: 10, due: 0 });
+  expect(await review(reviewForMore)).toEqual({ asked: 45, due: 10 });
+  expect(await review(reviewForMore)).toEqual({ asked: 10, due: 0 });
 });

@@ -4,11 +4,12 @@ import { expect, test } from 'vitest';
 import { randomFrom } from '#base/random.ts';
 import { reviewAction } from '#features/cards/study-actions.ts';
 import { comingWords } from '#features/day/left-words.ts';
+import { cardsToStart } from '#planner/new-cards.ts';
+import { reviewOf } from '#planner/review.ts';
 import type { SettingName } from '#progress/log/settings.ts';
 import { filterCards, noFilter } from '#services/cards/card-filter.ts';
 import { readCardList } from '#services/cards/card-list.ts';
 import { countDecks } from '#services/cards/decks.ts';
-import { withRetries } from '#services/study/retries.ts';
 import { root } from '#tests/support/built-site.ts';
 import { createDailyLearner, type DailyLearner } from '#tests/support/daily-learner.ts';
 import { importCards, numberedCards } from '#tests/support/own-cards.ts';
@@ -28,7 +29,7 @@ const core = placesOf('sections');
 const closing = { module: '5.3', section: 'six-questions-for-a-checkout' };
 
 let learner: DailyLearner;
-const asked = async () => withRetries((await learner.day()).queue!).entries.map(({ card }) => card);
+const asked = async () => reviewOf((await learner.day()).collection!).entries.map(({ card }) => card);
 const set = (name: SettingName, value: string | number) => learner.log({ kind: 'settingChanged', name, value });
 const postpone = (card: string) => learner.log({ kind: 'cardBuried', card, until: learner.today() + 1 });
 /** The files overlap, so some cards are in several imports. */
@@ -170,7 +171,7 @@ test('tomorrow asks for what a finished day has announced', async () => {
     Number(new RegExp(`^Tomorrow: [^.]*?(\\d+|a) ${noun}`).exec(words)?.[1]?.replace('a', '1') ?? 0);
   const compare = async (daysLater: number) => {
     await learner.finishDay();
-    const words = comingWords((await learner.day()).queue!);
+    const words = comingWords((await learner.day()).collection!);
     announced.add(words);
     learner.wait(1);
     const { open } = (await learner.day()).plan;
@@ -195,7 +196,7 @@ test.each([...new Set([7, ...sampleOf(rhythms, 3)])])(
     const law = fc.asyncProperty(fc.nat(), fc.constantFrom(0, 0.1, 0.35), async (seed, misses) => {
       const random = randomFrom(seed);
       learner = await createDailyLearner(content, () => (random() < misses ? 'again' : 'good'));
-      const unseen = async () => (await learner.day()).queue!.toStart.length;
+      const unseen = async () => cardsToStart((await learner.day()).collection!).length;
       for (let visit = 0; visit < 90 && (await unseen()) > 0; visit++) {
         await learner.finishDay();
         learner.wait(daysApart);

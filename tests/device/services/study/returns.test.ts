@@ -3,18 +3,20 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assert } from '#base/assert.ts';
 import { emptyCardText, partsOfText } from '#content/own-cards/own-card.ts';
+import type { Collection } from '#planner/collection.ts';
+import { reviewOf } from '#planner/review.ts';
 import type { EventBody } from '#progress/log/event.ts';
-import { outlook } from '#progress/planning/outlook.ts';
+import { outlook } from '#planner/outlook.ts';
 import { weekdays } from '#progress/log/settings.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { grades, type Grade } from '#scheduling/memory.ts';
 import { describeDue, studyDayOf } from '#scheduling/study-day.ts';
-import { readFilteredQueue } from '#services/cards/filtered-queue.ts';
+import { readFilteredReview } from '#services/cards/read-filtered-review.ts';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
-import { askedCards } from '#services/study/planned-day.ts';
-import { nextReview, returnDay, whenAskedAgain, whenMissReturns } from '#services/study/returns.ts';
-import { planOf } from '#services/study/study-plan.ts';
-import { todaysQueue, type TodaysQueue } from '#services/study/todays-queue.ts';
+import { askedCards } from '#planner/plan.ts';
+import { nextReview, returnDay, whenAskedAgain, whenMissReturns } from '#planner/returns.ts';
+import { studyPlanOf } from '#planner/study-plan.ts';
+import { readCollection } from '#services/study/read-collection.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
@@ -22,17 +24,16 @@ import { importCards, incoming } from '#tests/support/own-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
 
 const content = fixtureContent(withManyCards(20));
-const cardsIn = (queue: TodaysQueue): string[] =>
-  (queue.filter ? queue.entries : askedCards(queue)).map(({ card }) => card);
+const cardsIn = (collection: Collection): string[] => askedCards(collection).map(({ card }) => card);
 
 function createStudy() {
   const services = fakeServices(content);
   const append = (...bodies: EventBody[]) => valueOf(services.progress.append(bodies, services.clock.now()));
-  const queue = () => valueOf(todaysQueue(services));
+  const collection = () => valueOf(readCollection(services));
   const grade = async (card: string, given: Grade, forgetting?: number) =>
     append(cardGraded(await valueOf(previewGrades(services, card, 1, forgetting)), given, 'review', 3000));
-  const review = async (asked: TodaysQueue) => {
-    for (const card of cardsIn(asked)) await grade(card, 'good', asked.forgetting);
+  const review = async (asked: Collection) => {
+    for (const card of cardsIn(asked)) await grade(card, 'good', reviewOf(asked).forgetting);
   };
   const miss = async (card: string) => {
     await grade(card, 'again');
@@ -50,7 +51,7 @@ function createStudy() {
     }));
     return importCards(services, cards);
   };
-  return { services, append, queue, grade, review, miss, importDue };
+  return { services, append, collection, grade, review, miss, importDue };
 }
 
 const card = fc.integer({ min: 1, max: 20 }).map((number) => `watch-${number}`);
@@ -90,7 +91,7 @@ async function studyAfter({ deadlineIn, hasRead, twoWayCards, imported, steps, .
   if (imported.length > 0) await study.importDue(imported);
   for (const step of steps) {
     if (step.kind === 'pass') services.pass({ days: step.days });
-    else if (step.kind === 'review') await study.review(await study.queue());
+    else if (step.kind === 'review') await study.review(await study.collection());
     else if (step.kind === 'grade') await study.grade(step.card, step.grade);
     else if (step.kind === 'miss') await study.miss(step.card);
     else if (step.kind === 'bury') await append({ kind: 'cardBuried', card: step.card, until: today() + 1 });
@@ -101,19 +102,19 @@ async function studyAfter({ deadlineIn, hasRead, twoWayCards, imported, steps, .
 
 test('a day brings what was announced for it, if the learner does nothing in between', () => {
   const law = fc.asyncProperty(histories, card, async (history, missed) => {
-    const { services, queue, miss } = await studyAfter(history);
-    const saidAtOnce = whenMissReturns(await queue(), missed);
+    const { services, collection, miss } = await studyAfter(history);
+    const saidAtOnce = whenMissReturns(await collection(), missed);
     await miss(missed);
-    const before = await queue();
-    const days: TodaysQueue[] = [];
+    const before = await collection();
+    const days: Collection[] = [];
     for (let ahead = 1; ahead <= 16; ahead++) {
       services.pass({ days: 1 });
-      days.push(await queue());
+      days.push(await collection());
     }
     const firstWith = (id: string) => days.find((day) => cardsIn(day).includes(id));
 
-    const [next, first] = [nextReview(before), days.find(({ entries }) => entries.length > 0)];
-    if (first) expect([next?.today, next?.entries]).toEqual([first.today, first.entries]);
+    const [next, first] = [nextReview(before), days.find((day) => reviewOf(day).entries.length > 0)];
+    if (first) expect([next?.today, next && reviewOf(next).entries]).toEqual([first.today, reviewOf(first).entries]);
     else expect(next?.today ?? Infinity).toBeGreaterThan(before.today + days.length);
 
     const [said, real] = [whenAskedAgain(before, missed), firstWith(missed)];
@@ -135,7 +136,7 @@ test('an imported backlog does not make a deadline look out of reach, because th
   const { services, append, importDue } = createStudy();
   await importDue(Array.from({ length: 400 }, () => -5));
   await append({ kind: 'settingChanged', name: 'readyBy', value: studyDayOf(services.clock.now()) + 4 });
-  const plan = planOf(await valueOf(todaysQueue(services, 'all')));
+  const plan = studyPlanOf(await valueOf(readCollection(services, 'all')));
   expect([plan.cards.length, plan.toLearn]).toEqual([400, 20]);
   expect(outlook(fsrs, plan, 5).toLearn).toBe(0);
 });
@@ -143,16 +144,16 @@ test('an imported backlog does not make a deadline look out of reach, because th
 test.each(['?tag=net', '?tag=net&show=new', '?show=new', '?q=late', '?tag=net&q=late', '?tag=late', '?from=mine'])(
   'once a deck has had its new cards, the filter %s offers no more',
   async (query) => {
-    const { services, append, review } = createStudy();
+    const { services, append, grade } = createStudy();
     await append({ kind: 'settingChanged', name: 'newCardsPerDay', value: 3 });
     const cardOf = (word: string, index: number) =>
       incoming({ prompt: `${word} ${index}?`, answer: 'Yes', tags: [word, 'net'] });
     await importCards(services, ['early', 'early', 'early', 'late', 'late', 'late'].map(cardOf));
-    const first = await valueOf(readFilteredQueue(services, '?tag=net'));
+    const first = await valueOf(readFilteredReview(services, '?tag=net'));
     expect(first.entries).toHaveLength(3);
-    await review(first);
-    expect((await valueOf(readFilteredQueue(services, query))).entries).toEqual([]);
+    for (const { card: id } of first.entries) await grade(id, 'good');
+    expect((await valueOf(readFilteredReview(services, query))).entries).toEqual([]);
     services.pass({ days: 1 });
-    expect((await valueOf(readFilteredQueue(services, query))).entries.filter(({ isNew }) => isNew)).toHaveLength(3);
+    expect((await valueOf(readFilteredReview(services, query))).entries.filter(({ isNew }) => isNew)).toHaveLength(3);
   },
 );

@@ -1,17 +1,19 @@
 /** A learner studies the fixture, and then an update splits its section and moves, removes and adds cards and questions. */
 import { expect, test } from 'vitest';
+import { countDueCards } from '#planner/due-cards.ts';
+import { cardsToStart } from '#planner/new-cards.ts';
+import { reviewOf } from '#planner/review.ts';
 import { moduleState } from '#progress/course/module-state.ts';
-import { nextStep } from '#progress/planning/next-step.ts';
+import { nextStep } from '#progress/course/next-step.ts';
 import { loadMissed } from '#screens/review/load-card-drills.ts';
-import { countDueCards } from '#services/study/due-count.ts';
-import { readFilteredQueue } from '#services/cards/filtered-queue.ts';
-import { withRetries } from '#services/study/retries.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
+import { readFilteredReview } from '#services/cards/read-filtered-review.ts';
 import type { ContentService } from '#services/content/content-service.ts';
+import { readCollection } from '#services/study/read-collection.ts';
 import { soundFixture, type Fixture } from '#tests/authoring/fixture.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { createLearner, type Learner } from '#tests/support/learner.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
+import { readReview } from '#tests/support/read-review.ts';
 import { valueOf } from '#tests/support/stores.ts';
 
 const now = { at: Date.UTC(2026, 11, 26, 12), offset: 0 };
@@ -19,7 +21,7 @@ const place = { section: 'two-harbours', module: '9.1' };
 
 const update = (learner: Learner, change: (fixture: Fixture) => void): ContentService =>
   (learner.services.content = fixtureContent(change));
-const queueOf = (learner: Learner) => valueOf(todaysQueue(learner.services));
+const collectionOf = (learner: Learner) => valueOf(readCollection(learner.services));
 
 /** The second half gets a new id, and takes the card `reply-is-lost` with it. */
 function split({ section, deeper, module, cards }: Fixture): void {
@@ -47,7 +49,7 @@ test('a passed module stays passed and is not offered again when it gains a sect
     for (const item of fixture.items) item.id = `new-${item.id}`;
   });
   const { modules } = await content.track();
-  const { studyRows } = await queueOf(learner);
+  const { studyRows } = await collectionOf(learner);
   expect(modules[0]?.sections).toHaveLength(2);
   expect(moduleState(modules[0]!, studyRows)).toMatchObject({ state: 'passed', best: { right: 9 } });
   expect(nextStep(modules, studyRows)).toBeNull();
@@ -55,21 +57,21 @@ test('a passed module stays passed and is not offered again when it gains a sect
 
 test('a card that moves to the unread half of a section stays in the reviews, with its schedule', async () => {
   const learner = await reader();
-  const before = await queueOf(learner);
+  const before = await collectionOf(learner);
   update(learner, split);
-  const after = await queueOf(learner);
+  const after = await collectionOf(learner);
   expect(after.cards.get('reply-is-lost')?.section).toBe('second-half');
-  expect(after.entries).toContainEqual({ card: 'reply-is-lost', isNew: false });
+  expect(reviewOf(after).entries).toContainEqual({ card: 'reply-is-lost', isNew: false });
   expect(after.rows).toEqual(before.rows);
 });
 
 test('a card that is removed is neither asked nor counted as due', async () => {
   const learner = await reader();
-  expect(countDueCards(await queueOf(learner))).toBe(1);
+  expect(countDueCards(await collectionOf(learner))).toBe(1);
   update(learner, (fixture) => void (fixture.cards = fixture.cards.filter(({ id }) => id !== 'reply-is-lost')));
-  const queue = await queueOf(learner);
-  expect(queue.entries.map(({ card }) => card)).not.toContain('reply-is-lost');
-  expect(countDueCards(queue)).toBe(0);
+  const collection = await collectionOf(learner);
+  expect(reviewOf(collection).entries.map(({ card }) => card)).not.toContain('reply-is-lost');
+  expect(countDueCards(collection)).toBe(0);
 });
 
 test('a missed question whose card is removed doesn’t keep the review open', async () => {
@@ -79,7 +81,8 @@ test('a missed question whose card is removed doesn’t keep the review open', a
   await learner.grade('retired', 1, 'review', 'again');
   await learner.append({ kind: 'questionAnswered', item: 'any', module: '9.1', card: 'retired', isRight: false });
   learner.goTo(0);
-  expect(await queueOf(learner)).toMatchObject({ missed: [], hasDue: false });
+  const { missed, collection } = await readReview(learner.services);
+  expect([missed, countDueCards(collection)]).toEqual([[], 0]);
 });
 
 test.each([
@@ -93,9 +96,9 @@ test.each([
   for (const event of events) await learner.append(event);
   learner.goTo(0);
   await learner.review('easy');
-  const queue = await queueOf(learner);
-  const filtered = await valueOf(readFilteredQueue(learner.services, '?from=course'));
-  expect([withRetries(queue).entries, filtered.entries, countDueCards(queue)]).toEqual([[], [], 0]);
+  const collection = await collectionOf(learner);
+  const filtered = await valueOf(readFilteredReview(learner.services, '?from=course'));
+  expect([reviewOf(collection).entries, filtered.entries, countDueCards(collection)]).toEqual([[], [], 0]);
 });
 
 test('new cards of a finished section join the reviews a few each day, until all have come', async () => {
@@ -103,11 +106,13 @@ test('new cards of a finished section join the reviews a few each day, until all
   update(learner, withManyCards(25));
   for (let daysAgo = 4; daysAgo > 0; daysAgo--) {
     learner.goTo(daysAgo);
-    const { entries, toStart, settings } = await queueOf(learner);
-    expect(entries.filter(({ isNew }) => isNew)).toHaveLength(Math.min(toStart.length, settings.newCardsPerDay));
+    const { entries, collection } = await readReview(learner.services);
+    expect(entries.filter(({ isNew }) => isNew)).toHaveLength(
+      Math.min(cardsToStart(collection).length, collection.settings.newCardsPerDay),
+    );
     await learner.review('easy');
   }
-  expect((await queueOf(learner)).toStart).toEqual([]);
+  expect(cardsToStart(await collectionOf(learner))).toEqual([]);
 });
 
 test.each<[string, (fixture: Fixture) => unknown, number]>([
@@ -125,7 +130,9 @@ test.each<[string, (fixture: Fixture) => unknown, number]>([
   await learner.append({ kind: 'questionAnswered', item, module: '9.1', card, isRight: false });
   learner.goTo(0);
   update(learner, change);
-  const queue = await queueOf(learner);
-  expect(queue.entries[0]?.card).toBe(card);
-  expect((await loadMissed(learner.services, queue)).filter((each) => each.card === card)).toHaveLength(returning);
+  const collection = await collectionOf(learner);
+  expect(reviewOf(collection).entries[0]?.card).toBe(card);
+  expect(
+    (await loadMissed(learner.services, await readReview(learner.services))).filter((each) => each.card === card),
+  ).toHaveLength(returning);
 });

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
+import { countDueCards } from '#planner/due-cards.ts';
+import { reviewForMore, reviewOf } from '#planner/review.ts';
 import type { EventBody } from '#progress/log/event.ts';
 import { weekdays } from '#progress/log/settings.ts';
-import { lastReviewDay, nextReviewDay } from '#progress/planning/weekly-review.ts';
+import { lastReviewDay, nextReviewDay } from '#planner/rhythm.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
-import { countDueCards } from '#services/study/due-count.ts';
 import { cardGraded, previewGrades, returnWords } from '#services/study/grading.ts';
-import { queueForMore, todaysQueue } from '#services/study/todays-queue.ts';
 import { weekdayName } from '#features/words/date-words.ts';
+import { readCollection } from '#services/study/read-collection.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
@@ -16,9 +17,9 @@ import { valueOf } from '#tests/support/stores.ts';
 async function weeklyLearner() {
   const services = fakeServices(fixtureContent(withManyCards(30)));
   const append = (...bodies: EventBody[]) => valueOf(services.progress.append(bodies, services.clock.now()));
-  const queue = () => valueOf(todaysQueue(services));
+  const collection = () => valueOf(readCollection(services));
   const review = async () => {
-    for (const { card } of (await queue()).entries)
+    for (const { card } of reviewOf(await collection()).entries)
       await append(cardGraded(await valueOf(previewGrades(services, card, 1)), 'good', 'review', 3000));
   };
   await append(
@@ -26,7 +27,7 @@ async function weeklyLearner() {
     { kind: 'settingChanged', name: 'reviewOn', value: 'sunday' },
   );
   await review();
-  return { services, append, queue, review, count: async () => (await queue()).entries.length };
+  return { services, append, collection, review, count: async () => reviewOf(await collection()).entries.length };
 }
 
 test.each(weekdays)('the reviews of somebody who has chosen %s fall on that weekday', (reviewOn) => {
@@ -38,10 +39,10 @@ test.each(weekdays)('the reviews of somebody who has chosen %s fall on that week
 });
 
 test('nothing is asked or called overdue until the chosen day, which brings the cards of the week and new ones', async () => {
-  const { services, queue, count } = await weeklyLearner();
+  const { services, collection, count } = await weeklyLearner();
   for (let day = 1; day < 7; day++) {
     services.pass({ days: 1 });
-    expect([await count(), countDueCards(await queue())]).toEqual([0, 0]);
+    expect([await count(), countDueCards(await collection())]).toEqual([0, 0]);
   }
   services.pass({ days: 1 });
   expect(await count()).toBe(20);
@@ -66,7 +67,7 @@ test('a weekly review has the minutes of the whole week', async () => {
 test('the waiting cards can be asked early, and a deadline or another choice brings back daily reviews', async () => {
   const { services, append, count } = await weeklyLearner();
   services.pass({ days: 4 });
-  expect(queueForMore(await valueOf(todaysQueue(services))).entries).toHaveLength(10);
+  expect(reviewForMore(await valueOf(readCollection(services))).entries).toHaveLength(10);
   await append({ kind: 'settingChanged', name: 'readyBy', value: studyDayOf(services.clock.now()) + 9 });
   expect(await count()).toBe(12);
   await append(

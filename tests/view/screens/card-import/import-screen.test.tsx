@@ -198,18 +198,18 @@ test('an import that finds no room changes nothing, and can be tried again', asy
 
 test('no export of Quorum’s, today’s or an earlier one, doubles a card, unless the learner asks for copies of the course', async () => {
   await importCards(services, [incoming({ prompt: '{{c1::a}} {{c2::b}}' }), incoming({ prompt: '=a', answer: '`b`' })]);
-  const { cards, queue } = await list();
+  const { cards, collection } = await list();
   // Release 37c2a1b7 could also write a row for each gap.
   const own = await ownCards();
   const gaps = own.filter(({ text }) => text.answer === '');
-  const others = [...queue.deck.cards, ...own.filter((card) => !gaps.includes(card))];
+  const others = [...collection.deck.cards, ...own.filter((card) => !gaps.includes(card))];
   const rowsOfGaps = gaps.map(({ id }) => `quorum-${id}\tQuorum\t[…] of ${id}\t<b>a</b> b\t\n`);
-  await paste(exportCards(others, queue.rows).textWith(new Map()) + rowsOfGaps.join(''));
+  await paste(exportCards(others, collection.rows).textWith(new Map()) + rowsOfGaps.join(''));
   await headline('Found 1 card: 1 unchanged. 5 rows are skipped.');
   await paste(
     exportCards(
       cards.map(({ card }) => card),
-      queue.rows,
+      collection.rows,
     ).textWith(new Map()),
   );
   await headline('Found 3 cards: 3 unchanged. 3 rows are skipped.');

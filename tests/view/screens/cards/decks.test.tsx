@@ -7,7 +7,7 @@ import { cardsScreen } from '#screens/cards/cards-screen.tsx';
 import { reviewScreen } from '#screens/review/review-screen.tsx';
 import { readCardList } from '#services/cards/card-list.ts';
 import { countDecks, importDeck } from '#services/cards/decks.ts';
-import { readFilteredQueue } from '#services/cards/filtered-queue.ts';
+import { readFilteredReview } from '#services/cards/read-filtered-review.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
@@ -42,7 +42,7 @@ const counts = async () =>
     .map(wordsOf);
 const readSection = () => append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
 const review = async (query: string) => {
-  for (const { card } of (await valueOf(readFilteredQueue(services, query))).entries) await grade(services, card);
+  for (const { card } of (await valueOf(readFilteredReview(services, query))).entries) await grade(services, card);
 };
 
 test('each deck shows its share of the review, and opens as a page whose button reviews that share and leads back', async () => {

@@ -7,9 +7,9 @@ import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { createCheckModel, type CheckModel } from '#screens/check/check-model.ts';
 import { draftOf } from '#features/item/draft.ts';
 import { readingListAfter } from '#assessment/reading-list.ts';
+import { readCollection } from '#services/study/read-collection.ts';
 import { soundFamily } from '#tests/authoring/fixture.ts';
-import { whenAskedAgain } from '#services/study/returns.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
+import { whenAskedAgain } from '#planner/returns.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { responseTo } from '#tests/support/responses.ts';
@@ -80,7 +80,7 @@ test('an item cannot be answered before the learner has chosen an answer', async
 test('a wrong answer introduces the card, which comes back tomorrow', async () => {
   model.begin();
   const item = await give(false, 'sure');
-  expect(whenAskedAgain(await valueOf(todaysQueue(services)), item.card)).toBe('tomorrow');
+  expect(whenAskedAgain(await valueOf(readCollection(services)), item.card)).toBe('tomorrow');
   const row = await valueOf(services.progress.row('card', item.card));
   expect(row).toMatchObject({ dueDay: studyDayOf(services.clock.now()) + 1, isSureAndWrong: true, reps: 1 });
 });

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import type { Services } from '#services/services.ts';
 import { createLessonModel, type LessonModel } from '#screens/lesson/lesson-model.ts';
 import { removeAllVisits } from '#services/device/visits.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { holdWrites } from '#tests/support/held-writes.ts';
+import { readReview } from '#tests/support/read-review.ts';
 import { valueOf } from '#tests/support/stores.ts';
 
 const settle = async () => {
@@ -48,7 +48,8 @@ test('answering a recall prompt introduces its card', async () => {
   await model.recall('reply-is-lost', 1, 'again', 1000);
   model.finish();
   await settle();
-  const { rows, today, entries } = await valueOf(todaysQueue(services));
+  const { collection, entries } = await readReview(services);
+  const { rows, today } = collection;
   expect(rows.get('ferry-needs-two')).toMatchObject({ reps: 1, introducedDay: today });
   expect(rows.get('reply-is-lost')).toMatchObject({ reps: 1, dueDay: today + 1 });
   expect(entries).toEqual([{ card: 'water-is-between', isNew: true }]);

@@ -12,21 +12,21 @@ import {
   type PendingStep,
 } from '#screens/review/review-state.ts';
 import { previewGrades } from '#services/study/grading.ts';
-import { todaysQueue } from '#services/study/todays-queue.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
+import { readReview } from '#tests/support/read-review.ts';
 import { valueOf } from '#tests/support/stores.ts';
 
 const services = fakeServices(fixtureContent(withManyCards(3)));
 const now = services.clock.now();
 await services.progress.append([{ kind: 'sectionRead', section: 'two-harbours', module: '9.1' }], now);
-const queue = await valueOf(todaysQueue(services));
-const [first, second] = queue.entries.map(({ card }) => card) as [string, string];
+const review = await readReview(services);
+const [first, second] = review.entries.map(({ card }) => card) as [string, string];
 const preview = await valueOf(previewGrades(services, first, 1));
 
 const begun = (change = {}) => ({
-  ...beginReview(unloadedReview, { queue, own: new Map(), drills: [], ...change }, 0),
+  ...beginReview(unloadedReview, { review, own: new Map(), drills: [], ...change }, 0),
   preview,
 });
 const saved = (step: PendingStep | null) => stepSaved(step!.state, step!, []);
@@ -41,7 +41,7 @@ test('a card is graded only after its answer has been shown long enough to be re
 });
 
 test('after the last card, the review goes on waiting for the next due day', () => {
-  expect(saved(setCardAside(begun({ queue: { ...queue, entries: queue.entries.slice(0, 1) } }), 0)).isWriting).toBe(
+  expect(saved(setCardAside(begun({ review: { ...review, entries: review.entries.slice(0, 1) } }), 0)).isWriting).toBe(
     true,
   );
 });

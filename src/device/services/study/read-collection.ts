@@ -1,0 +1,53 @@
+import { ok, type Result } from '#base/result.ts';
+import { type Collection, type StudyRows, collectionOf } from '#planner/collection.ts';
+import { studyDayOf } from '#scheduling/study-day.ts';
+import type { Services } from '#services/services.ts';
+import type { StorageError } from './progress-service.ts';
+import { readStanding } from './read-standing.ts';
+import { readSettings } from './settings.ts';
+
+/** Which rows of cards are read. The day's review is the same with both, and only `all` gives an imported card's memory. */
+type CardsRead = 'touched' | 'all';
+
+export async function readCollection(
+  services: Pick<Services, 'progress' | 'content' | 'clock'>,
+  cards?: CardsRead,
+): Promise<Result<Collection, StorageError>> {
+  const [deck, rows] = await Promise.all([services.content.deck(), readStudyRows(services, cards)]);
+  return rows.ok ? ok(collectionOf(deck, rows.value, studyDayOf(services.clock.now()))) : rows;
+}
+
+export async function readStudyRows(
+  services: Pick<Services, 'progress' | 'content' | 'clock'>,
+  cards: CardsRead = 'touched',
+): Promise<Result<StudyRows, StorageError>> {
+  const { progress } = services;
+  const [cardRows, settings, ownDeck, standing, concepts, puzzles, days, practice] = await Promise.all([
+    cards === 'all' ? progress.rows('card') : progress.touchedCards(),
+    readSettings(progress),
+    progress.row('ownDeck', 'all'),
+    readStanding(services),
+    progress.rows('concept'),
+    progress.rows('puzzle'),
+    progress.rows('day'),
+    progress.row('practice', 'all'),
+  ]);
+  if (!ownDeck.ok) return ownDeck;
+  if (!cardRows.ok) return cardRows;
+  if (!standing.ok) return standing;
+  if (!concepts.ok) return concepts;
+  if (!puzzles.ok) return puzzles;
+  if (!days.ok) return days;
+  if (!practice.ok) return practice;
+  return ok({
+    ...standing.value,
+    offset: services.clock.now().offset,
+    settings,
+    ownDeck: ownDeck.value,
+    cardRows: cardRows.value,
+    concepts: concepts.value,
+    puzzles: puzzles.value,
+    days: days.value,
+    practice: practice.value,
+  });
+}

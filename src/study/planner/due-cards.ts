@@ -1,0 +1,91 @@
+/** Gathers the cards that are due, including those whose missed questions come back. */
+import type { CardRow, MissedQuestion } from '#progress/projections/rows.ts';
+import { type ReviewCard, isBuried, isDueBy, isDueOn } from '#scheduling/next-day.ts';
+import type { StudyDay } from '#scheduling/study-day.ts';
+import { type Collection, courseRowsOf, isCurrent, ownRowsOf } from './collection.ts';
+import { dueOwnCards, importedDueDays } from './own-cards.ts';
+import { lastReviewDay } from './rhythm.ts';
+
+export interface DueCards {
+  /** In teaching order. */
+  readonly course: readonly ReviewCard[];
+  /** The most urgent first. */
+  readonly own: readonly ReviewCard[];
+  /** How many own cards are due, including those that wait for a weekly review. */
+  readonly ownCount: number;
+  /** The own texts that have already had a card today, or have one due. */
+  readonly busyTexts: ReadonlySet<string>;
+  readonly missed: readonly MissedQuestion[];
+}
+
+/** Cards that became due after this day wait for the next weekly review. It's today for a daily learner. */
+export const dueByOf = ({ settings, today }: Collection): StudyDay => lastReviewDay(settings, today);
+
+/** An imported backlog can be huge, so it only fills the own cards up to `mostOwn`. */
+export function dueCards(
+  collection: Collection,
+  dueBy: StudyDay,
+  mostOwn: number,
+  missed = missedQuestions(collection, dueBy),
+): DueCards {
+  const { today } = collection;
+  const { due, busyTexts } = dueOwnCards(ownRowsOf(collection), importedDueDays(collection), today, mostOwn);
+  const isInTime = (row: ReviewCard): boolean => isDueBy(row, dueBy, today);
+  return {
+    course: dueCourseCards(collection, missed).filter(isInTime),
+    own: due.filter(isInTime),
+    ownCount: due.length,
+    busyTexts,
+    missed,
+  };
+}
+
+export const countOfDue = ({ course, own }: DueCards): number => course.length + own.length;
+
+/** Ignores the daily limit, and so goes through a whole imported backlog. The way to the first card doesn't call it. */
+export const countDueCards = (collection: Collection, dueBy = dueByOf(collection)): number =>
+  countOfDue(dueCards(collection, dueBy, Infinity, missedQuestions(collection)));
+
+/**
+ * A missed question's card is due even if a later grade on the day of the miss has moved it. It counts as the longest
+ * overdue, so that a full review doesn't leave it out.
+ */
+export function dueCourseCards(collection: Collection, missed: readonly MissedQuestion[]): readonly ReviewCard[] {
+  return courseRowsOf(collection)
+    .map((row) => (missed.some(({ card }) => card === row.card) ? { ...row, dueDay: 0 } : row))
+    .filter((row) => isCurrent(collection, row) && isDueOn(row, collection.today));
+}
+
+/** The questions from earlier days that the review asks in place of their cards. */
+export function missedQuestions(collection: Collection, dueBy = dueByOf(collection)): readonly MissedQuestion[] {
+  const { studyRows, rows, cards, today } = collection;
+  return returningQuestions(studyRows.practice?.missed ?? [], rows, today).filter(
+    ({ card, day }) => day < dueBy && cards.has(card),
+  );
+}
+
+/**
+ * The questions that were missed before today, and whose cards have not been known at the first try on a later day. A review
+ * only logs the card's grade, so Again counts as another miss, and `day` is that of the latest.
+ */
+export function returningQuestions(
+  missed: readonly MissedQuestion[],
+  rows: ReadonlyMap<string, CardRow>,
+  today: StudyDay,
+): readonly MissedQuestion[] {
+  return missed.flatMap((question) => {
+    const row = rows.get(question.card);
+    if (!row || row.isSuspended || isBuried(row.buriedUntil, today) || row.knownDay > question.day) return [];
+    const day = Math.max(question.day, row.lastDay ?? Infinity);
+    return day < today ? { ...question, day } : [];
+  });
+}
+
+/** Again promises that a card returns soon, even if the learner leaves the review in between. */
+export function cardsToRetry(collection: Collection): readonly string[] {
+  const { rows, today } = collection;
+  return [...rows.values()]
+    .filter((row) => row.reviewDay === today && row.isToRetry && !row.isSuspended && !isBuried(row.buriedUntil, today))
+    .filter((row) => isCurrent(collection, row))
+    .map(({ card }) => card);
+}

@@ -1,0 +1,54 @@
+import type { StudyDay } from '#scheduling/study-day.ts';
+import type { DayRow } from '#progress/projections/rows.ts';
+import { isWeekly, WEEK_DAYS, type Rhythm } from './rhythm.ts';
+
+export const isStudied = ({ graded, questions, sectionsRead, checksFinished, puzzlesSolved }: DayRow): boolean =>
+  graded + questions + sectionsRead + checksFinished + puzzlesSolved > 0;
+
+/** The days up to today on which the learner studied. A gap between them takes nothing away. */
+export const studiedDays = (rows: readonly DayRow[], today: StudyDay): readonly DayRow[] =>
+  rows.filter((row) => isStudied(row) && row.day <= today);
+
+/**
+ * For each of the last seven days up to today, whether the learner studied. They begin with the first day of study if
+ * that is later, because an empty day before it would look like a missed one.
+ */
+export function recentDays(rows: readonly DayRow[], today: StudyDay): readonly boolean[] {
+  const studied = new Set(studiedDays(rows, today).map(({ day }) => day));
+  const first = Math.max(today - WEEK_DAYS + 1, Math.min(today, ...studied));
+  return Array.from({ length: today - first + 1 }, (_, index) => studied.has(first + index));
+}
+
+const PAUSE_DAYS = 4;
+
+/** Whether four whole days have gone by since the last of these. */
+export const isAfterPause = (rows: readonly DayRow[], today: StudyDay): boolean =>
+  rows.length > 0 && today - Math.max(...rows.map(({ day }) => day)) > PAUSE_DAYS;
+
+/** For somebody who reviews once a week, a pause only begins after that week. */
+export const isBackFromPause = (rows: readonly DayRow[], today: StudyDay, hasWeeklyReview: boolean): boolean =>
+  isAfterPause(studiedDays(rows, today - 1), today - (hasWeeklyReview ? WEEK_DAYS : 0));
+
+/** The days of study before today, the latest first. */
+export const earlierVisits = (rows: readonly DayRow[], today: StudyDay): readonly StudyDay[] =>
+  studiedDays(rows, today - 1)
+    .map(({ day }) => day)
+    .sort((one, other) => other - one);
+
+/**
+ * Whether a few cards are enough, because the learner is back from a break. A second break in a row is simply how often
+ * they study, and a deadline has no time to spare.
+ */
+export function isShortDay(rows: readonly DayRow[], rhythm: Rhythm, today: StudyDay): boolean {
+  const [last = today] = earlierVisits(rows, today);
+  const isBackOn = (day: StudyDay): boolean => isBackFromPause(rows, day, isWeekly(rhythm, today));
+  return rhythm.readyBy < today && isBackOn(today) && !isBackOn(last);
+}
+
+const LONG_BREAK_DAYS = 14;
+
+/** Such a break always gets a greeting, even if it's not a short day. */
+export function isAfterLongBreak(rows: readonly DayRow[], today: StudyDay): boolean {
+  const [last = today] = earlierVisits(rows, today);
+  return today - last > LONG_BREAK_DAYS;
+}

@@ -1,0 +1,40 @@
+/** When a failed check is asked for again. Apart from these rules, it waits until the end of the course. */
+import { lastWorkIn, type Standing } from '#progress/course/standing.ts';
+import type { DayRow } from '#progress/projections/rows.ts';
+import { studyDayOf, type Instant } from '#scheduling/study-day.ts';
+import { stepInModule, type CourseStep } from '#progress/course/next-step.ts';
+
+const COURSE_DAYS_BEFORE_RETAKE = 2;
+
+/**
+ * A check that was failed once returns after two more days of the course, whose reviews have asked its mistakes. Finishing
+ * any step dismisses it, so neither failing it again nor ignoring it holds up the course.
+ */
+export function earlyRetake(standing: Standing, days: readonly DayRow[], now: Instant): CourseStep | null {
+  const today = studyDayOf(now);
+  const courseDays = days.filter((row) => row.day <= today && row.sectionsRead + row.checksFinished > 0);
+  if (courseDays.some(({ day }) => day === today)) return null;
+  for (const module of standing.modules) {
+    const step = stepInModule(module, standing);
+    if (step?.kind !== 'check') continue;
+    const [failure, another] = resultDays(step, standing, now, lastWorkIn(module, standing)?.turn);
+    if (failure === undefined || another !== undefined) continue;
+    if (courseDays.filter(({ day }) => day > failure).length === COURSE_DAYS_BEFORE_RETAKE) return step;
+  }
+  return null;
+}
+
+export const isRetake = (step: CourseStep, standing: Standing, now: Instant): boolean =>
+  resultDays(step, standing, now).length > 0;
+
+/** Today asks for each check at most once, or a deadline's last day would never end for someone who keeps failing. */
+export const isFailedToday = (step: CourseStep, standing: Standing, now: Instant): boolean =>
+  resultDays(step, standing, now).includes(studyDayOf(now));
+
+/** A passed check is never a step, so these are the days on which it was failed. */
+function resultDays(step: CourseStep, { checks }: Standing, now: Instant, afterTurn = 0): readonly number[] {
+  if (step.kind !== 'check') return [];
+  return checks.flatMap(({ module, result, turn }) =>
+    module === step.module.id && result && turn > afterTurn ? studyDayOf({ ...now, at: result.at }) : [],
+  );
+}

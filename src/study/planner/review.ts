@@ -1,0 +1,111 @@
+/**
+ * Builds a day's review in three steps: gather, limit and order. It has every card that fits in the day, and `plan.ts` says
+ * how many of them the day asks for. This file loads before the first card, so it must not import the plan.
+ */
+import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
+import type { CardRow, MissedQuestion } from '#progress/projections/rows.ts';
+import { isImpossible } from '#scheduling/next-day.ts';
+import { forgettingRatio } from '#scheduling/own-forgetting.ts';
+import { hasTimeForCard } from '#scheduling/review-time.ts';
+import type { QueuedCard } from '#scheduling/session.ts';
+import { type Collection, memoized } from './collection.ts';
+import { type DueCards, cardsToRetry, countOfDue, dueByOf, dueCards } from './due-cards.ts';
+import { type CardGroups, type ReviewTime, fillSlots, roomForOwnCards, timeLeft, timeOfDay } from './limit.ts';
+import { mostEarlyCards, newCards } from './new-cards.ts';
+import { mixedGroups, withRetries } from './order.ts';
+import { isAfterPause, isBackFromPause } from './recent-days.ts';
+import { isWeekly } from './rhythm.ts';
+
+export interface Review {
+  readonly entries: readonly QueuedCard[];
+  /** Questions from earlier days that are asked in place of their cards. */
+  readonly missed: readonly MissedQuestion[];
+  /** What is left of the day's minutes. */
+  readonly leftMs: number;
+  /** The learner's `forgettingRatio`. */
+  readonly forgetting: number;
+}
+
+export interface ReviewOptions {
+  /** Stops after this many cards, not counting retries. */
+  readonly most?: number | undefined;
+  /** An extra review has the day's minutes once more and no new cards, and doesn't wait for a weekly review. */
+  readonly isExtra?: boolean;
+}
+
+export function reviewOf(collection: Collection, { most, isExtra }: ReviewOptions = {}): Review {
+  const { entries, due, time } = isExtra ? buildQueue(collection, true) : queueOf(collection);
+  return {
+    entries: withRetries(entries.slice(0, most), cardsToRetry(collection), time.leftMs),
+    missed: due.missed,
+    leftMs: time.leftMs,
+    forgetting: forgettingRatio(collection.studyRows.cardRows),
+  };
+}
+
+/** What "Study more" asks: the rest of the day's queue or, if that's empty, an extra review. */
+export const reviewForMore = (collection: Collection): Review =>
+  reviewOf(collection, { isExtra: queueOf(collection).entries.length === 0 });
+
+/** The day's review without its retries, and what it was chosen from. */
+export const queueOf = memoized((collection): Queue => buildQueue(collection, false));
+
+interface Gathered {
+  readonly time: ReviewTime;
+  readonly due: DueCards;
+  readonly fresh: readonly string[];
+}
+
+interface Queue extends Gathered {
+  readonly entries: readonly QueuedCard[];
+}
+
+function buildQueue(collection: Collection, isExtra: boolean): Queue {
+  const gathered = gather(collection, isExtra);
+  const groups = limit(collection, gathered);
+  const entries = order(collection, groups, gathered.due.missed);
+  return { ...gathered, entries };
+}
+
+/** Finds the time that's left, the due cards, and the day's share of new ones. */
+function gather(collection: Collection, isExtra: boolean): Gathered {
+  const time = isExtra ? timeOfDay(collection) : timeLeft(collection);
+  const due = dueCards(collection, isExtra ? collection.today : dueByOf(collection), time.slots);
+  const fresh = isExtra || isRestDay(collection, due) ? [] : newCards(collection, due, time.slots);
+  return { time, due, fresh };
+}
+
+/** Cuts the learner's own cards down to their share of the time, and then all cards down to the time itself. */
+function limit(collection: Collection, { time, due, fresh }: Gathered): CardGroups {
+  if (!hasTimeForCard(time.leftMs)) return [];
+  const { studyRows, today } = collection;
+  const newOfCourse = fresh.filter((id) => !isOwnCardId(id));
+  const ownRoom = roomForOwnCards(time, due.course.length + newOfCourse.length);
+  const ownDue = due.own.slice(0, ownRoom);
+  const leftOut = fresh.filter(isOwnCardId).slice(ownRoom - ownDue.length);
+  const gradedDays = studyRows.days.filter(({ graded, day }) => graded > 0 && !isImpossible(day, today));
+  const candidates = {
+    due: [...due.course, ...ownDue],
+    fresh: fresh.filter((id) => !leftOut.includes(id)),
+    early: newOfCourse.slice(0, mostEarlyCards(collection)),
+    isGentle: isAfterPause(gradedDays, today),
+  };
+  return fillSlots(candidates, time.slots, today);
+}
+
+/** Mixes the concepts. Missed questions come first, except after a break, when the learner begins with what they still know. */
+function order(collection: Collection, groups: CardGroups, missed: readonly MissedQuestion[]): readonly QueuedCard[] {
+  const { studyRows, settings, today } = collection;
+  const isBack = isBackFromPause(studyRows.days, today, isWeekly(settings, today));
+  const missedCards = new Set(missed.map(({ card }) => card));
+  const rank = ({ card }: QueuedCard): number => Number(missedCards.has(card) === isBack);
+  return mixedGroups(groups, collection).toSorted((one, other) => rank(one) - rank(other));
+}
+
+/** A day between two weekly reviews. One that's done late keeps its new cards, even after its last due card. */
+function isRestDay(collection: Collection, due: DueCards): boolean {
+  const { studyRows, today } = collection;
+  const dueBy = dueByOf(collection);
+  const wasDue = (row: CardRow): boolean => row.reviewDay === today && (row.firstReview?.dueDay ?? today) <= dueBy;
+  return dueBy < today && countOfDue(due) === 0 && !studyRows.cardRows.some(wasDue);
+}

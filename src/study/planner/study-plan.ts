@@ -1,0 +1,33 @@
+import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
+import { majorOf } from '#content/revision.ts';
+import { askedOn } from '#scheduling/next-day.ts';
+import type { Collection } from './collection.ts';
+import { deadlinePace } from './deadline-pace.ts';
+import { cardsToStart, introducedToday, isPlanned, ownCardsToStart } from './new-cards.ts';
+import type { StudyPlan } from './outlook.ts';
+import { reviewOf } from './review.ts';
+
+/** Where the learner stands, for playing the coming days through. The collection must have the rows of all cards. */
+export function studyPlanOf(collection: Collection): StudyPlan {
+  const { rows, settings, studyRows, today } = collection;
+  const { leftMs, forgetting } = reviewOf(collection);
+  const cards = [...collection.deck.cards, ...collection.ownCards.map((id) => ({ id, rev: undefined }))].flatMap(
+    (card) => {
+      const row = rows.get(card.id);
+      if (!row?.memory || row.isSuspended || row.major < majorOf(card)) return [];
+      return {
+        memory: row.memory,
+        lastDay: row.lastDay ?? today,
+        dueDay: askedOn(row, today) ?? today,
+        isOwn: isOwnCardId(card.id),
+      };
+    },
+  );
+  const toStart = cardsToStart(collection);
+  const toLearn = toStart.filter((card) => isPlanned(collection, card)).length;
+  const unseen = { toLearn, unplanned: toStart.length - toLearn, ownToLearn: ownCardsToStart(collection).length };
+  const { retention, reviewOn, newCardsPerDay, reviewMinutesPerDay } = settings;
+  const deadline = deadlinePace(settings, studyRows.days, today);
+  const pace = { ...deadline, retention, reviewOn, newCardsPerDay, reviewMinutesPerDay };
+  return { ...pace, ...unseen, cards, today, introducedToday: introducedToday(collection).planned, leftMs, forgetting };
+}

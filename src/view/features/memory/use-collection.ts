@@ -1,0 +1,20 @@
+import type { Collection } from '#planner/collection.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import type { Services } from '#services/services.ts';
+import { keepLoading, latestLoad, stateOf, useWatched } from '#features/page/screen-model.ts';
+import { readCollection } from '#services/study/read-collection.ts';
+
+/**
+ * Today's collection, kept up to date, for a screen that says when something comes back. It is `null` while the log or the
+ * deck has not been read, and the screen then promises nothing.
+ */
+export const useCollection = (): Collection | null => useWatched(watchCollection).state.value.collection;
+
+function watchCollection(services: Services) {
+  const { state, set } = stateOf<{ readonly collection: Collection | null }>({ collection: null });
+  const load = latestLoad(async (isLatest) => {
+    const read = await readCollection(services).catch(nullIfUnavailable);
+    if (isLatest()) set({ collection: read?.ok ? read.value : null });
+  });
+  return { state, watch: () => keepLoading(services.progress, load) };
+}
