@@ -5,16 +5,20 @@ import { isWeekly, WEEK_DAYS, type Rhythm } from './rhythm.ts';
 export const isStudied = ({ graded, questions, sectionsRead, checksFinished, puzzlesSolved }: DayRow): boolean =>
   graded + questions + sectionsRead + checksFinished + puzzlesSolved > 0;
 
-/** The days up to today on which the learner studied. A gap between them takes nothing away. */
+/** The visits up to today that count for breaks and deadlines. A stray answer isn't enough to end a break. */
 export const studiedDays = (rows: readonly DayRow[], today: StudyDay): readonly DayRow[] =>
   rows.filter((row) => isStudied(row) && row.day <= today);
+
+/** The days up to today on which the learner answered anything, which the screens show as days of study. */
+export const activeDays = (rows: readonly DayRow[], today: StudyDay): readonly DayRow[] =>
+  rows.filter((row) => (isStudied(row) || row.hasOtherAnswers) && row.day <= today);
 
 /**
  * For each of the last seven days up to today, whether the learner studied. They begin with the first day of study if
  * that is later, because an empty day before it would look like a missed one.
  */
 export function recentDays(rows: readonly DayRow[], today: StudyDay): readonly boolean[] {
-  const studied = new Set(studiedDays(rows, today).map(({ day }) => day));
+  const studied = new Set(activeDays(rows, today).map(({ day }) => day));
   const first = Math.max(today - WEEK_DAYS + 1, Math.min(today, ...studied));
   return Array.from({ length: today - first + 1 }, (_, index) => studied.has(first + index));
 }

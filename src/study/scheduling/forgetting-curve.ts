@@ -12,7 +12,3 @@ const FACTOR = 0.9 ** (-1 / DECAY) - 1;
 export function recallProbability({ stability }: Pick<MemoryState, 'stability'>, elapsedDays: number): number {
   return (1 + (FACTOR * elapsedDays) / stability) ** -DECAY;
 }
-
-/** After how many days the probability of recall has fallen to `recall`. */
-export const daysUntilRecall = (stability: number, recall: number): number =>
-  (stability * (recall ** (-1 / DECAY) - 1)) / FACTOR;

@@ -11,6 +11,7 @@ const row = (day: number, graded = 1): DayRow => ({
   checksFinished: 0,
   puzzlesSolved: 0,
   questions: 0,
+  hasOtherAnswers: false,
   reviewMs: 0,
 });
 const days = (...rows: readonly DayRow[]) => recentDays(rows, TODAY);

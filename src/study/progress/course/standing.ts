@@ -81,6 +81,9 @@ export const lastWorkIn = (
 export const isListed = ({ startedAt, answers, result }: CheckRow): boolean =>
   startedAt > 0 && (answers.length > 0 || result !== null);
 
+export const lastResult = (id: string, { checks }: Pick<Standing, 'checks'>): CheckRow['result'] | undefined =>
+  checks.findLast(({ module, result }) => module === id && result)?.result;
+
 /** The first pass of the module that was passed last, once that has finished the course. */
 export function finishingPass({ checks, isCoursePassed }: Standing): CheckRow | undefined {
   if (!isCoursePassed) return undefined;

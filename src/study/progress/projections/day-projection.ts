@@ -17,12 +17,18 @@ export const dayProjection: Projection<'day'> = {
     checksFinished: 0,
     puzzlesSolved: 0,
     questions: 0,
+    hasOtherAnswers: false,
     reviewMs: 0,
   }),
   on: {
     cardGraded: (row, event) => withGrade(row, event, event.tick, countedMs(event.elapsedMs)),
-    checkAnswered: (row, { outcome, tick }) => (outcome === null ? row : withGrade(row, outcome, tick, 0)),
-    puzzlePredicted: (row, { outcome, tick }) => (outcome === null ? row : withGrade(row, outcome, tick, 0)),
+    checkAnswered: (row, { outcome, tick }) =>
+      outcome === null ? withOtherAnswer(row) : withGrade(row, outcome, tick, 0),
+    puzzlePredicted: (row, { outcome, tick }) =>
+      outcome === null ? withOtherAnswer(row) : withGrade(row, outcome, tick, 0),
+    promptAnswered: withOtherAnswer,
+    puzzleAttempted: withOtherAnswer,
+    textsWritten: withOtherAnswer,
     puzzleSolved: counting('puzzlesSolved'),
     questionAnswered: counting('questions'),
     drillAnswered: counting('questions'),
@@ -30,6 +36,10 @@ export const dayProjection: Projection<'day'> = {
     checkFinished: counting('checksFinished'),
   },
 };
+
+function withOtherAnswer(row: DayRow): DayRow {
+  return { ...row, hasOtherAnswers: true };
+}
 
 type Count = 'puzzlesSolved' | 'questions' | 'sectionsRead' | 'checksFinished';
 
@@ -48,6 +58,7 @@ function withGrade(row: DayRow, { memoryBefore }: GradeOutcome, tick: number, sp
     checksFinished: row.checksFinished,
     puzzlesSolved: row.puzzlesSolved,
     questions: row.questions,
+    hasOtherAnswers: row.hasOtherAnswers,
     reviewMs: row.reviewMs + spentMs,
   };
 }

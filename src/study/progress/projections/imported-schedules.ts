@@ -1,6 +1,5 @@
 /** Applies the schedules that an import has brought. They count as no study, so no day's row changes. */
 import { importedDueDay } from '#scheduling/imported-memory.ts';
-import { spansAfter } from '#scheduling/remembered-spans.ts';
 import type { EventOf, ImportedSchedule } from '#progress/log/event.ts';
 import type { CardRow, OwnDeckRow } from './rows.ts';
 
@@ -24,7 +23,6 @@ export function afterSchedulesImported(row: CardRow, { cards }: EventOf<'schedul
     latestDay: memory && memory.lastDay,
     // The card must not count among the new cards of any day on which it is asked here.
     introducedDay: memory && memory.lastDay - 1,
-    rememberedSpans: memory ? spansAfter([], memory.lastDay, memory.stability) : [],
   };
 }
 

@@ -3,12 +3,15 @@
  * these subjects.
  */
 import { answerForms } from '#assessment/response.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
-import type { EventHead, EventKind, EventOf, LogEvent, ProgressEvent } from '#progress/log/event.ts';
+import { studyDayOf, type Instant } from '#scheduling/study-day.ts';
+import type { EventKind, EventOf, LogEvent, ProgressEvent } from '#progress/log/event.ts';
 import type { Subject, SubjectKind } from './rows.ts';
 import { writingKinds } from '#progress/writing/writing.ts';
 
 type SubjectsOfKind = { readonly [Kind in EventKind]: (event: EventOf<Kind>) => readonly Subject[] };
+
+/** These prompts only record that a section has ended or that an extra step was passed over. */
+const NO_ANSWER = /^first-half:|#seen:/;
 
 const subjects: SubjectsOfKind = {
   cardGraded: (event) => [`card:${event.card}`, dayOf(event)],
@@ -21,26 +24,27 @@ const subjects: SubjectsOfKind = {
   sectionReached: ({ section }) => [`section:${section}`, 'courseOrder:all'],
   sectionRead: (event) => [`section:${event.section}`, 'courseOrder:all', dayOf(event)],
   sectionMarked: ({ section }) => [`section:${section}`, 'courseOrder:all'],
-  promptAnswered: ({ prompt }) => [`prompt:${prompt}`],
+  promptAnswered: (event) => [`prompt:${event.prompt}`, ...(NO_ANSWER.test(event.prompt) ? [] : [dayOf(event)])],
   conceptKept: ({ concept }) => [`concept:${concept}`],
   conceptDropped: ({ concept }) => [`concept:${concept}`],
   checkStarted: ({ attempt }) => [`check:${attempt}`, 'courseOrder:all'],
   checkAnswered: (event) => {
     const answered: Subject[] = [`check:${event.attempt}`, 'courseOrder:all', 'calibration:all', 'practice:all'];
-    return event.outcome === null ? answered : [...answered, `card:${event.card}`, dayOf(event)];
+    return event.outcome === null ? [...answered, dayOf(event)] : [...answered, `card:${event.card}`, dayOf(event)];
   },
   checkFinished: (event) => [`check:${event.attempt}`, 'courseOrder:all', dayOf(event)],
   questionAnswered: (event) => ['practice:all', dayOf(event)],
   drillAnswered: (event) => ['practice:all', dayOf(event)],
   puzzlePredicted: (event) => {
     const own: Subject = `puzzle:${event.puzzle}`;
-    return event.outcome === null ? [own] : [own, `card:${event.card}`, dayOf(event)];
+    return event.outcome === null ? [own, dayOf(event)] : [own, `card:${event.card}`, dayOf(event)];
   },
-  puzzleAttempted: ({ puzzle }) => [`puzzle:${puzzle}`],
+  puzzleAttempted: (event) => [`puzzle:${event.puzzle}`, ...(event.path.length > 0 ? [dayOf(event)] : [])],
   puzzleSolved: (event) => [`puzzle:${event.puzzle}`, dayOf(event)],
-  textsWritten: ({ of, edits }) => [
+  textsWritten: ({ of, edits, at, offset }) => [
     ...edits.flatMap(({ key }): Subject[] => (of === 'wording' ? [`wording:${key}`, `card:${key}`] : [`${of}:${key}`])),
     ...(of === 'ownCard' ? (['ownDeck:all'] as const) : []),
+    ...(of === 'answer' ? [dayOf({ at, offset })] : []),
   ],
   schedulesImported: ({ cards }) => [...cards.map(({ card }): Subject => `card:${card}`), 'ownDeck:all'],
   // Only the next import needs this, and it reads it from the log.
@@ -90,6 +94,6 @@ export function partsOf(subject: Subject): { readonly kind: SubjectKind; readonl
   return { kind: subject.slice(0, colon) as SubjectKind, key: subject.slice(colon + 1) };
 }
 
-function dayOf(event: EventHead): Subject {
+function dayOf(event: Instant): Subject {
   return `day:${studyDayOf(event)}`;
 }

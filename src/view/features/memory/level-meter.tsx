@@ -1,20 +1,19 @@
 import type { VNode } from 'preact';
 import { strengths, type ConceptLevel } from '#progress/memory/concept-level.ts';
 import css from './level-meter.module.css';
-import { levelWords, strengthWords } from './memory-words.ts';
+import { levelWords } from './memory-words.ts';
 
-/** A concept's level as a word and up to four bars. While it's fading, the bars that it had reached are hollow. */
+/** A concept's level as a word and up to four bars. While it's fading, they're all hollow. */
 export function LevelMeter({ level }: { readonly level: ConceptLevel | undefined }): VNode {
   const bars = level ? strengths.indexOf(level.strength) + 1 : 0;
   return (
     <span class={css.level} data-level={level?.isFading ? 'fading' : level?.strength}>
       {levelWords(level)}
-      {level?.isFading && <span class="hidden-text">, was {strengthWords[level.strength]}</span>}
       <svg viewBox="0 0 27 18" aria-hidden>
         {strengths.map((strength, index) => (
           <rect
             key={strength}
-            data-reached={index < bars || undefined}
+            data-reached={index < bars || level?.isFading || undefined}
             x={1 + 7 * index}
             y={11.5 - 3.5 * index}
             width="4"

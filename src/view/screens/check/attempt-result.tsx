@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { resultOf } from '#assessment/check-attempt.ts';
 import { counted } from '#base/counted.ts';
+import type { CheckRow } from '#progress/projections/rows.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
@@ -17,6 +18,9 @@ export function AttemptResult(props: ResultProps): VNode {
   const heading = useRef<HTMLHeadingElement>(null);
   const { right, of, passed } = resultOf(attempt);
   const verdict = right === of ? 'A perfect score' : 'Passed';
+  const isAfterPass = !passed && followsPass(attempt, model.state.value.attempts ?? []);
+  const failure = isAfterPass ? 'Below the pass mark' : 'Not passed yet';
+  const words = resultWords(attempt.answers, passed) + (isAfterPass ? ' Your earlier pass still counts.' : '');
   const list = readingListOf(props);
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
@@ -32,10 +36,10 @@ export function AttemptResult(props: ResultProps): VNode {
             nodes: attempt.answers.map(({ isRight }) => ({ isLit: isRight })),
             centre: passed ? { seal: attempt.module } : { count: String(right) },
           }}
-          title={`${passed ? verdict : 'Not passed yet'}: ${right} of ${of}`}
+          title={`${passed ? verdict : failure}: ${right} of ${of}`}
           headingRef={heading}
         >
-          {passed && unread.length > 0 ? testedOutWords(attempt.module, unread) : resultWords(attempt.answers, passed)}
+          {passed && unread.length > 0 ? testedOutWords(attempt.module, unread) : words}
         </Milestone>
       </div>
       <div class={`box lines ${styles.answers}`}>
@@ -59,4 +63,10 @@ export function AttemptResult(props: ResultProps): VNode {
       <ResultWays {...props} />
     </>
   );
+}
+
+/** `attempts` has the latest first. */
+function followsPass({ attempt }: CheckRow, attempts: readonly CheckRow[]): boolean {
+  const first = attempts.findLast((each) => each.attempt === attempt || each.result?.passed);
+  return first?.result?.passed === true;
 }

@@ -1,5 +1,7 @@
 import type { ComponentChildren } from 'preact';
+import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
 import type { StudyCard } from '#services/cards/study-card.ts';
+import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { whenAskedAgain } from '#planner/returns.ts';
 import { readCollection } from '#services/study/read-collection.ts';
@@ -38,10 +40,17 @@ export function CardMenu({ isOpen, onClose, ...props }: CardMenuProps) {
 }
 
 /** Stands below the answer of a card that keeps being missed, because asking it again has not helped. */
-export function MissedOffer(props: CardActionsProps) {
+export function MissedOffer({ onLeave, ...props }: CardActionsProps & { readonly onLeave: () => void }) {
+  const { card, model } = props;
+  const lesson = 'text' in card ? null : pathOfParagraph(card.paragraph, card.module);
   const { suspend, edit, dialog } = useCardActions(props);
   const actions = (
     <>
+      {lesson && (
+        <Button href={href(lesson)} onClick={onLeave}>
+          Reread
+        </Button>
+      )}
       <Button onClick={edit}>Edit</Button>
       <Button onClick={() => void suspend()}>Suspend</Button>
     </>
@@ -49,8 +58,8 @@ export function MissedOffer(props: CardActionsProps) {
   return (
     <>
       <Notice actions={actions}>
-        You’ve missed this card on {props.model.rowOf(props.card.id)?.missedDays} days. It may be easier to remember if
-        it asks for less.
+        You’ve missed this card on {model.rowOf(card.id)?.missedDays} days.{' '}
+        {lesson ? 'Going through its lesson again may help.' : 'It may be easier to remember if it asks for less.'}
       </Notice>
       {dialog}
     </>

@@ -210,7 +210,7 @@ function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: 
         {isShown && isRestarted && 'revReason' in card && (
           <p class="quiet">This card has changed, so it starts over: {card.revReason}</p>
         )}
-        {isShown && keepsBeingMissed(row) && <Deferred load={loadMissedOffer} props={props} />}
+        {isShown && keepsBeingMissed(row) && <Deferred load={loadMissedOffer} props={{ ...props, onLeave }} />}
         <Deferred
           load={loadCardOrigin}
           props={{ card, row, isShown, sources: review?.collection.deck.sources ?? [], onLeave }}

@@ -1,6 +1,6 @@
 import { counted } from '#base/counted.ts';
 import type { Day } from '#planner/day.ts';
-import { recentDays, studiedDays } from '#planner/recent-days.ts';
+import { recentDays, activeDays } from '#planner/recent-days.ts';
 import type { DayRow } from '#progress/projections/rows.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { Beads } from '#ui/drawing/beads.tsx';
@@ -16,7 +16,7 @@ export function Week({ day: { rows, today, plan, modules } }: { readonly day: Da
   const week = recentDays(days, today);
   return (
     <span class={styles.week} data-hue={(plan.step?.module ?? modules.at(-1))?.hue}>
-      <span>{daysWords(studiedDays(days, today), today)}</span>
+      <span>{daysWords(activeDays(days, today), today)}</span>
       <Beads
         beads={Array.from({ length: WEEK_DAYS }, (_, index) => ({ isLit: week[index] ?? false }))}
         at={week.length - 1}

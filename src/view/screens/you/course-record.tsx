@@ -7,7 +7,7 @@ import { Prose } from '#figures/prose.tsx';
 import { attemptDay } from '#progress/course/attempt-day.ts';
 import { moduleState } from '#progress/course/module-state.ts';
 import { finishingPass, isListed } from '#progress/course/standing.ts';
-import { studiedDays } from '#planner/recent-days.ts';
+import { activeDays } from '#planner/recent-days.ts';
 import type { CheckRow } from '#progress/projections/rows.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
@@ -39,7 +39,7 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
   const pass = finishingPass(state);
   const now = useServices().clock.now();
   const date = pass ? attemptDay(pass, state, now.offset) : today;
-  const days = studiedDays(state.days, date).map(({ day }) => day);
+  const days = activeDays(state.days, date).map(({ day }) => day);
   return (
     <article class={styles.record}>
       <div class={styles.head}>

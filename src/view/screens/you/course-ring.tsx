@@ -8,7 +8,7 @@ const RADIUS = 31;
 const LENGTH = 2 * Math.PI * RADIUS;
 const GAP = 2.5;
 
-/** An arc for each module, filled as far as its sections are done. The headline beside it says the same in words. */
+/** An arc for each module, filled as far as its sections and its check are done. The headline beside it says the same in words. */
 export function CourseRing({
   modules,
   standing,
@@ -18,16 +18,20 @@ export function CourseRing({
 }): VNode | null {
   const parts = modules
     .filter(({ sections }) => sections.length > 0)
-    .map((module) => ({ ...moduleProgress(module, standing.known), hue: module.hue, all: module.sections.length }));
+    .map((module) => ({
+      hue: module.hue,
+      all: module.sections.length + Number(module.items > 0),
+      done: moduleProgress(module, standing.known).done + Number(module.items > 0 && standing.passed.has(module.id)),
+    }));
   const sum = (key: 'all' | 'done', end?: number): number =>
     parts.slice(0, end).reduce((total, part) => total + part[key], 0);
   if (parts.length === 0) return null;
-  const perSection = LENGTH / sum('all');
+  const perStep = LENGTH / sum('all');
   return (
     <svg class={css.ring} viewBox="-36 -36 72 72" aria-hidden>
       {parts.map(({ hue, all, done }, index) => {
-        const arc = Math.max(0, all * perSection - (parts.length > 1 ? GAP : 0));
-        const start = sum('all', index) * perSection + GAP / 2;
+        const arc = Math.max(0, all * perStep - (parts.length > 1 ? GAP : 0));
+        const start = sum('all', index) * perStep + GAP / 2;
         return (
           <g key={index} data-hue={hue} transform={`rotate(${(360 * start) / LENGTH - 90})`}>
             <circle r={RADIUS} stroke-dasharray={`${arc} ${LENGTH}`} opacity="0.24" />

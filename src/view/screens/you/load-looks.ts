@@ -1,7 +1,7 @@
 import { nameOfQuestion } from '#content/questions/question-words.ts';
 import { pathOfParagraph } from '#features/reading/paragraph-path.ts';
-import type { Collection } from '#planner/collection.ts';
-import { anotherLook, questionBehind } from '#progress/memory/another-look.ts';
+import type { StudyRows } from '#planner/collection.ts';
+import { anotherLook, questionBehind, type Look } from '#progress/memory/another-look.ts';
 import type { ContentService } from '#services/content/content-service.ts';
 import { loadQuestion } from '#services/study/load-question.ts';
 
@@ -15,9 +15,10 @@ export interface NamedLook {
 /** What is worth another look, named after the card or the question that the learner was really asked. */
 export function loadLooks(
   content: ContentService,
-  { deck, rows, studyRows }: Collection,
+  trouble: readonly Look[],
+  studyRows: StudyRows,
 ): Promise<readonly NamedLook[]> {
-  const looks = anotherLook(deck.cards, rows).map(async ({ card, row }): Promise<NamedLook> => {
+  const looks = anotherLook(trouble).map(async ({ card, row }): Promise<NamedLook> => {
     const asked = questionBehind(row, studyRows.checks, studyRows.practice?.missed ?? []);
     const item = asked && (await loadQuestion(content, asked.module, asked.item));
     const whileSure = `You missed ${item ? 'a question on this' : 'a related question'}, even though you were sure.`;

@@ -2,7 +2,7 @@ import { Fragment, type VNode } from 'preact';
 import { counted } from '#base/counted.ts';
 import { groupedBy } from '#base/grouped-by.ts';
 import { listed } from '#base/listed.ts';
-import { studiedDays } from '#planner/recent-days.ts';
+import { activeDays } from '#planner/recent-days.ts';
 import type { DayRow } from '#progress/projections/rows.ts';
 import { WEEK_DAYS } from '#planner/rhythm.ts';
 import { localDateOf, type StudyDay } from '#scheduling/study-day.ts';
@@ -21,12 +21,14 @@ export function StudyCalendar({
   readonly days: readonly DayRow[];
   readonly today: StudyDay;
 }): VNode | null {
-  const studied = new Set(studiedDays(days, today).map(({ day }) => day));
+  const studied = new Set(activeDays(days, today).map(({ day }) => day));
   if (studied.size === 0) return null;
   const first = Math.min(...studied);
   const start = mondayOf(Math.max(first, today - (MOST_WEEKS - 1) * WEEK_DAYS));
   const shown = Array.from({ length: mondayOf(today) + WEEK_DAYS - start }, (_, index) => start + index);
-  const isNewMonth = (monday: StudyDay): boolean => monday === start || localDateOf(monday).day <= WEEK_DAYS;
+  // A week is named after its last day so far, so that the current month always appears.
+  const monthOf = (monday: StudyDay): string => monthName(Math.min(monday + WEEK_DAYS - 1, today));
+  const isNewMonth = (monday: StudyDay): boolean => monday === start || monthOf(monday) !== monthOf(monday - WEEK_DAYS);
   return (
     <section class={css.calendar}>
       <div>
@@ -43,7 +45,7 @@ export function StudyCalendar({
         ))}
         {shown.map((day) => (
           <Fragment key={day}>
-            {day === mondayOf(day) && <small>{isNewMonth(day) && monthName(day).slice(0, 3)}</small>}
+            {day === mondayOf(day) && <small>{isNewMonth(day) && monthOf(day).slice(0, 3)}</small>}
             <span data-studied={studied.has(day) || undefined} data-today={day === today || undefined}>
               {day > today ? '·' : localDateOf(day).day}
             </span>

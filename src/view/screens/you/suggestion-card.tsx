@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { counted } from '#base/counted.ts';
 import type { Day } from '#planner/day.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -11,10 +12,12 @@ interface SuggestionCardProps {
   readonly suggestion: Suggestion | null;
   /** `undefined` until the log has been read. */
   readonly day: Day | undefined;
+  /** How many concepts are fading. */
+  readonly fading: number;
 }
 
 /** Once the day is done, the card says so, and its button is only an offer. */
-export function SuggestionCard({ suggestion, day }: SuggestionCardProps): VNode | null {
+export function SuggestionCard({ suggestion, day, fading }: SuggestionCardProps): VNode | null {
   if (!suggestion && !day?.isDone) return null;
   const module = (suggestion?.step ?? day?.plan.step)?.module ?? day?.modules.at(-1);
   return (
@@ -24,13 +27,13 @@ export function SuggestionCard({ suggestion, day }: SuggestionCardProps): VNode 
           <Icon name="check" />
           <b>Done for today </b>
           {day.left.due > 0 && <p class="quiet">{moreDueWords(day.left.due)}</p>}
-          {!suggestion && day.collection && <p class="quiet">{comingWords(day.collection)}</p>}
+          {!suggestion?.step && day.collection && <p class="quiet">{comingWords(day.collection)}</p>}
         </div>
       )}
       {suggestion && (
         <div class={css.suggestion}>
           <div>
-            {!suggestion.isWarning && <p class="kicker">Up next </p>}
+            {!suggestion.isWarning && <p class="kicker">{suggestion.isRevision ? 'Worth rereading' : 'Up next'} </p>}
             <h2 data-warning={suggestion.isWarning}>{suggestion.title} </h2>
             <p class="quiet">{suggestion.note} </p>
           </div>
@@ -38,6 +41,11 @@ export function SuggestionCard({ suggestion, day }: SuggestionCardProps): VNode 
             {suggestion.label}
           </Button>
         </div>
+      )}
+      {fading > 0 && !suggestion?.isWarning && (
+        <p class={`quiet ${css.fading}`}>
+          {counted(fading, 'concept is', 'concepts are')} still fading, and will recover as you recall the cards.
+        </p>
       )}
     </section>
   );

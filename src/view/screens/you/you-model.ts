@@ -2,6 +2,7 @@ import { signal } from '@preact/signals';
 import { calibration, type Calibration } from '#assessment/calibration.ts';
 import type { Collection, StudyRows } from '#planner/collection.ts';
 import { type Day, dayOf } from '#planner/day.ts';
+import { type Look, troubleCards } from '#progress/memory/another-look.ts';
 import { conceptLevels, type ConceptLevels } from '#progress/memory/concept-level.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
@@ -19,6 +20,8 @@ export interface YouState extends StudyRows {
   readonly collection: Collection | null;
   readonly levels: ConceptLevels | null;
   readonly calibration: readonly Calibration[];
+  /** All the cards that are worth another look, and the few of them that are listed. */
+  readonly trouble: readonly Look[];
   readonly looks: readonly NamedLook[];
 }
 
@@ -41,7 +44,8 @@ export function createYouModel({ progress, content, clock }: Services) {
     }
     const day = dayOf({ modules: rows.value.modules, rows: rows.value, deck, index: null, now: clock.now() });
     const { today, collection } = day;
-    const looks = collection ? await loadLooks(content, collection) : [];
+    const trouble = collection ? troubleCards(collection.deck.cards, collection.rows) : [];
+    const looks = await loadLooks(content, trouble, rows.value);
     if (!isLatest()) return;
     if (!answers.ok) error.value = answers.error;
     else {
@@ -53,6 +57,7 @@ export function createYouModel({ progress, content, clock }: Services) {
         today,
         collection,
         calibration: calibration(answers.value?.counts ?? noAnswers),
+        trouble,
         looks,
       };
     }

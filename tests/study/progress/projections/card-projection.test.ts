@@ -146,9 +146,10 @@ test('the first grade of each of the last three days is kept', () => {
   expect(rowOf(events).firstOfDay).toEqual([false, true, true]);
 });
 
-test('the row of a card does not grow with the number of grades', () => {
+test('the row of a card does not grow with the number of grades, beyond the 30 answers for the chart', () => {
   const events = log(...Array.from({ length: 50 }, () => 'good' as const));
-  const bytes = (count: number) => JSON.stringify(rowOf(events.slice(0, count))).length;
+  const bytes = (count: number) => JSON.stringify({ ...rowOf(events.slice(0, count)), firstAnswers: [] }).length;
+  expect(rowOf(events).firstAnswers).toHaveLength(30);
   expect(bytes(50)).toBeLessThan(bytes(5) + 20);
 });
 

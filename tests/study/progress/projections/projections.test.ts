@@ -128,6 +128,7 @@ test('a day counts everything that was done on it, and at most one minute for ea
     checksFinished: 1,
     puzzlesSolved: 0,
     questions: 0,
+    hasOtherAnswers: true,
     reviewMs: 64_000,
   });
 });

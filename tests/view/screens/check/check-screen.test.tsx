@@ -259,6 +259,23 @@ test('the result appears only when it is saved', async () => {
   expect(await screen.findByRole('heading', { name: 'Passed: 8 of 10' })).toBeTruthy();
 });
 
+test('a failed retake says that the earlier pass still counts', async () => {
+  await open();
+  await takeAll(2);
+  await screen.findByRole('heading', { name: 'Passed: 8 of 10' });
+  const attempt = { attempt: 'retake', module: '9.1' };
+  await append(
+    services,
+    { kind: 'checkStarted', ...attempt, items: [] },
+    { kind: 'checkFinished', ...attempt, right: 0, of: 10, passed: false },
+  );
+  cleanup();
+  history.replaceState(null, '', '/check/9.1/#retake');
+  await show();
+  await screen.findByRole('heading', { name: 'Below the pass mark: 0 of 10' });
+  screen.getByText(/Your earlier pass still counts/);
+});
+
 test('a learner who has not passed can take another check, with new items', async () => {
   await open();
   await takeAll(5);

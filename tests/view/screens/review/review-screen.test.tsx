@@ -452,3 +452,15 @@ test('after a break, the main button of the ending asks the rest of the five car
   await screen.findByText('1 of 4');
   expect((await card()).contains(document.activeElement)).toBe(true);
 });
+
+test('the notice on a course card that keeps being missed offers its lesson', async () => {
+  await begin(withManyCards(1));
+  for (let day = 0; day < 5; day++) {
+    await grade(services, 'watch-1', 'again');
+    services.pass({ days: 1 });
+  }
+  await show();
+  await card();
+  press('Show answer');
+  expect((await screen.findByRole('link', { name: 'Reread' })).getAttribute('href')).toMatch(/two-harbours\/#./);
+});

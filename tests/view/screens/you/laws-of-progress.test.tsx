@@ -109,3 +109,12 @@ test('You, Today and Learn agree on what is done, what remains and what comes ne
   expect(render(<CoursePath day={day} />).container.textContent).toContain(`${done} done`);
   expect(day.plan.step).toMatchObject({ section: { id: three!.section } });
 });
+
+test('the course isn’t called finished above its final section', async () => {
+  const services = fakeServices(content);
+  await append(services, ...modules.map(({ id }) => passOf(id)));
+  await renderScreen(youScreen, {}, services);
+  await screen.findByRole('heading', { name: 'You’ve passed every check.' });
+  await append(services, { kind: 'sectionRead', module: '5.3', section: 'six-questions-for-a-checkout' });
+  await screen.findByRole('heading', { name: 'You’ve finished the course.' });
+});
