@@ -13,7 +13,7 @@ interface ReviewDrillProps {
   /** The due days of the card, without which it cannot be graded yet. */
   readonly preview: GradePreview | null;
   readonly onGrade: (grade: Grade) => unknown;
-  /** Goes on to the next card or, if the drill has no answer yet, to the card that it stands in for. */
+  /** Goes on to the next card or, if nothing has been graded, to the card that it stands in for. */
   readonly onClose: () => void;
   readonly onLookUp: () => void;
 }
@@ -32,13 +32,16 @@ const paused = new WeakMap<CardDrill, DrillWork>();
 
 /** Questions in the place of a card. The last answer grades the card at once, and the explanation stays until the learner goes on. */
 export function ReviewDrill({ drill, preview, onGrade, onClose, onLookUp }: ReviewDrillProps) {
-  const { items, isMissed } = drill;
+  const { items, kind } = drill;
   const { state, set } = useMemo(() => stateOf(paused.get(drill) ?? UNBEGUN), []);
   const { at, outcome, work } = state.value;
   useLayoutEffect(() => () => void paused.set(drill, state.value), []);
   const item = items[at];
   const isLast = at === items.length - 1;
   const answer = (isRight: boolean) => {
+    // A check's question often needs more than the card's fact, so missing it doesn't show that the card was forgotten.
+    if (kind === 'question' && !isRight)
+      return set({ outcome: 'That doesn’t count as a miss. The card itself comes next.' });
     const grade = isRight ? state.value.grade : 'again';
     set({ grade });
     if (!preview || !isLast) return;
@@ -59,9 +62,9 @@ export function ReviewDrill({ drill, preview, onGrade, onClose, onLookUp }: Revi
       restored={work}
       onWork={(changed) => set({ work: changed })}
       onLookUp={onLookUp}
-      kicker={isMissed ? 'A question you missed' : 'A quiz question in place of a card you know'}
+      kicker={kind === 'missed' ? 'A question you missed' : 'A quiz question in place of a card you know'}
       isWaiting={!preview}
-      hint={outcome ?? 'Your answer rates this card.'}
+      hint={outcome ?? (kind === 'question' ? 'A correct answer counts as Good.' : 'Your answer rates this card.')}
       onRight={() => answer(true)}
       onMissed={() => answer(false)}
       onNext={isLast ? onClose : () => set({ at: at + 1, work: undefined })}

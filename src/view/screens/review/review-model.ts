@@ -41,8 +41,11 @@ import {
 const FIRST_TEXTS = 2;
 
 /** If the drills cannot be loaded, the review simply asks the cards themselves. */
-const drillsFrom = (loader: 'loadCardDrills' | 'loadMissed', services: Services, review: LoadedReview) =>
-  import('./load-card-drills.ts').then((file) => file[loader](services, review)).catch(() => []);
+const drillsFrom = (
+  loader: 'loadCardDrills' | 'loadCardQuestion' | 'loadMissed',
+  services: Services,
+  review: LoadedReview,
+) => import('./load-card-drills.ts').then((file) => file[loader](services, review)).catch(() => []);
 
 const readOwn = ({ progress }: Services, { entries, collection }: LoadedReview, count?: number) =>
   readOwnCards(
@@ -111,8 +114,11 @@ export function createReviewModel(services: Services) {
 
   const prepareDrills = async (review: LoadedReview) => {
     await writeQueue.add(readNext);
-    const drills = await drillsFrom('loadCardDrills', services, review);
-    if (drills.length > 0) set({ drills: [...state.value.drills, ...drills] });
+    for (const loader of ['loadCardDrills', 'loadCardQuestion'] as const) {
+      const drills = await drillsFrom(loader, services, review);
+      // Another review may have begun in the meantime.
+      if (drills.length > 0 && state.value.review === review) set({ drills: [...state.value.drills, ...drills] });
+    }
   };
 
   /** The filter of the list of cards, if the learner reviews only what it finds. */

@@ -47,7 +47,7 @@ test('after the last card, the review goes on waiting for the next due day', () 
 });
 
 test('the counter stays with an answered drill until it is closed and its grade is saved, in either order', () => {
-  const drills = [first, second].map((card) => ({ card, items: [], isMissed: false }));
+  const drills = [first, second].map((card) => ({ card, items: [], kind: 'drill' as const }));
   const step = gradeCard(begun({ drills }), 'good', 0, now)!;
   expect([saved(step).counts.at, shownSession(saved(step)).waiting[0]?.card]).toEqual([1, first]);
   expect(closeDrill(saved(step), 0)).toMatchObject({ counts: { at: 2 }, drill: { card: second } });
