@@ -1,5 +1,4 @@
 import type { FamilySummary, ModuleSummary, QuestionSummary, RecordSummary } from '#content/compiled.ts';
-import type { Drawing } from '#content/figures/drawing.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import type { Source } from '#content/reference/source.ts';
 import type { ContentService } from '#services/content/content-service.ts';
@@ -13,8 +12,8 @@ export interface ConceptData {
   readonly modules: readonly ModuleSummary[];
   /** The ids of the sections that teach one of its cards. */
   readonly taughtIn: readonly (string | undefined)[];
-  /** The section that introduces a glossary term. */
-  readonly lesson: { readonly id: string; readonly drawing: Drawing | undefined } | undefined;
+  /** The id of the section that introduces a glossary term. */
+  readonly lesson: string | undefined;
   /** The key concepts, in the order of their cards. */
   readonly keys: readonly Concept[];
   readonly questions: readonly QuestionSummary[];
@@ -39,8 +38,6 @@ export async function loadConcept({ concept: id }: Params, content: ContentServi
   ]);
   const concept = concepts.find((each) => each.id === id);
   const own = cards.filter((card) => card.concept === id || card.keyConcept === id);
-  const lessonId =
-    concept?.isKey === false && (introducedIn[concept.id] ?? own.find(({ section }) => section)?.section);
   const isPractisedBy = (family: FamilySummary) =>
     family.concept === id ||
     cards.some((card) => card.concept === id && family.cards.includes(card.id)) ||
@@ -51,7 +48,7 @@ export async function loadConcept({ concept: id }: Params, content: ContentServi
       module: modules.find((each) => each.id === concept.module),
       modules,
       taughtIn: own.map(({ section }) => section),
-      lesson: lessonId ? { id: lessonId, drawing: (await content.drawings())[`section:${lessonId}`] } : undefined,
+      lesson: concept.isKey ? undefined : (introducedIn[concept.id] ?? own.find(({ section }) => section)?.section),
       keys: concepts.filter(({ isKey }) => isKey),
       questions,
       below: concepts.filter((each) => each.below === id),

@@ -33,6 +33,9 @@ export function ConceptFolds({ data, model }: ConceptProps) {
         </>
       )}
       <Rows>
+        {lessonsOf(data, [data.lesson]).map(({ path, title, minutes }) =>
+          row(path, `Lesson: ${title}`, `${minutes} min`),
+        )}
         {hasDetail && concept.summary && (
           <FoldRow title="In more detail">
             <Detail {...data} />
@@ -96,13 +99,12 @@ function Detail({ concept: { explanation, aliases, lookAlikes }, below, names, s
   );
 }
 
-function Practice({ data: { concept, modules, taughtIn, drills, records }, model }: ConceptProps) {
+function Practice({ data, model }: ConceptProps) {
+  const { concept, taughtIn, drills, records } = data;
   const items = model.items.value;
   const groups = Object.entries({
-    'Related lessons': modules.flatMap(({ id: module, sections, deeper }) =>
-      [...sections, ...deeper]
-        .filter(({ id }) => taughtIn.includes(id))
-        .map(({ id, title, minutes }) => row(`/learn/${module}/${id}/`, `${module} ${title}`, `${minutes} min`)),
+    'Related lessons': lessonsOf(data, taughtIn).map(({ path, module, title, minutes }) =>
+      row(path, `${module} ${title}`, `${minutes} min`),
     ),
     Puzzles: usePuzzleRows(concept.id),
     Quiz: drills.map(({ id, title }) => row(`/practise/drills/${id}/`, title)),
@@ -124,6 +126,13 @@ function Practice({ data: { concept, modules, taughtIn, drills, records }, model
     </FoldRow>
   );
 }
+
+const lessonsOf = ({ modules }: ConceptData, ids: ConceptData['taughtIn']) =>
+  modules.flatMap(({ id: module, sections, deeper }) =>
+    [...sections, ...deeper]
+      .filter(({ id }) => ids.includes(id))
+      .map(({ id, title, minutes }) => ({ path: `/learn/${module}/${id}/`, module, title, minutes })),
+  );
 
 const row = (path: string, title: string, end?: string) => (
   <LinkRow key={path} href={href(path)} end={end}>
