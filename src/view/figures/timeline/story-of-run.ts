@@ -11,6 +11,7 @@ export interface Spot {
 }
 
 type Interval = Extract<RunEvent, { until: number }>;
+type Message = Extract<RunEvent, { kind: 'message' }>;
 
 /** A run doesn't say why a node goes down, so these words also have to fit a planned shutdown and a restore. */
 const STATUS = {
@@ -20,10 +21,10 @@ const STATUS = {
   resume: { kind: 'recovery', label: 'continues' },
 } as const;
 
-/** The story of the first `known` events. It depends on nothing later, so it can't give a prediction away. */
+/** The story of the first `known` events. Later ones only decide which messages are still in flight. */
 export function storyOfRun(whole: Run, known = whole.events.length, spots: readonly Spot[] = []): Story {
-  const run = { ...whole, events: whole.events.slice(0, known) };
-  const now = known < whole.events.length ? (run.events.at(-1)?.at ?? 0) : Infinity;
+  const now = known < whole.events.length ? (whole.events[known - 1]?.at ?? 0) : Infinity;
+  const run = { ...whole, events: knownEvents(whole, known, now) };
   const ranked = [
     ...run.events.flatMap((event, index) => eventsOf(event, index + 1, run, now)),
     ...spots.map(({ id, node, at }): TimedEvent => ({ kind: 'spot', move: 0, at, node: laneOf(run, node), label: id })),
@@ -39,6 +40,26 @@ export function storyOfRun(whole: Run, known = whole.events.length, spots: reado
     timeAxis: run.timeAxis,
   };
 }
+
+/** A message is still in flight if something hidden comes before its arrival, because that may change its effect. */
+function knownEvents({ events }: Run, known: number, now: number): RunEvent[] {
+  const [shown, hidden] = [events.slice(0, known), events.slice(known)];
+  const open = shown.filter((event): event is Interval => 'until' in event && event.until > now);
+  return shown.map((message) => {
+    if (message.kind !== 'message' || message.isLost) return message;
+    const isUnderWay =
+      hidden.some((event) => startsBefore(event, message)) || open.some((event) => endsBefore(event, message));
+    return isUnderWay ? { ...message, isUnderWay } : message;
+  });
+}
+
+const startsBefore = ({ kind, at }: RunEvent, { arrives }: Message): boolean =>
+  kind === 'restart' || kind === 'resume' ? at <= arrives : at < arrives;
+
+const endsBefore = (interval: Interval, { to, arrives }: Message): boolean =>
+  interval.kind === 'cut'
+    ? interval.between.includes(to) && interval.until <= arrives
+    : interval.node === to && interval.until < arrives;
 
 const laneOf = ({ nodes }: Run, id: string): number => nodes.findIndex((node) => node.id === id);
 
@@ -87,7 +108,7 @@ function eventsOf(event: RunEvent, move: number, run: Run, now: number): readonl
   return [{ ...own, kind: 'fact', label, hasCrown: false, cells, ...(tone !== 'plain' && { tone }) }];
 }
 
-function messageEvents(message: Extract<RunEvent, { kind: 'message' }>, move: number, run: Run): readonly TimedEvent[] {
+function messageEvents(message: Message, move: number, run: Run): readonly TimedEvent[] {
   const { at, arrives, label, isLost, isUnderWay } = message;
   const [from, node] = [laneOf(run, message.from), laneOf(run, message.to)];
   const id = `${at} ${from} ${label}`;

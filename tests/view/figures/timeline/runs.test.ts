@@ -7,6 +7,7 @@ import { runOfGame } from '#figures/play/run-of-game.ts';
 import type { StoryLayout } from '#figures/timeline/lay-out-story.ts';
 import { playbackOf } from '#figures/timeline/playback.ts';
 import { storyOfRun } from '#figures/timeline/story-of-run.ts';
+import type { Story, StoryEvent } from '#figures/timeline/story.ts';
 import { createLabRun } from '#lab/lab-run.ts';
 import { labSetUp } from '#lab/lab-set-up.ts';
 import { momentOf } from '#lab/moment.ts';
@@ -110,13 +111,54 @@ test.each([276, PHONE, 400])('no labels collide or leave a canvas that is %i uni
 test('before a prediction, the drawing is the same whatever happens next, and however long an open operation takes', () => {
   for (const { name, run } of course) {
     const known = Math.ceil(run.events.length / 2);
-    const now = run.events[known - 1]!.at;
+    const [now, next] = [run.events[known - 1]!.at, run.events[known]!.at];
     const prolonged = run.events
       .slice(0, known)
       .map((event) => ('until' in event && event.until > now ? { ...event, until: 400 } : event));
-    const other: Run = { ...run, events: [...prolonged, { kind: 'crash', at: now, node: run.nodes[0]!.id, text: '' }] };
+    const other: Run = {
+      ...run,
+      events: [...prolonged, { kind: 'crash', at: next, node: run.nodes[0]!.id, text: '' }],
+    };
     expect.soft(JSON.stringify(layoutOf(other, PHONE, known)), name).toBe(JSON.stringify(layoutOf(run, PHONE, known)));
   }
+});
+
+/** For each arrival, by its move: what is drawn above it on its receiver's lane. */
+function aboveArrivals({ events }: Story): ReadonlyMap<number, readonly string[]> {
+  const touches = (event: StoryEvent, lane: number): boolean =>
+    !['flight', 'loss'].includes(event.kind) &&
+    (('node' in event && event.node === lane) || ('other' in event && event.other === lane));
+  return new Map(
+    events.flatMap((arrival, index) => {
+      if (arrival.kind !== 'arrival') return [];
+      const above = events.slice(0, index).filter((event) => touches(event, arrival.node));
+      return [[arrival.move, above.map(({ kind, move }) => `${kind} ${move}`)]];
+    }),
+  );
+}
+
+test('wherever a run stops for a prediction, the answer inserts nothing above an arrival on the same lane', () => {
+  for (const { name, run } of runs) {
+    const revealed = aboveArrivals(storyOfRun(run));
+    const inserted = run.events.flatMap((_, known) =>
+      [...aboveArrivals(storyOfRun(run, known))].flatMap(([move, above]) =>
+        revealed.get(move)!.flatMap((event) => (above.includes(event) ? [] : `${event} above ${move} after ${known}`)),
+      ),
+    );
+    expect.soft(inserted, name).toEqual([]);
+  }
+});
+
+test('before a prediction, a message is only delivered if nothing hidden comes first', () => {
+  const fateWithNextAt = (at: number) =>
+    storyOfRun(
+      runOf([
+        { kind: 'message', at: 1, arrives: 5, from: 'A', to: 'B', label: 'write', text: '' },
+        { kind: 'local', at, node: 'C', label: 'reads', text: '' },
+      ]),
+      1,
+    ).events.at(-1)?.kind;
+  expect([4, 5, 6].map(fateWithNextAt)).toEqual(['flight', 'arrival', 'arrival']);
 });
 
 test('each step of playback shows its event, moves nothing, and adds nothing above what has happened', () => {
