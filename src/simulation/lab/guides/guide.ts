@@ -25,6 +25,8 @@ export interface Guide<P extends AnyProtocol = AnyProtocol> {
   readonly kinds?: Readonly<
     Record<string, ShownKind | 'sync' | ((packet: Packet<P>, receiver: NodeState<P>) => ShownKind)>
   >;
+  /** Replaces the protocol's own labels, which can't change because courses quote them. */
+  readonly messageLabels?: Readonly<Record<string, string>>;
   /** For a deadline that a node reads from its clock, and that therefore has no timer: how many ticks are left of how many. */
   readonly deadline?: (
     node: NodeState<P>,
@@ -68,6 +70,14 @@ export function kindOf(
   return durable === receiver.durable || JSON.stringify(durable) === JSON.stringify(receiver.durable)
     ? 'routine'
     : 'data';
+}
+
+export function messageLabelOf(
+  { guide, config }: { readonly guide: Guide; readonly config: RunConfig<AnyProtocol> },
+  message: Packet<AnyProtocol>['message'],
+): string {
+  const { brief } = config.protocol.labels.messageWords(message);
+  return guide.messageLabels?.[brief] ?? brief;
 }
 
 const summaries = new WeakMap<object, NodeSummary>();

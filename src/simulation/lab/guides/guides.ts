@@ -106,6 +106,7 @@ const guides: Readonly<Record<string, Guide>> = {
     picture: 'logs',
     about: 'A primary handles all writes, and replicates its log to the backups.',
     kinds: { replicate: 'sync', replicated: 'routine' },
+    messageLabels: { stored: 'ok' },
     change: ({ durable: was }, { durable: is }) =>
       JSON.stringify(was.log) === JSON.stringify(is.log) ? null : logChange(was.log, is.log, ({ value }) => value),
   },

@@ -23,14 +23,16 @@ export const raftGuide: Guide<Raft> = {
   },
   kinds: {
     AppendEntries: ({ message }) => ('entries' in message && message.entries.length > 0 ? 'data' : 'routine'),
-    // The answer to a heartbeat tells the leader nothing new.
+    // A response that stays below the follower's next index acknowledges no new entry, so it's as routine as a heartbeat.
     AppendEntriesReply: ({ from, message }, { volatile }) => {
       if (!('success' in message) || !message.success) return 'refusal';
-      return volatile?.role === 'leader' && message.matchIndex > (volatile.matchIndex[from] ?? 0)
+      return volatile?.role === 'leader' && message.matchIndex >= (volatile.nextIndex[from] ?? 0)
         ? 'answer'
         : 'routine';
     },
   },
+  // A heartbeat gets the same response as an entry, although nothing is stored.
+  messageLabels: { stored: 'ok' },
   standing: ({ nodes }, self, { tally }) => {
     const node = nodes[self];
     if (node === undefined || node.volatile?.role === 'client') return null;

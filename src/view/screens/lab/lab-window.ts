@@ -1,7 +1,7 @@
 /** The stretch of a run that is drawn when it stands still, and which event of the picture is which instant of the run. */
 import type { Run, RunEvent } from '#content/figures/figure.ts';
 import { runOfTrace } from '#figures/runs/run-of-trace.ts';
-import { kindOf } from '#lab/guides/guide.ts';
+import { kindOf, messageLabelOf } from '#lab/guides/guide.ts';
 import type { Kept } from '#lab/lab-run.ts';
 import type { LabSetUp } from '#lab/lab-set-up.ts';
 import type { Moment } from '#lab/moment.ts';
@@ -73,9 +73,10 @@ export function labWindow({ setUp, run: labRun, cursor }: Moment): LabWindow {
 }
 
 /** The board and the picture call a message by the same name, such as "vote?" instead of "RequestVote(term 2)". */
-function inWordsOfBoard({ config, guide: { change } }: LabSetUp): RunConfig<AnyProtocol> {
+function inWordsOfBoard({ config, guide }: LabSetUp): RunConfig<AnyProtocol> {
+  const { change } = guide;
   const { labels } = config.protocol;
-  const message: typeof labels.message = (each) => labels.messageWords(each).brief;
+  const message: typeof labels.message = (each) => messageLabelOf({ config, guide }, each);
   return { ...config, protocol: { ...config.protocol, labels: { ...labels, message, ...(change && { change }) } } };
 }
 

@@ -104,16 +104,16 @@ function Question({ asked, onGuess, children }: QuestionProps) {
     if (isAnswered) {
       const why = (
         <p ref={words}>
-          <span class="hidden-text">{isRight ? 'Correct.' : 'Not quite.'} </span>
-          {!isRight && <b>The answer is “{answer?.text}”. </b>}
+          <span class="hidden-text">{isRight ? 'Correct.' : `Not quite. The answer is “${answer?.text}”.`} </span>
           <Prose text={whatIf.why} />
         </p>
       );
-      const id = guess ?? '';
+      const mistakes = chosen && !isRight ? [chosen] : [];
+      const options = [...mistakes, { id: whatIf.answer, text: answer?.text, why }];
       return (
         <>
           <Prose as="p" class={`${styles.question} ${styles.answered}`} text={whatIf.ask} />
-          <AnsweredOptions options={[{ id, text: chosen?.text, why }]} chosen={[id]} right={[whatIf.answer]} />
+          <AnsweredOptions options={options} chosen={[guess ?? '']} right={[whatIf.answer]} />
         </>
       );
     }

@@ -139,7 +139,9 @@ test('a question waits for a guess, plays the answer, and says whether the guess
   expect(screen.queryByRole('button', { name: 'It goes on' })).toBeNull();
   for (let taps = 0; taps < 40 && screen.queryByText('Skip to the answer'); taps++)
     fireEvent.click(button('Next step'));
-  expect(screen.getByText('Not quite.').parentElement?.textContent).toContain('The answer is “It goes on”.');
+  expect(document.activeElement?.textContent).toContain('Not quite. The answer is “It goes on”.');
+  expect(document.querySelector('[data-right=false]')?.textContent?.trim()).toBe('Wrong: It stops');
+  expect(document.querySelector('[data-right=true]')?.textContent).toMatch(/^Correct: It goes on.*Two of three/s);
   screen.getByText('B crashes. Does the cluster still work?');
   expect(document.activeElement?.textContent).toContain('Two of three are a majority.');
   expect(moment()).toMatch(/^900 ms /);

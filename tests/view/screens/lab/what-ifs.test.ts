@@ -3,10 +3,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { whatIfsFile, type WhatIf } from '#content/simulations/what-if.ts';
+import { momentOf } from '#lab/moment.ts';
 import { catalog } from '#protocols/catalog.ts';
 import { conditionErrors, testOf } from '#puzzles/condition.ts';
 import { worldObservations } from '#puzzles/world-game.ts';
 import type { LabModel } from '#screens/lab/lab-model.ts';
+import { labWindow } from '#screens/lab/lab-window.ts';
 import { canonicalJson } from '#simulator/digest.ts';
 import { again, total } from '#tests/simulation/lab/comparison/compared.ts';
 import { modelOf, progressOf } from './open-lab.ts';
@@ -53,6 +55,18 @@ test('the answer about R = W = 1 names the value that was read and the one that 
   model.guess(whatIf.answer, false);
   const [, read, missed] = /returned (\w), although the write of (\w)/.exec(progressOf(model).run.violation()!.why)!;
   expect(whatIf.why).toMatch(new RegExp(`read ${read} .* write of ${missed}\\b`));
+});
+
+test.each([
+  ['is left out with its heartbeat', 'raft-half-failed-link', undefined],
+  ['says “ok” if it’s the latest move', 'raft-cut-off-two', 'ok'],
+])('in the history, the response to a heartbeat %s', async (_, question, label) => {
+  const whatIf = whatIfs.find(({ id }) => id === question)!;
+  const model = await asked(whatIf);
+  model.guess(whatIf.answer, false);
+  const { events } = labWindow(momentOf(progressOf(model), model.cursor.value)).run;
+  const labels = events.flatMap((event) => (event.kind === 'message' ? event.label : []));
+  expect(labels.findLast((each) => each === 'stored' || each === 'ok')).toBe(label);
 });
 
 describe.each(whatIfs.map((whatIf) => [whatIf.id, whatIf] as const))('%s:', (_, whatIf) => {

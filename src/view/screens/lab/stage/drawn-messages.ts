@@ -1,6 +1,6 @@
 /** Which messages are drawn where, and which of them have room for a label. */
 import type { Point } from '#content/figures/drawing.ts';
-import { kindOf, type ShownKind } from '#lab/guides/guide.ts';
+import { kindOf, messageLabelOf, type ShownKind } from '#lab/guides/guide.ts';
 import { flightsAt, type Flight, type Moment } from '#lab/moment.ts';
 import { boxesOf, type NodeLook } from './node-look.ts';
 import { along, overlap, type StageBox, type Place, type StageRoom } from '#figures/stage/places.ts';
@@ -41,7 +41,7 @@ export function messagesAt(
     !taken.some((other) => overlap(other, box));
   const add = ({ packet, kind, way }: Flight, state: DrawnMessage['state']): void => {
     const [from, to] = [packet.from, packet.to].map((node) => (looks[node] as NodeLook).place) as [Place, Place];
-    const { brief } = setUp.config.protocol.labels.messageWords(packet.message);
+    const brief = messageLabelOf(setUp, packet.message);
     const size = pillSize(brief);
     const isCause = state === 'cause' || state === 'lost';
     const wantsLabel = state === 'moving' && kind !== 'routine' && !said.has(brief) && said.size < MOST_LABELS;
