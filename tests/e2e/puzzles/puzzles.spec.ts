@@ -195,7 +195,7 @@ test('the winning board of figure 8 shows each log once, so that none looks empt
   await openRound(page, 'puzzles/committed-and-gone/', 2);
   for (const name of [/^S1 copies .*S2/, /^S1 declares/, /^S3 wins .*S2/, /^S3 appends/, /^S3 copies .*S2/])
     await page.getByRole('group', { name: 'Possible moves' }).getByRole('button', { name }).first().press('Enter');
-  await expect(page.getByText(/^committed entry 1, of term 1, is only on S1/)).toBeVisible();
+  await expect(page.getByText(/^last committed entry \(term 1\) is only on S1/)).toBeVisible();
   await expect(page.locator('[data-marked=broken]').first()).toBeVisible();
   await expect(page.locator('[data-logs] > li')).toHaveCount(3);
 });

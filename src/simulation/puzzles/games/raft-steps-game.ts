@@ -148,7 +148,7 @@ function resultOf(
       if (after.disagreed && !before.disagreed)
         return `${declares}, although another leader has committed a different one`;
       const last = Number(after.committed.at(-1));
-      const upTo = `${leader} commits up to entry ${after.committed.length}, because a majority has it`;
+      const upTo = `${leader} commits up to the entry in position ${after.committed.length}, because a majority has it`;
       return last === term
         ? `${upTo} and it is from ${leader}’s own term`
         : `${upTo}, although it is from the earlier term ${last}`;

@@ -163,6 +163,10 @@ function leastRoom({ messages }: BoardState, isOneRow: boolean): ReturnType<type
   return isOneRow || messages.length === 1 ? 'chip' : 'chips';
 }
 
+/** The numbers on a log's boxes are terms, so an index would point at the wrong box. Courses quote the note itself. */
+const withoutLogIndex = (note: string): string =>
+  note.replace(/^committed entry \d+, of (term \d+),/, 'last committed entry ($1)');
+
 /** What no single node knows, and what the sign of a disk means. */
 function Notes({ state: { nodes, notes = [] }, scenery }: Pick<BoardProps, 'state' | 'scenery'>) {
   const hasDisk =
@@ -178,7 +182,7 @@ function Notes({ state: { nodes, notes = [] }, scenery }: Pick<BoardProps, 'stat
       {notes.map((text) => (
         <Target key={text} words={text}>
           <b>
-            {text}
+            {withoutLogIndex(text)}
             <span class="hidden-text">. </span>
           </b>
         </Target>

@@ -6,7 +6,7 @@ import { timersLeft } from '#figures/timeline/budgets.ts';
 import { lossIn } from '#puzzles/attempt.ts';
 import { liveText } from '#puzzles/condition.ts';
 import type { GoalPart } from '#puzzles/judge.ts';
-import { lastState } from '#simulator/replay.ts';
+import { lastState, type Replay } from '#simulator/replay.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import { countWords } from './round-foot.tsx';
 import type { StageProps } from './stage-props.ts';
@@ -28,8 +28,12 @@ export function tapWords({ roundInPlay, attempt }: StageProps, { moves, allMoves
 }
 
 /** The limit that decides the round. Empty if there is none. */
-export function counterWords({ roundInPlay: { game }, attempt }: StageProps, { guide }: RoundBoard): string {
-  const state = lastState(attempt.play.replay);
+export function counterWords(
+  { roundInPlay: { game } }: StageProps,
+  { guide }: RoundBoard,
+  shown: Replay<unknown, unknown>,
+): string {
+  const state = lastState(shown);
   return guide?.counter === undefined ? timersLeft(game, state) : liveText(guide.counter, game, state);
 }
 

@@ -239,3 +239,9 @@ test('a map tells screen readers how far each site is from the others', () => {
     '74 to California, 74 to Ireland, 223 to Singapore, 165 to Tokyo',
   );
 });
+
+test('a note about logs names an entry by the term on its box, and not by its index', () => {
+  const notes = ['committed entry 2, of term 3, is on 2 of 3 servers'];
+  render(<Board {...still({ nodes: [], messages: [], comparesLogs: true, notes })} />);
+  expect(screen.getByText('last committed entry (term 3) is on 2 of 3 servers')).toBeTruthy();
+});

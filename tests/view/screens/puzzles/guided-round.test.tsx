@@ -132,6 +132,18 @@ test('a mistake plays out as a preview, after which the player goes on from thei
   expect(await screen.findByText(/diagram shows your own attempt/)).toBeTruthy();
 });
 
+test('while a mistake plays out, the checklist and the counter describe the same moment as the board', async () => {
+  const playsOut = ['Customer’s request to pay 20 (try 1) reaches Shop'];
+  const mistakes = [{ after: ['Customer pays 20'], playsOut, why: 'It arrives.' }];
+  await open({ ...twice, guide: { mistakes, counter: '{charges} so far' } });
+  const goal = () => screen.getByRole('region', { name: 'Goal' }).textContent;
+  await press(/^Customer pays 20/);
+  await waitFor(() => expect(caption()).toMatch(/^Dead end/));
+  expect(goal()).toMatch(/charges: 1.*1 so far/);
+  await press('Keep playing');
+  await waitFor(() => expect(goal()).toMatch(/charges: 0.*0 so far/));
+});
+
 test('without such an attempt, a claim shows the example', async () => {
   await open(withKey);
   await press(/^Customer pays 20/);
