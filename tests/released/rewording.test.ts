@@ -9,7 +9,8 @@ import { isAddedSince } from '#progress/course/familiarity.ts';
 import { nextStep } from '#progress/course/next-step.ts';
 import { textsWritten } from '#progress/writing/writing-edits.ts';
 import { namedContent } from '#services/content/content-service.ts';
-import { TRAP_RULED_OUT } from '#services/design-review/review-fields.ts';
+import { PASTED } from '#progress/decks/imports.ts';
+import { TRAP_APPLIES, TRAP_RULED_OUT } from '#services/design-review/review-fields.ts';
 import { summaryOfReview } from '#services/design-review/review-summary.ts';
 import { createLearner } from '#tests/support/learner.ts';
 import { idsToStart, readReview } from '#tests/support/read-review.ts';
@@ -84,4 +85,11 @@ test('a design review keeps the tick of every trap, under the same question', as
   );
   // Another course may still write a trap as a plain text, and that has to give the same id as before.
   expect(traps.map(({ text }) => trapWithId(text).id)).toEqual(traps.map(({ id }) => id));
+});
+
+test('the labels that are stored as well as shown keep their wording', () => {
+  expect(
+    [TRAP_APPLIES, TRAP_RULED_OUT, PASTED],
+    'Saved design reviews and imports contain these texts. To reword one on screen, give it a separate label',
+  ).toEqual(['It applies to us', 'Ruled out', 'Pasted rows']);
 });
