@@ -9,6 +9,8 @@ const terms: Readonly<Record<string, string>> = {
   confirmation: 'acknowledgement',
   confirmed: 'acknowledged',
   'lent to': 'held by',
+  'pay 20 → charged': 'got an ack',
+  'pay 20 → cannot know': 'gave up',
 };
 
 const ANY_TERM = new RegExp(`\\b(${Object.keys(terms).join('|')})\\b`, 'g');

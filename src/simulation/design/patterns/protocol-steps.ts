@@ -85,7 +85,7 @@ export function patternSystem<P extends AnyProtocol, Notes>({
     isRepair: (move, state) => stepOf(move, state).isRepair ?? false,
     hasSucceeded,
     sentence: inCourseTerms,
-    board: (state) => boardInCourseTerms(redraw(boardOf(config, state.world, false), state.notes)),
+    board: (state) => boardInCourseTerms(withoutEmptyValues(redraw(boardOf(config, state.world, false), state.notes))),
     events: ({ before, move, after }) => {
       const { delivers, cause = [], sequel = [] } = stepOf(move, before);
       const gone = messagesOnlyIn(config, before.world, after.world);
@@ -107,6 +107,19 @@ export function patternSystem<P extends AnyProtocol, Notes>({
     },
   };
 }
+
+/** A protocol lists all that it could hold, such as an outbox that this configuration doesn't have. */
+const withoutEmptyValues = (board: BoardState): BoardState => ({
+  ...board,
+  nodes: board.nodes.map(({ summary: { facts = [], row, ...summary }, ...node }) => ({
+    ...node,
+    summary: {
+      ...summary,
+      facts: facts.filter(({ value }) => value !== '0'),
+      ...(row && row.cells.length > 0 && { row }),
+    },
+  })),
+});
 
 const messagesOnlyIn = <P extends AnyProtocol>(
   config: RunConfig<P>,

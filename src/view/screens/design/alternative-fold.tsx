@@ -83,7 +83,7 @@ function Differences({ design, setUp, alternative }: AlternativeFoldProps): JSX.
                 {yours && <span class="hidden-text">from your </span>}
                 {yours}{' '}
                 <b>
-                  <span aria-hidden="true">→</span>
+                  {yours && <span aria-hidden="true">→</span>}
                   <span class="hidden-text">to</span> {other}
                 </b>
               </span>

@@ -1,15 +1,17 @@
 import { nounFor } from '#base/counted.ts';
 import type { DesignAnswer } from '#design/answers.ts';
 import type { SettingValues } from '#design/model.ts';
-import { differencesOf, type Difference } from './alternative-words.ts';
-import { sentences } from './finding-words.ts';
+import { differencesOf } from './alternative-words.ts';
+import { settingLine } from './finding-words.ts';
 import { operationsWords } from './no-alternative-words.ts';
 import type { Design } from './load-design.ts';
 import { decisiveAlternative, easiestFindingId, firstAlternative, isComparing } from './risk-alternatives.ts';
 import type { DesignReport } from './use-design-report.ts';
 
 /** What fits in the space that the panel reserves on a phone. The comparison lists every setting. */
-const MOST_CHARACTERS = 90;
+const MOST_CHARACTERS = 105;
+/** Naming one of a pair would suggest that changing it alone is enough. */
+const FEWEST_NAMED = 2;
 
 /**
  * Names the learner's own values behind a harm, or returns `null` while searching. Other values only appear in a
@@ -28,14 +30,14 @@ export function causingSettings(
       ? 'Nothing that we compare prevents this, but it can depend on how you restart or promote servers.'
       : 'We found no setting or placement on our list that prevents this.';
   const differences = differencesOf(design, settings, alternative).filter(({ isAssumed }) => !isAssumed);
-  const all = differences.filter(({ yours }) => yours !== undefined).map(yourSetting);
-  const named = all.filter((_, index) => index === 0 || all.slice(0, index + 1).join().length <= MOST_CHARACTERS);
+  const all = differences.flatMap(({ setting, yours }) => (yours === undefined ? [] : settingLine(setting, yours)));
+  const named = all.filter(
+    (_, index) => index < FEWEST_NAMED || all.slice(0, index + 1).join().length <= MOST_CHARACTERS,
+  );
+  const list = `${named.join('; ')}.`;
   // Of several settings, one may only make up for the cost of another.
   if (differences.length === 1 && decisiveAlternative(report, answer))
-    return sentences('Cause in the model:', ...named);
+    return `Your setting that causes this in the model:\n${list}`;
   const share = named.length < all.length ? ' include' : '';
-  return sentences(`Relevant ${nounFor(all.length, 'setting')}${share}:`, ...named);
+  return `Your relevant ${nounFor(all.length, 'setting')}${share}:\n${list}`;
 }
-
-const yourSetting = ({ setting: { label, isCode }, yours }: Difference): string =>
-  isCode ? `Your \`${label}\` is “${yours}”.` : `You have “${yours}” for “${label}”${label.endsWith('?') ? '' : '.'}`;

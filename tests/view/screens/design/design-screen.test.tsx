@@ -33,7 +33,7 @@ test('a comparison has its pitfall under the change, and a field that it doesn�
   expect(await openComparison()).toMatch(
     /from your None →.*Also assumed: The last retry.*Before you change this.*no single fault.*, as long as .*Cost.*Requirements/s,
   );
-  expect(panel()).toContain('Relevant setting: You have “None” for “Idempotency key”.');
+  expect(panel()).toContain('Your relevant setting:\nIdempotency key: None.');
 });
 
 test('every field can say how to read its value from a live system', async () => {
@@ -85,7 +85,22 @@ test('a course without advice says so, instead of saying that nothing helps', as
 test('a setting is called the cause if it alone differs', async () => {
   await show('retry', 'key=same&saved=after&v=1');
   await openComparison();
-  expect(panel()).toContain('Cause in the model: You have “After the work”');
+  expect(panel()).toContain('causes this in the model:\nThe key is saved: After the work');
+});
+
+test('a lock’s panel names the missing fencing token as well as the lock service', async () => {
+  await show('lock', 'service=failover&v=1');
+  await openComparison();
+  expect(panel()).toMatch(/Redis with a replica and failover.*Fencing token: None/s);
+});
+
+test('a setting that only the alternative has gets no arrow', async () => {
+  await show('kafka', 'replicas=1&v=1');
+  await openComparison();
+  const changes = [...document.querySelectorAll('[aria-label="What changes"] li')].map((item) => item.textContent);
+  const added = changes.filter((text) => !text.includes('from your'));
+  expect(added).not.toEqual([]);
+  expect(added.join()).not.toContain('→');
 });
 
 test('a single Kafka replica is compared with three replicas in three zones, with both changes’ costs and pitfalls', async () => {

@@ -81,19 +81,29 @@ test('synchronous Patroni without strict mode is compared with what does better 
 });
 
 test.each<[SettingValues, FaultKind[], RegExp]>([
-  [{}, ['lostDisk'], /never replicated to B, because the wait for replication was cancelled/],
+  [{}, ['lostDisk'], /went out before B had the write, because the wait for replication was cancelled/],
   [
     { cancelled: 'unknown', standbys: '2', zones: '1+2', count: '2' },
     ['pause'],
-    /never replicated, because synchronous replication had been disabled/,
+    /before any standby had the write, because synchronous replication had been disabled/,
   ],
-  [{ commit: 'local' }, [], /never replicated, because `synchronous_commit = local` doesn’t wait for any standby/],
+  [
+    { commit: 'local' },
+    [],
+    /before any standby had the write, because `synchronous_commit = local` doesn’t wait for any standby/,
+  ],
 ])('synchronous Patroni with %o says why the write was lost, and whom it promotes', (settings, ruledOut, reason) => {
   const [story] = filed('postgresql', { ...patroni, ...settings }, [...ruledOut, 'lostZone']).about(
     'lostWrite',
   ).details;
   expect(story).toMatch(reason);
   expect(story).toContain('Patroni never automatically promotes a standby that wasn’t synchronous');
+});
+
+test('a risk that a crash can cause says that the watchdog only helps with a long pause', () => {
+  expect(filed('postgresql', { failover: 'patroni' }).about('lostWrite').details.at(-1)).toContain(
+    'watchdog (only helps with a long pause)',
+  );
 });
 
 test('the only zone takes etcd’s majority with it, and a story says if it puts the majority elsewhere', () => {

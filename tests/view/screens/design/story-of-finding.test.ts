@@ -5,6 +5,7 @@ import { answerWithin, findingOf, type Finding } from '#design/answers.ts';
 import { createHarmFinder } from '#design/harm-finder.ts';
 import type { AnyHarmSearch, DesignModel } from '#design/model.ts';
 import { ACKNOWLEDGED } from '#design/step-events.ts';
+import { phrasesOn } from '#figures/play/marks.ts';
 import { canvasWidth } from '#figures/timeline/lane-names.tsx';
 import { layOutStory, type StoryLayout } from '#figures/timeline/lay-out-story.ts';
 import type { Story, StoryEvent } from '#figures/timeline/story.ts';
@@ -99,6 +100,16 @@ describe.each(models)('in the runs of $id', (model) => {
         ]),
       );
     }
+  });
+
+  test('a node that is down isn’t said to lead or to be in sync', () => {
+    const down = frames.flatMap(({ board }) => board.nodes.filter(({ status }) => status === 'down'));
+    expect(down.map(({ role }) => role).join()).not.toMatch(/leader|primary|master|sync/);
+  });
+
+  test.runIf(['outbox', 'retry', 'lock'].includes(model.id))('no node shows a raw request or an empty value', () => {
+    const phrases = new Set(frames.flatMap(({ board }) => board.nodes.flatMap(phrasesOn)));
+    expect([...phrases].filter((phrase) => /→| (0|empty)$/.test(phrase))).toEqual([]);
   });
 
   test('two running nodes are drawn as partitioned exactly when they are', () => {

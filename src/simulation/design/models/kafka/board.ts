@@ -13,14 +13,18 @@ export function board(config: Config, focus: Focus, client: string, state: State
   const nodes = state.brokers.map((broker, at): BoardNode => {
     const { copies, isDown, isCut } = broker;
     const cells = Array.from({ length: copies }, () => ({ text: 'record' }));
+    const role = at === state.leader ? 'leader' : standingOf(config, broker);
     return {
       name: name(at),
       zone: zoneName(config.zones[at] ?? 0),
       status: isDown ? 'down' : 'up',
-      role: at === state.leader ? 'leader' : standingOf(config, broker),
+      role: isDown ? null : role,
       troubles: troublesOf(isDown, isCut),
       // What a crashed broker has kept is written out by its operating system.
-      summary: { isInCharge: at === state.leader, row: { name: 'log', cells, isOnDisk: config.flushes || isDown } },
+      summary: {
+        isInCharge: !isDown && at === state.leader,
+        row: { name: 'log', cells, isOnDisk: config.flushes || isDown },
+      },
     };
   });
   if (focus === 'outage') {

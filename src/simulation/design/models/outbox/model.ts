@@ -75,6 +75,8 @@ export const outboxModel: DesignModel = {
           state,
         ),
       changes: changesOf,
+      // The only role is the shop's raw request and response, which its list of orders already covers.
+      redraw: (board) => ({ ...board, nodes: board.nodes.map((node) => ({ ...node, role: null })) }),
       hasSucceeded: (state) => isStored(state) && isPacked(state),
     });
     return {

@@ -130,20 +130,20 @@ function promotionSentence(config: Config, cluster: Cluster, name: string): stri
 
 export function lostWriteOutcome(config: Config, cluster: Cluster): string {
   const promotion = config.isManaged ? promotionRule(cluster) : '';
-  return [whereWriteIs(cluster), whyUnreplicated(config, cluster), promotion].filter(Boolean).join(' ');
+  return [whereWriteIs(cluster), whyAcknowledgedEarly(config, cluster), promotion].filter(Boolean).join(' ');
 }
 
 /** Empty unless a wait was cancelled, or the primary confirmed alone although a manager chooses its standbys. */
-function whyUnreplicated(config: Config, cluster: Cluster): string {
+function whyAcknowledgedEarly(config: Config, cluster: Cluster): string {
   const { id, status } = primaryIn(cluster);
   if (cluster.confirmedBy === 'cancelling') {
     const target = status === 'up' && !cluster.hasStartedEmpty ? nameOf(id) : 'enough standbys';
-    return `The write was never replicated to ${target}, because the wait for replication was cancelled.`;
+    return `The acknowledgement went out before ${target} had the write, because the wait for replication was cancelled.`;
   }
   if (cluster.confirmedBy !== 'primaryAlone' || !config.dropsVoters) return '';
   return waitsForStandbys(config.commit)
-    ? 'The write was never replicated, because synchronous replication had been disabled when no standby was available.'
-    : `The write was never replicated, because \`synchronous_commit = ${config.commit}\` doesn’t wait for any standby.`;
+    ? 'The acknowledgement went out before any standby had the write, because synchronous replication had been disabled when no standby was available.'
+    : `The acknowledgement went out before any standby had the write, because \`synchronous_commit = ${config.commit}\` doesn’t wait for any standby.`;
 }
 
 function promotionRule(cluster: Cluster): string {
@@ -162,7 +162,7 @@ function whereWriteIs(cluster: Cluster): string {
 
 export function staleReadOutcome(cluster: Cluster): string {
   const { id, role, wal } = cluster.servers[cluster.at ?? 0] as Server;
-  const lag = wal === walStages.missing ? 'hasn’t received it yet' : 'has it in its WAL but hasn’t replayed it yet';
+  const lag = wal === walStages.missing ? 'hasn’t received it yet' : 'hasn’t replayed it from its WAL yet';
   const reason = role === 'standby' ? lag : 'doesn’t know it’s been replaced and serves stale data';
   return `The write was acknowledged before the read began, but ${nameOf(id)} ${reason}.`;
 }
