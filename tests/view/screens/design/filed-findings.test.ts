@@ -196,3 +196,8 @@ test('strict Patroni names the fault that its link shows, has no circular gain, 
   expect(JSON.stringify(advice)).not.toMatch(/cancelled wait[^.]*as long as no timeout cancels/);
   expect(limits.join()).toContain('restart, promote or fence');
 });
+
+test('a stale read from a synchronous standby is explained with a single “but”', () => {
+  const [story] = filed('postgresql', { ...patroni, reads: 'standby' }).about('staleRead').details;
+  expect(story).toContain('before the read began, but B hasn’t replayed it from its WAL yet.');
+});
