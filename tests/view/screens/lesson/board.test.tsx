@@ -47,6 +47,21 @@ test('Undo takes a move back without a miss, and a listener hears that', async (
   await expect.poll(() => logOf(services)).toContain(`step:${BOARD} true`);
 });
 
+test.each(['z', 'u'])('the key %s takes back a move, even a losing one, but not a win', async (key) => {
+  const undo = () => fireEvent.keyDown(document.body, { key });
+  await resumeAt(BOARD);
+  await press(/reaches Shop/, /reaches Customer/);
+  undo();
+  await screen.findByText('Move undone. 1 move left.');
+  undo();
+  await screen.findByText('Move undone. Up to 2 moves.');
+  // `fireEvent` returns true if nothing has taken the key.
+  expect(undo()).toBe(true);
+  await press(/reaches Shop/, /is lost/);
+  await hasFocus(/^Correct\./);
+  expect(undo()).toBe(true);
+});
+
 test('a fault is chosen before its target, and a second tap on it cancels that', async () => {
   await resumeAt(BOARD);
   fireEvent.click(screen.getByText('Drop a message'));

@@ -10,6 +10,7 @@ import { TimelineBoard } from '#figures/timeline/timeline-board.tsx';
 import { whatToTap } from '#figures/timeline/offer.ts';
 import type { MovePath } from '#puzzles/play.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import { Deferred } from '#ui/layout/deferred.tsx';
 import { useIsSplit } from '#ui/layout/use-media.ts';
 import { loadSetUp, type MoveSetUp } from './move-set-up.ts';
@@ -64,8 +65,10 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
     onDraft({ moves: made.slice(0, -1), hasReachedGoal: false });
     announceMove(`Move undone. ${movesLeft(made.length - 1)}`);
   };
+  const canUndo = !answer && made.length > 0;
+  useShortcuts(canUndo ? { u: undo, z: undo } : {});
   const confirm = (
-    <Button variant={isLost ? 'go' : 'plain'} isOff={made.length === 0} onClick={undo}>
+    <Button variant={isLost ? 'go' : 'plain'} isOff={!canUndo} onClick={undo} shortcut={isLost ? undefined : 'Z'}>
       Undo
     </Button>
   );
