@@ -211,7 +211,7 @@ export const cardScenes: readonly Scene[] = [
       await page.getByLabel('Question', { exact: true }).fill('How does **cache-aside** read?');
       await page.getByRole('textbox', { name: 'Answer' }).fill(FORMATTED_ANSWER);
       await page.getByLabel('Use Markdown').check();
-      await page.locator('math').scrollIntoViewIfNeeded();
+      await page.locator('[data-formula]:has(math)').scrollIntoViewIfNeeded();
     },
     shows: 'Add image',
   },

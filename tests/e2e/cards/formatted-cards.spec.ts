@@ -227,3 +227,10 @@ test('somebody who has only written a card finds its review in the first paint, 
   await expect(page.getByRole('link', { name: 'Review 1 card' })).toBeVisible();
   await expect(page.getByRole('group', { name: 'Your answer' })).toBeHidden();
 });
+
+test('a long formula in a line of text wraps instead of scrolling', async ({ page }) => {
+  await beginCard(page, 'Expand it.', '$(a+b)^6 = a^6 + 6a^5b + 15a^4b^2 + 20a^3b^3 + 15a^2b^4 + 6ab^5 + b^6$');
+  await askForMarkdown(page);
+  const formula = page.getByRole('list', { name: 'Preview' }).locator('[data-formula]:has(math)');
+  expect(await formula.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+});

@@ -77,6 +77,7 @@ test('pictures and formulas are legible in both themes', async ({ page }) => {
     ['black', 'white', 'blue', 'yellow'].map((colour) => `$\\color{${colour}}{\\blacksquare\\blacksquare}$`).join(' '),
   );
   await askForMarkdown(page);
+  await expect(page.locator('[data-formula]:has(math)')).toHaveCount(4);
   for (const [index, colour] of ['black', 'white', 'light-dark(#000,#fff)'].entries()) {
     await choosePicture(page, svgFile('width="300" height="80"', colour));
     await expect(page.getByRole('list', { name: 'Preview' }).locator('img')).toHaveCount(index + 1);

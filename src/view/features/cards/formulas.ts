@@ -1,6 +1,6 @@
 /** Sets TeX as MathML, which the browser lays out itself. `service-worker/file-groups.ts` knows this file by its name. */
 import fontUrl from '@fontsource/stix-two-math/files/stix-two-math-latin-400-normal.woff2?url';
-import temml from 'temml';
+import temml, { type Options } from 'temml';
 import { LONGEST_FORMULA_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { adaptColours } from './formula-colours.ts';
 
@@ -13,6 +13,8 @@ async function loadFont(): Promise<void> {
   document.fonts.add(await new FontFace('Quorum Math', bytes).load());
 }
 if ('FontFace' in globalThis) loadFont().catch(console.warn);
+
+const OPTIONS: Options = { throwOnError: true, trust: false, maxSize: [20, 300] };
 
 /** A macro that repeats its argument or itself can double the formula at every step. */
 const canGrow = (tex: string): boolean =>
@@ -33,14 +35,34 @@ function markGaps(math: Element): void {
 /** Returns `null` for TeX that cannot be set. Commands that link, load or style anything count as such. */
 export function mathOf(tex: string, isBlock: boolean): Element | null {
   if (tex.length > LONGEST_FORMULA_CHARACTERS || canGrow(tex)) return null;
-  const math = document.createElementNS('http://www.w3.org/1998/Math/MathML', 'math');
-  if (isBlock) math.setAttribute('display', 'block');
   try {
-    temml.render(tex, math, { displayMode: isBlock, throwOnError: true, trust: false, maxSize: [20, 300] });
+    const math = isBlock ? blockOf(tex) : piecesOf(tex);
     markGaps(math);
     adaptColours(math);
     return math;
   } catch {
     return null;
   }
+}
+
+function blockOf(tex: string): Element {
+  const math = mathAround();
+  math.setAttribute('display', 'block');
+  temml.render(tex, math, { ...OPTIONS, displayMode: true });
+  return math;
+}
+
+/** Chromium and Safari don't break lines inside a `math` element, so each unbreakable piece gets its own. */
+function piecesOf(tex: string): Element {
+  // Temml only divides a formula if it makes the `math` element itself.
+  const box = document.createElement('span');
+  temml.render(tex, box, { ...OPTIONS, wrap: 'tex' });
+  box.replaceChildren(...[...(box.firstElementChild?.children ?? [])].map((piece) => mathAround(piece)));
+  return box;
+}
+
+function mathAround(...parts: readonly Element[]): MathMLElement {
+  const math = document.createElementNS('http://www.w3.org/1998/Math/MathML', 'math');
+  math.append(...parts);
+  return math;
 }
