@@ -165,7 +165,7 @@ test('what appears behind the dialog while it is open is out of reach too', asyn
   await expect.poll(() => exposed(page, 'button')).toContain('Update now');
 });
 
-test('in a short window, the dialog scrolls by itself and stays in view while the page scrolls', async ({ page }) => {
+test('in a short window, the dialog scrolls by itself and the page stays still', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 280 });
   await openLab(page);
   await labNode(page, 'A').press('Enter');
@@ -175,7 +175,10 @@ test('in a short window, the dialog scrolls by itself and stays in view while th
   expect(box).toEqual({ x: 19, y: 12, width: 322, height: 256 });
   await page.mouse.move(4, 140);
   await page.mouse.wheel(0, 60);
-  await expect.poll(scrolled).toBe(before + 60);
+  await page.mouse.move(180, 140);
+  await page.mouse.wheel(0, 10);
+  await expect.poll(() => dialogOf(page).evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
+  expect(await scrolled()).toBe(before);
   expect(await dialogOf(page).boundingBox()).toEqual(box);
   await button(page, 'Split the network').focus();
   await expect(button(page, 'Split the network')).toBeInViewport();

@@ -79,6 +79,23 @@ test('a dialog notices when the browser closes it, but ignores a late event from
   expect(closed).toEqual(['closed']);
 });
 
+test('a click beside a dialog closes it, but a drag across its edge doesn’t', () => {
+  let closings = 0;
+  render(
+    <Dialog title="Source" isOpen closesBeside onClose={() => closings++}>
+      <p>Text</p>
+    </Dialog>,
+  );
+  const [backdrop, text] = [screen.getByRole('dialog'), screen.getByText('Text')];
+  const drag = (from: Element, to: Element) => {
+    fireEvent.mouseDown(from);
+    fireEvent.mouseUp(to);
+    fireEvent.click(backdrop);
+    return closings;
+  };
+  expect([drag(text, backdrop), drag(backdrop, text), drag(backdrop, backdrop)]).toEqual([0, 0, 1]);
+});
+
 test('a notice can be dismissed only if the screen handles that', () => {
   const { rerender } = render(<Notice>Kept</Notice>);
   expect(screen.queryByRole('button')).toBeNull();

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { moveFocus } from '#ui/layout/focus.ts';
 import { announceClosed, LiveRegion } from '#ui/layout/live-region.tsx';
+import { lockScrolling } from '#ui/layout/lock-scrolling.ts';
 import { IconButton } from './icon-button.tsx';
 import { IsInDialog } from './shortcuts.ts';
 import css from './dialog.module.css';
@@ -38,10 +39,12 @@ export function Dialog(props: DialogProps) {
     const words =
       first instanceof HTMLParagraphElement ? first : first?.querySelector<HTMLElement>(':scope > p:first-child');
     moveFocus(words ?? (heading?.nextElementSibling === document.activeElement ? heading : null));
+    const unlock = lockScrolling();
     isShown.current = true;
     // This also runs before an open dialog is removed from the page, which would otherwise lose the focus.
     return () => {
       isShown.current = false;
+      unlock();
       close();
     };
   }, [isOpen]);
@@ -58,6 +61,7 @@ export function Dialog(props: DialogProps) {
   const noticeClosing = () => {
     if (isShown.current && element.current?.open === false) onClose();
   };
+  const backdropHandlers = useBackdropClick(dismiss);
   return (
     <dialog
       class={css.dialog}
@@ -66,7 +70,7 @@ export function Dialog(props: DialogProps) {
       aria-labelledby={titleId}
       onCancel={cancel}
       onClose={noticeClosing}
-      onClick={closesBeside ? cancel : undefined}
+      {...(closesBeside && backdropHandlers)}
     >
       {isOpen && (
         <div class={`stack ${css.inside}`}>
@@ -81,6 +85,19 @@ export function Dialog(props: DialogProps) {
       )}
     </dialog>
   );
+}
+
+/** A drag between the content and the backdrop, as when selecting text, also ends in a click on the dialog itself. */
+function useBackdropClick(act: () => void) {
+  const wasInside = useRef(false);
+  const isInside = ({ target, currentTarget }: Event): boolean => target !== currentTarget;
+  return {
+    onMouseDown: (event: Event) => void (wasInside.current = isInside(event)),
+    onMouseUp: (event: Event) => void (wasInside.current ||= isInside(event)),
+    onClick: (event: Event) => {
+      if (!wasInside.current && !isInside(event)) act();
+    },
+  };
 }
 
 function showModal(dialog: HTMLDialogElement): () => void {

@@ -1,0 +1,32 @@
+/** A dialog on a laptop whose scrollbars take up room. */
+import { expect, test } from '../support/app-test.ts';
+import { nextFrame, openArticle } from '../support/article.ts';
+import { LAPTOP } from '../support/frame.ts';
+
+test.use({
+  viewport: LAPTOP,
+  isMobile: false,
+  hasTouch: false,
+  launchOptions: ({ launchOptions }, use) => use({ ...launchOptions, ignoreDefaultArgs: ['--hide-scrollbars'] }),
+});
+
+test('the page keeps its place and width behind a dialog, and scrolls again afterwards', async ({ page }) => {
+  await openArticle(page, 'learn/5.3/kafka-acknowledgements/#minimum-is-no-quorum');
+  const place = () => page.locator('main').boundingBox();
+  const before = await place();
+  await page.locator('#minimum-is-no-quorum sup a').first().click();
+  await expect(page.getByRole('dialog')).toBeVisible();
+  for (const x of [20, LAPTOP.width / 2]) {
+    await page.mouse.move(x, LAPTOP.height / 2);
+    await page.mouse.wheel(0, 300);
+    await page.keyboard.press('PageDown');
+    await nextFrame(page);
+  }
+  expect(await place()).toEqual(before);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  expect(await place()).toEqual(before);
+  await nextFrame(page);
+  await page.keyboard.press('PageDown');
+  await expect.poll(place).not.toEqual(before);
+});
