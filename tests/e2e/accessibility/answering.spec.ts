@@ -227,3 +227,19 @@ test('a menu that was only clicked doesn’t keep Space when its dialog closes',
   await page.keyboard.press('Space');
   await expect(counter(page)).toHaveText(/^2 of /);
 });
+
+test('a button only shows the focus ring if Enter would press it', async ({ page, site }) => {
+  await storeStudiedWeeks(page, site.url);
+  await openReview(page);
+  await showAnswer(page);
+  const menu = button(page, 'Card options');
+  await menu.click();
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(menu).toBeFocused();
+  await expect(menu).toHaveCSS('outline-style', 'none');
+  for (const key of ['Tab', 'Shift+Tab']) await page.keyboard.press(key);
+  await expect(menu).toHaveCSS('outline-style', 'solid');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('dialog')).toBeVisible();
+});

@@ -31,11 +31,18 @@ export function trackClickedButton(): () => void {
     };
   return onWindowEvents({
     // A screen reader's simulated press has no click count.
-    mousedown: onPage((button, { detail }) => (clicked = detail > 0 ? button : null)),
+    mousedown: onPage((button, { detail }) => setClicked(detail > 0 ? button : null)),
     // A button that replaces the clicked one wasn't reached on purpose either.
-    focusin: onPage((button) => (clicked = button === clicked || clicked?.isConnected === false ? button : null)),
-    keydown: onPage((_, event) => (event as KeyboardEvent).key === 'Tab' && (clicked = null)),
+    focusin: onPage((button) => setClicked(button === clicked || clicked?.isConnected === false ? button : null)),
+    keydown: onPage((_, event) => (event as KeyboardEvent).key === 'Tab' && setClicked(null)),
   });
+}
+
+/** The attribute hides the focus ring, which would promise that Enter presses this button. */
+function setClicked(button: Element | null): void {
+  clicked?.removeAttribute('data-clicked');
+  button?.setAttribute('data-clicked', '');
+  clicked = button;
 }
 
 /** Browsers press the focused button again for as long as Enter is held. Returns a function that allows it again. */
