@@ -1,5 +1,5 @@
 /** Studying on a small laptop, where the keyboard is enough and the primary button stays in one place. */
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { responseTo } from '#tests/support/responses.ts';
 import { optionsOfAsk } from '#tests/support/step-options.ts';
 import { expect, open, test } from '../support/app-test.ts';
@@ -60,6 +60,42 @@ test('a long page uses the whole height of a large laptop', async ({ page }) => 
     await open(page, path);
     await expect.poll(async () => (await page.locator('[data-bar]').boundingBox())?.height, path).toBeLessThan(70);
   }
+});
+
+const edgesOf = (part: Locator) =>
+  part.evaluate((element) => {
+    const { left, right, top, bottom } = element.getBoundingClientRect();
+    return { left, right, top, bottom, middle: (left + right) / 2 };
+  });
+
+test('a check’s first page fits above its footer, whose hint is centred under Start', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await open(page, 'check/5.2/');
+  const lastRow = await edgesOf(page.locator('summary', { hasText: 'unread section' }));
+  expect.soft(lastRow.bottom).toBeLessThan((await edgesOf(page.locator('[data-foot]'))).top);
+  expect((await edgesOf(page.locator('[data-hint] p'))).middle).toBeCloseTo((await edgesOf(primary(page))).middle, 0);
+});
+
+test('Show answer and the progress line up with the card, in a review and in cram', async ({ page, site }) => {
+  await storeStudiedWeeks(page, site.url);
+  for (const path of ['review/', 'cards/cram/']) {
+    await open(page, path);
+    const show = await edgesOf(button(page, 'Show answer'));
+    const column = await edgesOf(page.locator('[data-frame]'));
+    expect.soft(show.left, path).toBeCloseTo(column.left, 0);
+    expect.soft((await edgesOf(page.locator('[data-progress]'))).right, path).toBeCloseTo(column.right, 0);
+  }
+});
+
+test('a deck’s count for today doesn’t cover its drawing', async ({ page, site }) => {
+  await storeStudiedWeeks(page, site.url);
+  await open(page, 'cards/');
+  const tile = page
+    .getByRole('listitem')
+    .filter({ hasText: /\d today/ })
+    .first();
+  const count = await edgesOf(tile.getByText(/\d today/));
+  expect(count.top).toBeGreaterThan((await edgesOf(tile.locator('svg').first())).bottom);
 });
 
 test('the primary button only shows Enter while shortcuts are on', async ({ page }) => {

@@ -113,7 +113,7 @@ function OpenCard({ card, model }: { readonly card: StudyCard; readonly model: C
       </CardSurface>
       {dialog}
       <Foot hint="Cramming doesn’t affect your schedule" keys={past.length > 0 && 'Z: undo'}>
-        <div class="buttons even" data-forward>
+        <div class="buttons even" data-whole>
           <RecallButtons isShown={isShown} isFirst={past.length === 0} show={model.show} answer={model.answer} />
         </div>
       </Foot>

@@ -109,7 +109,7 @@ function ConceptTiles({ data, list, counts }: ConceptTilesProps): VNode {
   };
   const decks = conceptDecks(data).filter(({ id }) => !list || counts.has(id));
   return (
-    <ul class={`${grid.above} ${css.tiles}`}>
+    <ul class={grid.above}>
       {decks.map((deck) => (
         <li key={deck.id}>
           <Tile
@@ -119,10 +119,10 @@ function ConceptTiles({ data, list, counts }: ConceptTilesProps): VNode {
             picture={<DrawingView drawing={deck.concept?.drawing} isDecorative />}
             title={deck.name}
             note={
-              <>
+              <span class={css.standing}>
                 {labelOf(deck.concept?.id ?? '', counts.get(deck.id) ?? emptyDeck)}
                 <TodayBadge count={counts.get(deck.id)?.today ?? 0} />
-              </>
+              </span>
             }
           />
         </li>

@@ -16,6 +16,7 @@ import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { Sheet } from '#ui/layout/sheet.tsx';
 import { DrillsUnavailable } from '#features/item/drills-unavailable.tsx';
 import { ConceptTile } from '#features/modules/concept-tile.tsx';
+import grid from '#features/page/tile-grid.module.css';
 import { openAttempt } from '#assessment/check-attempt.ts';
 import { datedWords } from '#features/words/date-words.ts';
 import type { CheckModel } from './check-model.ts';
@@ -54,7 +55,7 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
           {isLost && ` You can no longer reach ${PASS_RIGHT} correct answers, but you can start a new attempt.`}
         </p>
       </div>
-      <ul class="stack" aria-label="Key concepts">
+      <ul class={grid.beside} aria-label="Key concepts">
         {bank.conceptTiles.map((concept) => (
           <li key={concept.id}>
             <ConceptTile concept={concept} onClick={() => navigation.handOver(CAME_FROM, 'check')} />
