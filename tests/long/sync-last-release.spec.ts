@@ -273,8 +273,10 @@ for (const release of releasesWithSteps)
       const text = deeperSections('5.1').find(({ steps }) => steps[0]?.isGuess)!;
       await openArticle(laptop, `learn/5.1/${text.id}/`);
       await optionsIn(laptop, 'guess').first().click();
-      await scrollToId(laptop, text.steps[1]!.id);
-      await lastStored().toMatchObject({ step: text.steps[1]?.id });
+      for (const { id } of [text.steps[2]!, text.steps[1]!]) {
+        await scrollToId(laptop, id);
+        await lastStored().toMatchObject({ step: id });
+      }
       const split = sectionsInSteps().find(({ splitFrom = section.id }) => splitFrom !== section.id);
       if (split) {
         await open(laptop, `learn/${split.module}/${split.splitFrom}/`);

@@ -13,11 +13,61 @@ const expectTop = (locator: Locator, top: number) =>
   expect.poll(async () => Math.abs((await topOf(locator)) - top)).toBeLessThan(2);
 const savedHeading = (page: Page) => expect.poll(async () => (await storedRow(page, 'section', SECTION))?.step);
 
-test('scrolling saves the heading, a link doesn’t, and Back returns to the same line', async ({ page }) => {
-  await openArticle(page, `${PATH}#unclean-election`);
-  await page.getByRole('navigation', { name: 'Contents' }).getByRole('link').last().tap();
-  await expect(page.locator('#check-your-cluster')).toBeFocused();
+const contents = (page: Page) => page.getByRole('navigation', { name: 'Contents' }).getByRole('link');
+
+async function reopen(page: Page): Promise<void> {
+  await page.goto('about:blank');
+  await openArticle(page, PATH);
+}
+
+async function scrollOn(page: Page, px: number): Promise<void> {
+  await page.evaluate((by) => scrollBy(0, by), px);
   await nextFrame(page);
+}
+
+test('an article reopens where the reader scrolled back to, and logs no heading that they only passed', async ({
+  page,
+}) => {
+  await openArticle(page, PATH);
+  for (const id of ['who-is-all', 'check-your-cluster', 'who-is-all', 'demand-two']) await scrollToId(page, id);
+  await reopen(page);
+  await expect(page.locator('#demand-two')).toBeFocused();
+  expect((await stored(page)).events).toMatchObject([{ kind: 'sectionReached', step: 'demand-two' }]);
+});
+
+test('an article reopens at the heading that was chosen in Contents', async ({ page }) => {
+  await openArticle(page, PATH);
+  await contents(page).last().tap();
+  await expect(page.locator('#check-your-cluster')).toBeFocused();
+  await reopen(page);
+  await expect(page.locator('#check-your-cluster')).toBeFocused();
+});
+
+test('a link saves nothing until the reader reads on, even under the same heading', async ({ page }) => {
+  await openArticle(page, `${PATH}#demand-two`);
+  await scrollOn(page, 20);
+  await reopen(page);
+  expect((await stored(page)).events).toEqual([]);
+  await page.goto('about:blank');
+  await openArticle(page, `${PATH}#demand-two`);
+  await scrollOn(page, 150);
+  await reopen(page);
+  await expect(page.locator('#demand-two')).toBeFocused();
+});
+
+test('leaving by Back saves the heading, wherever the previous page was scrolled to', async ({ page }) => {
+  await open(page, 'learn/5.3/');
+  await page.locator(`a[href$="${PATH}"]`).first().dispatchEvent('click');
+  await expect(page.locator('[data-article=loaded]:focus-within')).toBeAttached();
+  await nextFrame(page);
+  await scrollToId(page, 'check-your-cluster');
+  await page.goBack();
+  await expect(page.locator('[data-article]')).toHaveCount(0);
+  await savedHeading(page).toBe('check-your-cluster');
+});
+
+test('a pause in scrolling saves the heading, and Back returns to the same line', async ({ page }) => {
+  await openArticle(page, `${PATH}#unclean-election`);
   for (const id of ['who-is-all', 'demand-two']) await scrollToId(page, id);
   await savedHeading(page).toBe('demand-two');
   expect((await stored(page)).events).toHaveLength(1);
@@ -61,6 +111,14 @@ test('completing a figure, opening a source and adding a bookmark all keep the r
   await page.keyboard.press('Enter');
   await expect(page.getByLabel('Your note')).toBeFocused();
   await expectTop(paragraph, top);
+});
+
+test('a card from a selection has no space where two citations were', async ({ page }) => {
+  await openArticle(page, `${PATH}#minimum-is-no-quorum`);
+  const paragraph = page.locator('#minimum-is-no-quorum p:has(sup + sup)');
+  await paragraph.evaluate((element) => getSelection()?.selectAllChildren(element));
+  await page.getByRole('button', { name: 'Make a card' }).tap();
+  await expect(page.getByRole('dialog').getByRole('textbox', { name: 'Answer' })).toHaveValue(/\w\.$/);
 });
 
 test('digits answer only the focused question, Space scrolls, and Enter skips nothing', async ({ page }) => {

@@ -26,7 +26,7 @@ import {
   undoRecall,
   withoutOldAnswer,
 } from './lesson-finish.ts';
-import { goBack, goOn, goToCards, jumpToEnd, moveTo, scrollToPart, unfoldAtWork } from './lesson-moves.ts';
+import { goBack, goOn, goToCards, jumpToEnd, moveTo, readPart, scrollToPart, unfoldAtWork } from './lesson-moves.ts';
 import { openSection, showBlock, withLog, withWorkElsewhere, type LessonRows } from './lesson-opening.ts';
 import { firstUnplayed, halfToGoOnIn, pathOf, withMovedPlace, type ReadContent } from './lesson-places.ts';
 import {
@@ -138,7 +138,8 @@ export function createLessonModel(services: Services, content: ReadContent, sect
     forward: () => apply(goOn(state.value)),
     back: () => set(goBack(state.value)),
     goTo: (step: number) => set(moveTo(state.value, step)),
-    scrollToPart: (part: number, isJump: boolean) => apply(scrollToPart(state.value, part, isJump)),
+    scrollToPart: (part: number) => apply([scrollToPart(state.value, part)]),
+    readPart: (part: number) => apply(readPart(state.value, part)),
     goToCards: () => apply(goToCards(state.value)),
     goToEnd: () => set(jumpToEnd(state.value)),
     playExtra: () => set(moveTo(state.value, firstUnplayed(state.value))),

@@ -33,25 +33,21 @@ export function savePlace(state: LessonState, ...events: PendingEvent[]): Lesson
   const isOnMainWay = at === 'cards' || (step !== undefined && !isExtra(section, at) && repeated.length === 0);
   // A visit may have opened at a place that was only worked out from an older one, so its first answer saves that.
   const isSaved = at === savedAt && (state.isMoved || events.length === 0);
-  if (!isOnMainWay || isSaved || wasReached(state)) return [state, ...events];
+  const isNeedless = isInArticle(state) && (!state.isLoaded || state.isRead || at === savedAt);
+  if (!isOnMainWay || isSaved || isNeedless) return [state, ...events];
   const place = step
     ? { screen: step.screen, step: step.id, stepIndex: section.steps.indexOf(step) }
     : { screen: section.cardsScreen, stepIndex: section.mainSteps };
   return [{ ...state, savedAt: at }, ...events, { kind: 'sectionReached', ...idsOf(state), ...place }];
 }
 
-/** An article's saved place only moves forward, so that scrolling up and down doesn't fill the log. */
-function wasReached(state: LessonState): boolean {
-  const { at, savedAt, isRead, isLoaded } = state;
-  if (!isInArticle(state)) return false;
-  return !isLoaded || isRead || savedAt === 'cards' || (savedAt !== null && at <= savedAt);
-}
+/** Follows the reader through an article, and saves nothing. */
+export const scrollToPart = (state: LessonState, at: number): LessonState =>
+  isInArticle(state) && state.at !== at ? { ...state, at } : state;
 
-/** Follows the reader through an article. Jumping to a part by a link doesn't count as reaching it. */
-export function scrollToPart(state: LessonState, at: number, isJump: boolean): LessonChange {
-  if (typeof state.at !== 'number' || state.at === at) return [state];
-  return isJump || at < state.at ? [{ ...state, at }] : savePlace({ ...state, at });
-}
+/** Saves the part of an article that's being read, in either direction. Staying at the top doesn't begin the article. */
+export const readPart = (state: LessonState, at: number): LessonChange =>
+  isInArticle(state) && at !== (state.savedAt ?? 0) ? savePlace({ ...state, at }) : [state];
 
 /** Notes that the open step is played if it is an extra one, although the reader has given no answer that would say so. */
 export function passStep(state: LessonState): LessonChange {

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { scrollToPart } from '#screens/lesson/lesson-moves.ts';
+import { readPart } from '#screens/lesson/lesson-moves.ts';
 import { unloadedLesson } from '#screens/lesson/lesson-state.ts';
 import { restoreVisit, visitOf } from '#screens/lesson/lesson-visit.ts';
 import { removeAllVisits } from '#services/device/visits.ts';
@@ -71,15 +71,16 @@ test.each(['one-page', 'guess', quay, 'letter-and-reply', 'what-to-watch', 'gone
   },
 );
 
-test('each heading is logged once, however often the reader passes it, and never after a jump', () => {
+test('a heading is logged when the place changes in either direction, unless the article is finished', () => {
   let state = loaded;
-  const logged = (at: number, isJump = false) => {
-    const [next, ...events] = scrollToPart(state, at, isJump);
+  const logged = (at: number) => {
+    const [next, ...events] = readPart(state, at);
     state = next;
     return events.map((event) => 'step' in event && event.step);
   };
-  expect([logged(2, true), logged(1), logged(0)].flat()).toEqual([]);
-  expect([1, 0, 1, 2, 1, 2].flatMap((at) => logged(at))).toEqual([quay, water]);
+  expect([0, 2, 2, 1, 1, 0].flatMap(logged)).toEqual([water, quay, 'guess']);
+  state = { ...state, isRead: true };
+  expect(logged(1)).toEqual([]);
 });
 
 test('a visit to the one-page view of an earlier release resumes at the same heading', () => {

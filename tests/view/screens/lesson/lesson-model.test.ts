@@ -158,7 +158,7 @@ test('reading a finished section again also counts only when it is saved', async
   await expect.poll(() => model.state.value.isRead).toBe(true);
 });
 
-test('progress from another device doesn’t move the reader of an article, who doesn’t overwrite it either', async () => {
+test('progress from another device doesn’t move the reader of an article, and stays until they work on it', async () => {
   const services = fakeServices();
   const { model } = await opened(services);
   const stop = model.followLog();
@@ -169,9 +169,13 @@ test('progress from another device doesn’t move the reader of an article, who 
   await services.progress.append(elsewhere, services.clock.now());
   await expect.poll(() => model.state.value.savedAt).toBe('cards');
   expect([model.state.value.at, model.state.value.records['guess']?.answer]).toEqual([0, undefined]);
-  guess(model, 'two');
-  model.scrollToPart(1, false);
+  model.scrollToPart(1);
   await model.retry();
   expect(await kinds(services)).toHaveLength(elsewhere.length);
+  // The place follows the reader, but the other device's answer stays the first try.
+  guess(model, 'two');
+  model.readPart(1);
+  await model.retry();
+  expect((await kinds(services)).slice(elsewhere.length)).toEqual(['sectionReached']);
   stop();
 });

@@ -78,7 +78,11 @@ function Contents({ section, model }: OnePageProps): VNode {
           ({ id, page }, index) =>
             page && (
               <li key={id}>
-                <a href={`#${id}`} aria-current={index === at ? 'location' : undefined}>
+                <a
+                  href={`#${id}`}
+                  aria-current={index === at ? 'location' : undefined}
+                  onClick={() => model.readPart(index)}
+                >
                   {page.title}
                 </a>
               </li>
