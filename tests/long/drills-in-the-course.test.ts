@@ -6,7 +6,6 @@ import { readReview } from '#tests/support/read-review.ts';
 import { now, readCourse } from '#tools/screenshots/studied-weeks.ts';
 import { root } from '#tests/support/built-site.ts';
 import { createLearner } from '#tests/support/learner.ts';
-import { valueOf } from '#tests/support/stores.ts';
 
 const { content, module } = await readCourse(root);
 

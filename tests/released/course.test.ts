@@ -16,7 +16,6 @@ import { namedContent, type ContentService } from '#services/content/content-ser
 import { foreignShareOf } from '#services/content/foreign-share.ts';
 import { createLearner } from '#tests/support/learner.ts';
 import { idsToStart, readReview } from '#tests/support/read-review.ts';
-import { valueOf } from '#tests/support/stores.ts';
 import { standingFrom } from '#tests/support/standing.ts';
 import { linesOf, releases, sample } from './samples.ts';
 

@@ -24,8 +24,10 @@ function shareWords({ steps: { length }, stepsAhead, perVisit, day }: Deadline, 
 }
 
 /** `toLearn` of the deadline's cards are still new, and the daily limit leaves no room for `missing` of those. */
-export function cardsVerdict({ steps }: Deadline, toLearn: number, missing: number): string {
-  if (missing > 0) return `About ${counted(missing, 'card')} won’t fit your daily limit.`;
+export function cardsVerdict({ steps, gapDays }: Deadline, toLearn: number, missing: number): string {
+  // The estimate assumes that every gap is as long as the longest recent one, and some may be shorter.
+  if (missing > 0)
+    return `About ${counted(missing, 'card')} ${gapDays > 1 ? 'may not' : 'won’t'} fit your daily limit.`;
   if (toLearn > 0) return `${counted(toLearn, 'new card')} should fit your daily limit.`;
   return steps.length > 0 ? 'You’ve started every card.' : 'You’ve started every card, so you’re ready.';
 }

@@ -46,11 +46,6 @@ export function MissedOffer({ onLeave, ...props }: CardActionsProps & { readonly
   const { suspend, edit, dialog } = useCardActions(props);
   const actions = (
     <>
-      {lesson && (
-        <Button href={href(lesson)} onClick={onLeave}>
-          Reread
-        </Button>
-      )}
       <Button onClick={edit}>Edit</Button>
       <Button onClick={() => void suspend()}>Suspend</Button>
     </>
@@ -59,7 +54,17 @@ export function MissedOffer({ onLeave, ...props }: CardActionsProps & { readonly
     <>
       <Notice actions={actions}>
         You’ve missed this card on {model.rowOf(card.id)?.missedDays} days.{' '}
-        {lesson ? 'Going through its lesson again may help.' : 'It may be easier to remember if it asks for less.'}
+        {lesson ? (
+          <>
+            It may help to{' '}
+            <a href={href(lesson)} onClick={onLeave}>
+              go through its lesson again
+            </a>
+            .
+          </>
+        ) : (
+          'It may be easier to remember if it asks for less.'
+        )}
       </Notice>
       {dialog}
     </>

@@ -40,8 +40,7 @@ export function ReviewDrill({ drill, preview, onGrade, onClose, onLookUp }: Revi
   const isLast = at === items.length - 1;
   const answer = (isRight: boolean) => {
     // A check's question often needs more than the card's fact, so missing it doesn't show that the card was forgotten.
-    if (kind === 'question' && !isRight)
-      return set({ outcome: 'That doesn’t count as a miss. The card itself comes next.' });
+    if (kind === 'question' && !isRight) return set({ outcome: 'No penalty. The card itself comes next.' });
     const grade = isRight ? state.value.grade : 'again';
     set({ grade });
     if (!preview || !isLast) return;

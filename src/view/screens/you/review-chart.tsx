@@ -20,7 +20,7 @@ export function ReviewChart({ days, today }: ReviewChartProps): VNode {
   return (
     <div class={`stack tight ${chart.chart}`}>
       <p>
-        You recalled <b class="unbroken">{percent} %</b> of your cards in the last {days.length} days.
+        You recalled <b class="unbroken">{percent} %</b> of the cards you were asked in the last {days.length} days.
       </p>
       <Bars days={days} today={today} />
       <p class={`quiet ${css.legend}`}>

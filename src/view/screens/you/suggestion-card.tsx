@@ -19,7 +19,7 @@ interface SuggestionCardProps {
 /** Once the day is done, the card says so, and its button is only an offer. */
 export function SuggestionCard({ suggestion, day, fading }: SuggestionCardProps): VNode | null {
   if (!suggestion && !day?.isDone) return null;
-  const module = (suggestion?.step ?? day?.plan.step)?.module ?? day?.modules.at(-1);
+  const module = (suggestion?.step ?? day?.plan.step)?.module ?? suggestion?.rereadIn ?? day?.modules.at(-1);
   return (
     <section class={`lines ${css.card}`} aria-label="What to do next" data-hue={module?.hue}>
       {day?.isDone && (
@@ -33,7 +33,7 @@ export function SuggestionCard({ suggestion, day, fading }: SuggestionCardProps)
       {suggestion && (
         <div class={css.suggestion}>
           <div>
-            {!suggestion.isWarning && <p class="kicker">{suggestion.isRevision ? 'Worth rereading' : 'Up next'} </p>}
+            {!suggestion.isWarning && <p class="kicker">{suggestion.rereadIn ? 'Worth rereading' : 'Up next'} </p>}
             <h2 data-warning={suggestion.isWarning}>{suggestion.title} </h2>
             <p class="quiet">{suggestion.note} </p>
           </div>

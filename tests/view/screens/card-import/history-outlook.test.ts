@@ -8,5 +8,11 @@ test.each([
   [23, /23 cards are due now\. Catching up may take a while/],
 ])('an import with %d due cards only warns if they need over half of a day’s review', (length, words) => {
   const due = { after: { memory: { dueDay: 100 }, isSuspended: false } } as PlannedSchedule;
-  expect(outlookWords(Array<PlannedSchedule>(length).fill(due), defaultSettings, 100)).toMatch(words);
+  expect(
+    outlookWords(
+      Array.from({ length }, () => due),
+      defaultSettings,
+      100,
+    ),
+  ).toMatch(words);
 });

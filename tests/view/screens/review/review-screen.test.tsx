@@ -462,5 +462,5 @@ test('the notice on a course card that keeps being missed offers its lesson', as
   await show();
   await card();
   press('Show answer');
-  expect((await screen.findByRole('link', { name: 'Reread' })).getAttribute('href')).toMatch(/two-harbours\/#./);
+  expect((await screen.findByRole('link', { name: /its lesson/ })).getAttribute('href')).toMatch(/two-harbours\/#./);
 });

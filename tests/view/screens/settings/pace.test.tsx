@@ -60,7 +60,7 @@ test('a deadline says which rhythm it assumes, and forecasts with it', async () 
     services.pass({ days: 7 });
   }
   await open(services);
-  screen.getByText(/allows for gaps of 7 days.*won’t fit.*study more often/);
+  screen.getByText(/allows for gaps of 7 days.*may not fit.*study more often/);
   fireEvent.change(screen.getByLabelText(/Daily review limit/), { target: { value: '60' } });
   chooseDate('2027-04-18');
   await screen.findByText(/allows for gaps of 7 days.*10 new cards per visit/);
