@@ -4,21 +4,22 @@ import type { Page } from '@playwright/test';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { lacksHistory } from '#tests/support/other-commits.ts';
 import { expect, firstMorning, open } from '../e2e/support/app-test.ts';
-import { lastRelease, thisVersion } from '../e2e/support/builds.ts';
+import { decksRelease, thisVersion } from '../e2e/support/builds.ts';
 import { test } from '../e2e/support/devices-test.ts';
 import { overflow } from '../e2e/support/overflow.ts';
 import { button } from '../e2e/support/own-cards.ts';
+import { olderReleases } from '../e2e/support/release-tags.ts';
 import { type ReplaceableSite, serveReplaceable } from '../e2e/support/replaceable-site.ts';
 import { exchange, join } from '../e2e/support/syncing.ts';
 
 let phoneSite: ReplaceableSite;
-test.skip(lacksHistory(lastRelease.id), 'The history does not have the release.');
+test.skip(lacksHistory(decksRelease.id), 'The history does not have the release.');
 test.use({
   viewport: { width: 360, height: 740 },
   serviceWorkers: 'block',
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of what a fixture needs from here
   baseURL: async ({}, use) => {
-    phoneSite = await serveReplaceable(lastRelease);
+    phoneSite = await serveReplaceable(decksRelease);
     await use(phoneSite.url);
     await phoneSite.close();
   },
@@ -52,46 +53,46 @@ async function rename(page: Page, name: string): Promise<void> {
   expect(await overflow(page)).toEqual([]);
 }
 
-test('a deck’s name survives the last release, which shows it once it is updated', async ({
-  page: phone,
-  newDevice,
-  code,
-}) => {
-  const laptop = await newDevice();
-  await laptop.clock.setFixedTime(firstMorning);
-  const named = 'On call Imported · 2 cards';
+test(
+  'a deck’s name survives 1.5.0, which shows it once it is updated',
+  olderReleases,
+  async ({ page: phone, newDevice, code }) => {
+    const laptop = await newDevice();
+    await laptop.clock.setFixedTime(firstMorning);
+    const named = 'On call Imported · 2 cards';
 
-  await test.step('the laptop names the deck as it imports it, and renames it', async () => {
-    await chooseFile(laptop, 'Lease?,A lock');
-    await laptop.getByLabel('Deck name').fill('Locks');
-    await importOneCard(laptop);
-    await expect(laptop).toHaveTitle('Locks · Quorum');
-    for (const name of ['W'.repeat(80), 'On call']) await rename(laptop, name);
-  });
+    await test.step('the laptop names the deck as it imports it, and renames it', async () => {
+      await chooseFile(laptop, 'Lease?,A lock');
+      await laptop.getByLabel('Deck name').fill('Locks');
+      await importOneCard(laptop);
+      await expect(laptop).toHaveTitle('Locks · Quorum');
+      for (const name of ['W'.repeat(80), 'On call']) await rename(laptop, name);
+    });
 
-  await test.step('the phone shows the file’s name, and updates the deck from a newer file', async () => {
-    for (const device of [laptop, phone]) await join(device, code);
-    await expectDeck(phone, 'Flashcards Imported · 1 card');
-    await chooseFile(phone, 'Lease?,A lock\nWAL?,A log');
-    await importOneCard(phone);
-    await exchange(phone, laptop);
-    await expectDeck(laptop, named);
-  });
+    await test.step('the phone shows the file’s name, and updates the deck from a newer file', async () => {
+      for (const device of [laptop, phone]) await join(device, code);
+      await expectDeck(phone, 'Flashcards Imported · 1 card');
+      await chooseFile(phone, 'Lease?,A lock\nWAL?,A log');
+      await importOneCard(phone);
+      await exchange(phone, laptop);
+      await expectDeck(laptop, named);
+    });
 
-  await test.step('the phone’s backup has the name', async () => {
-    await open(phone, 'you/settings/');
-    const [file] = await Promise.all([phone.waitForEvent('download'), button(phone, /^Save (a )?backup$/).click()]);
-    const tablet = await newDevice();
-    await restoreBackup(tablet, '', readFileSync(await file.path(), 'utf8'));
-    await expectDeck(tablet, named);
-  });
+    await test.step('the phone’s backup has the name', async () => {
+      await open(phone, 'you/settings/');
+      const [file] = await Promise.all([phone.waitForEvent('download'), button(phone, /^Save (a )?backup$/).click()]);
+      const tablet = await newDevice();
+      await restoreBackup(tablet, '', readFileSync(await file.path(), 'utf8'));
+      await expectDeck(tablet, named);
+    });
 
-  await test.step('the updated phone finds the name in its own log, and can replace it', async () => {
-    await phoneSite.replace(thisVersion);
-    await expectDeck(phone, named);
-    await phone.getByRole('link', { name: /^On call/ }).tap();
-    await rename(phone, 'Storage');
-    await exchange(phone, laptop);
-    await expectDeck(laptop, 'Storage Imported');
-  });
-});
+    await test.step('the updated phone finds the name in its own log, and can replace it', async () => {
+      await phoneSite.replace(thisVersion);
+      await expectDeck(phone, named);
+      await phone.getByRole('link', { name: /^On call/ }).tap();
+      await rename(phone, 'Storage');
+      await exchange(phone, laptop);
+      await expectDeck(laptop, 'Storage Imported');
+    });
+  },
+);

@@ -9,6 +9,7 @@ import { openArticle } from '../e2e/support/article.ts';
 import {
   conceptCardsRelease,
   dayListRelease,
+  decksRelease,
   extraStepsRelease,
   importsRelease,
   lastRelease,
@@ -35,6 +36,7 @@ test.use({ viewport: { width: 360, height: 740 } });
 
 for (const release of [
   lastRelease,
+  decksRelease,
   dayListRelease,
   conceptCardsRelease,
   extraStepsRelease,
@@ -53,7 +55,7 @@ for (const release of [
     });
 
     test('the installed release updates to this version, which works offline', ({ page }) => updateAndGoOn(page));
-    if (release === lastRelease)
+    if (release === decksRelease)
       test('a prose section that was half read resumes as an article', ({ page }) => resumeArticle(page));
   });
 

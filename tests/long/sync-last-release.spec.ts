@@ -9,6 +9,7 @@ import { restoreBackup } from '#tests/support/browser.ts';
 import {
   CONCEPT_CARDS_RELEASE,
   DAY_LIST_RELEASE,
+  DECKS_RELEASE,
   EXTRA_STEPS_RELEASE,
   IMPORTS_RELEASE,
   lacksHistory,
@@ -37,7 +38,7 @@ import {
   side,
   writeCardWithPicture,
 } from '../e2e/support/own-cards.ts';
-import { stored } from '../e2e/support/stored.ts';
+import { stored, storedRow } from '../e2e/support/stored.ts';
 import { chooseWeekly, restoreFinished, restoreStudiedWeeks, studiedMorning } from '../e2e/support/studied-weeks.ts';
 import { enterAccess, exchange, join, shownCode, status, syncNow } from '../e2e/support/syncing.ts';
 import { olderReleases } from '../e2e/support/release-tags.ts';
@@ -46,6 +47,7 @@ test.use({ serviceWorkers: 'block' });
 
 const releasesWithSteps = [
   LAST_RELEASE,
+  DECKS_RELEASE,
   DAY_LIST_RELEASE,
   CONCEPT_CARDS_RELEASE,
   EXTRA_STEPS_RELEASE,
@@ -293,7 +295,8 @@ for (const release of releasesWithSteps)
       await open(phone, path);
       await expect(phone.getByText(/^From memory · 1 of/)).toBeVisible();
       await open(phone, `learn/5.1/${text.id}/`);
-      await atStep(phone, 2);
+      if (release === LAST_RELEASE) await expect(phone.locator(`[id="${text.steps[1]?.id}"]`)).toBeFocused();
+      else await atStep(phone, 2);
     },
   );
 
@@ -329,7 +332,7 @@ test(
   },
 );
 
-for (const release of [LAST_RELEASE, DAY_LIST_RELEASE])
+for (const release of [LAST_RELEASE, DECKS_RELEASE, DAY_LIST_RELEASE])
   test(
     `${release} and this version agree on what is done and passed`,
     detailsFor(release),
@@ -342,7 +345,7 @@ for (const release of [LAST_RELEASE, DAY_LIST_RELEASE])
       await open(phone, 'learn/5.2/agreeing-on-one-value/');
       await sectionIsOpen(phone);
       await button(phone, 'Skip section').click();
-      await phone.getByText('1 of 9 sections done').waitFor();
+      await expect.poll(() => storedRow(phone, 'section', 'agreeing-on-one-value')).toMatchObject({ isSkipped: true });
       await exchange(phone, laptop);
       for (const page of [laptop, phone]) {
         await open(page, 'you/');

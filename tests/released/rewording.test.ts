@@ -21,7 +21,7 @@ import { linesOf, sample } from './samples.ts';
 const files = compile(parsedCourse(join(import.meta.dirname, '../..')));
 const content = namedContent(new Set(files.keys()), async (name) => files.get(name));
 const now = { at: Date.UTC(2026, 11, 31, 12), offset: 0 };
-const releases = ['5a639497', '7d2b3e56'];
+const releases = ['5a639497', '7d2b3e56', 'c0e35a39'];
 const rowsOf = (name: string, release: string) =>
   linesOf(sample(`${name}-${release}.txt`)).map((line) => line.split(' '));
 

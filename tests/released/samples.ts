@@ -12,6 +12,7 @@ export const releases = [
   'ca97bc10',
   '5a639497',
   '7d2b3e56',
+  'c0e35a39',
 ] as const;
 
 /** A file that a released version has made. `README.md` says how. */

@@ -118,52 +118,55 @@ test('the backup of 37c2a1b7, which is half-way through a section, resumes at a 
   expect(blocks.map((id) => stepWithBlock(section, id))).toContain(section.steps[Number(resumed(section, [row]))]);
 });
 
-describe.each(['ac334263', '25a6339a', '46c97dbb', 'ca97bc10', '5a639497', '7d2b3e56'])('of %s,', (release) => {
-  const steps = linesOf(sample(`steps-${release}.txt`)).map((line) => {
-    const [path = '', screen, id = ''] = line.split(' ');
-    return { path, screen: Number(screen), id, section: sectionAt(path) };
-  });
+describe.each(['ac334263', '25a6339a', '46c97dbb', 'ca97bc10', '5a639497', '7d2b3e56', 'c0e35a39'])(
+  'of %s,',
+  (release) => {
+    const steps = linesOf(sample(`steps-${release}.txt`)).map((line) => {
+      const [path = '', screen, id = ''] = line.split(' ');
+      return { path, screen: Number(screen), id, section: sectionAt(path) };
+    });
 
-  test('a link to any step leads to its section, or to exactly one other', async () => {
-    const lost: string[] = [];
-    for (const { section, id } of steps) if (!(await leadsSomewhere(section, id))) lost.push(`${section.id}#${id}`);
-    expect(lost).toEqual([]);
-  });
+    test('a link to any step leads to its section, or to exactly one other', async () => {
+      const lost: string[] = [];
+      for (const { section, id } of steps) if (!(await leadsSomewhere(section, id))) lost.push(`${section.id}#${id}`);
+      expect(lost).toEqual([]);
+    });
 
-  test('a learner at any step misses no main step that they had not reached, and goes back no further than that', () => {
-    expect(steps.length).toBeGreaterThan(150);
-    const [missed, repeated]: [string[], string[]] = [[], []];
-    for (const { path, screen, id, section } of steps) {
-      const order = steps.filter((each) => each.path === path).map((each) => each.id);
-      const stepIndex = order.indexOf(id);
-      const rows = [rowOf(section, { screen, step: id, stepIndex })];
-      const answered = order.slice(0, stepIndex);
-      const { sections } = files.get(`module-${section.module}`) as ModuleContent;
-      const prompts = answered.map((step) => ({
-        prompt: promptOfStep(section, { id: step }),
-        choice: '',
-        isRight: true,
-      }));
-      // A second half that does not take the place over is read from its start.
-      for (const half of [section, halfToGoOnIn(section, sections, rows) ?? []].flat()) {
-        const at = resumed(half, withMovedPlace(half, sections, rows), prompts);
-        const main = half.steps.slice(0, half.mainSteps);
-        const passed = main.slice(0, at === 'cards' ? undefined : Number(at));
-        // A board that has taken the place of a choice teaches nothing new to whoever has answered that choice.
-        const untaught = passed.filter(
-          ({ ask, replaces }) => ask?.kind !== 'move' || !replaces?.some((old) => answered.includes(old)),
-        );
-        for (const step of untaught.filter((each) => order.indexOf(each.id) >= stepIndex))
-          missed.push(`${path} at ${id}: ${step.id}`);
-        const open = main[Number(at)];
-        const isBeforeSaved = open && main.slice(Number(at) + 1).some((step) => step.id === id);
-        if (isBeforeSaved && isJudged(open) && answered.includes(open.id))
-          repeated.push(`${path} at ${id}: ${open.id}`);
+    test('a learner at any step misses no main step that they had not reached, and goes back no further than that', () => {
+      expect(steps.length).toBeGreaterThan(150);
+      const [missed, repeated]: [string[], string[]] = [[], []];
+      for (const { path, screen, id, section } of steps) {
+        const order = steps.filter((each) => each.path === path).map((each) => each.id);
+        const stepIndex = order.indexOf(id);
+        const rows = [rowOf(section, { screen, step: id, stepIndex })];
+        const answered = order.slice(0, stepIndex);
+        const { sections } = files.get(`module-${section.module}`) as ModuleContent;
+        const prompts = answered.map((step) => ({
+          prompt: promptOfStep(section, { id: step }),
+          choice: '',
+          isRight: true,
+        }));
+        // A second half that does not take the place over is read from its start.
+        for (const half of [section, halfToGoOnIn(section, sections, rows) ?? []].flat()) {
+          const at = resumed(half, withMovedPlace(half, sections, rows), prompts);
+          const main = half.steps.slice(0, half.mainSteps);
+          const passed = main.slice(0, at === 'cards' ? undefined : Number(at));
+          // A board that has taken the place of a choice teaches nothing new to whoever has answered that choice.
+          const untaught = passed.filter(
+            ({ ask, replaces }) => ask?.kind !== 'move' || !replaces?.some((old) => answered.includes(old)),
+          );
+          for (const step of untaught.filter((each) => order.indexOf(each.id) >= stepIndex))
+            missed.push(`${path} at ${id}: ${step.id}`);
+          const open = main[Number(at)];
+          const isBeforeSaved = open && main.slice(Number(at) + 1).some((step) => step.id === id);
+          if (isBeforeSaved && isJudged(open) && answered.includes(open.id))
+            repeated.push(`${path} at ${id}: ${open.id}`);
+        }
       }
-    }
-    expect({ missed, repeated }).toEqual({ missed: [], repeated: [] });
-  });
-});
+      expect({ missed, repeated }).toEqual({ missed: [], repeated: [] });
+    });
+  },
+);
 
 describe('in the section on locks, which has gained a last main step since 5a639497,', () => {
   const section = sectionAt('5.2/locks-that-expire');
@@ -196,10 +199,18 @@ describe('in the section on locks, which has gained a last main step since 5a639
   });
 });
 
-test.each(allLinks.filter((link) => /^\/learn\/.*#(?!one-page$|summary$|extra-steps$)/.test(link)))(
+test.each(allLinks.filter((link) => /^\/learn\/.*#(?!one-page$|summary$|extra-steps$|source-)/.test(link)))(
   'the link %s leads to a step of its section, or to exactly one other section',
   async (link) => {
     const [, path = '', id = ''] = /^\/learn\/(.+)\/#(.+)$/.exec(link) ?? [];
     expect(await leadsSomewhere(sectionAt(path), id)).toBe(true);
+  },
+);
+
+test.each(allLinks.filter((link) => link.includes('/#source-')))(
+  'the link %s leads to a source that its section cites',
+  (link) => {
+    const [, path = '', id = ''] = /^\/learn\/(.+)\/#source-(.+)$/.exec(link) ?? [];
+    expect(JSON.stringify(sectionAt(path))).toContain(`[@${id}]`);
   },
 );

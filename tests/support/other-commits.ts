@@ -6,7 +6,9 @@ import { join } from 'node:path';
 import { root } from './built-site.ts';
 
 /** The release that learners' devices run until they update. The bench compares with it. */
-export const LAST_RELEASE = '7d2b3e56';
+export const LAST_RELEASE = 'c0e35a39';
+/** The first release with decks. It can't name them, shows prose in pages, and misreads multiple-choice questions. */
+export const DECKS_RELEASE = '7d2b3e56';
 /** The first release whose day is a list of tasks. It has no decks, and keeps "Q:" and "A:" in cards from `<details>`. */
 export const DAY_LIST_RELEASE = '5a639497';
 /** The first release with concept cards. Its backups don't name their course, and it misreads slides that start at headings. */
@@ -23,6 +25,7 @@ export const PICTURE_RELEASE = '37c2a1b7';
 export const PLAIN_TEXT_RELEASE = '3c1a735d';
 /** The releases before the last one whose real builds the tests of a release run. */
 export const OLDER_RELEASES = [
+  DECKS_RELEASE,
   DAY_LIST_RELEASE,
   CONCEPT_CARDS_RELEASE,
   EXTRA_STEPS_RELEASE,

@@ -3,14 +3,14 @@ import { readFile } from 'node:fs/promises';
 import type { Browser, Page } from '@playwright/test';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { press } from '#tools/screenshots/scene.ts';
-import { lacksHistory, LAST_RELEASE, STEPS_RELEASE } from '#tests/support/other-commits.ts';
+import { DECKS_RELEASE, lacksHistory, LAST_RELEASE, STEPS_RELEASE } from '#tests/support/other-commits.ts';
 import { expect, firstMorning, open, test } from '../support/app-test.ts';
-import { lastRelease, stepsRelease, thisVersion } from '../support/builds.ts';
+import { decksRelease, lastRelease, stepsRelease, thisVersion } from '../support/builds.ts';
 import { serveReplaceable } from '../support/replaceable-site.ts';
 import { stored } from '../support/stored.ts';
 import { olderReleases } from '../support/release-tags.ts';
 
-test.skip(lacksHistory(LAST_RELEASE, STEPS_RELEASE), 'The history has no earlier release to build.');
+test.skip(lacksHistory(LAST_RELEASE, DECKS_RELEASE, STEPS_RELEASE), 'The history has no earlier release to build.');
 test.use({ serviceWorkers: 'block' });
 
 const WITHDRAWN = 'Restart a crashed master only after the failover';
@@ -57,43 +57,81 @@ test('a review keeps its answers, ticks and accepted risks, from the last releas
   const site = await serveReplaceable(lastRelease);
   await addToReview(page, `${site.url}design/retry/#v=1`, 'A new review');
   await page.getByLabel('Which system?').fill('Checkout');
+  await page.getByText('3 traps to check').first().click();
   await page.locator('textarea').first().fill(TYPED);
-  await page.getByText('Traps: 3 to check').first().click();
-  await page.getByLabel('It applies to us').first().check();
+  await page
+    .getByLabel(/applies/i)
+    .first()
+    .check();
   await page.getByLabel('Ruled out').nth(1).check();
-  const accepted = await acceptFirstRisk(page);
-  await expect(page.getByText(/^2 open risks.*saved on this device/)).toBeVisible();
+  await page.getByLabel('Accept').first().check();
+  await expect.poll(async () => JSON.stringify(await stored(page))).toMatch(/^(?=.*Our runbook)(?=.*"Accepted")/);
+  const expectReview = async (device: Page, accepted: number) => {
+    await expect(device.getByRole('heading', { name: `open risks, ${accepted} accepted` })).toBeVisible();
+    await expect(device.getByText('Answered · 1 trap applies · 1 trap to check')).toBeVisible();
+    await expect(device.locator('textarea').first()).toHaveValue(TYPED);
+    await expect(device.locator('main')).not.toContainText(/out of date|no longer shown/);
+  };
 
   await site.replace(thisVersion);
   await page.reload();
-  await expect(page.getByRole('heading', { name: '2 open risks, 1 accepted' })).toBeVisible();
-  await expect(page.getByText('Answered · 1 trap applies · 1 trap to check')).toBeVisible();
-  await expect(page.locator('textarea').first()).toHaveValue(TYPED);
-  await expect(page.locator('li:has(:checked) a[href*="/run/"]')).toHaveAttribute('href', accepted);
-  await page.locator('#risk-1 summary').click();
-  await expect(page.locator('#risk-1').getByRole('link', { name: 'Option A' })).toBeVisible();
-
+  await expectReview(page, 1);
   await addToReview(page, `${site.url}design/etcd/#v=1`, 'Checkout');
-  const added = page.locator('[id^=risk-]:has(a[href*="etcd/run/"])');
-  await added.first().getByLabel('Accept').check();
+  await page.locator('[id^=risk-]:has(a[href*="etcd/run/"])').first().getByLabel('Accept').check();
   await expect(page.getByText('Saved on this device')).toBeVisible();
-  const texts = await added.locator('[id$=caveat]').allInnerTexts();
-  const headlines = texts.map((text) => text.replace(/\. .*/, '.'));
-  const caveat = texts.at(-1)?.replace(/^.*?\. /, '');
 
   await site.replace(lastRelease);
   const old = await onAnotherDevice(page, browser, site.url);
-  await expect(old.locator('textarea').first()).toHaveValue(TYPED);
-  await expect(old.locator('main input:checked')).toHaveCount(4);
-  const [openRisks, rest] = (await exported(old)).replaceAll('`', '').split('## Accepted risks');
-  for (const headline of headlines.slice(1)) expect(openRisks).toContain(`etcd: ${headline}`);
-  expect(openRisks).toContain(`| ${caveat} |`);
-  expect(openRisks).not.toMatch(/out of date|no longer shown/);
-  expect(rest).toContain(`etcd: ${headlines[0]}`);
-  expect(rest).toMatch(/## Configuration: etcd.*### Compared with/s);
+  await expectReview(old, 2);
   await old.context().close();
   await site.close();
 });
+
+test(
+  'a review keeps its answers, ticks and accepted risks, from 1.5.0 and back',
+  olderReleases,
+  async ({ page, browser }) => {
+    const site = await serveReplaceable(decksRelease);
+    await addToReview(page, `${site.url}design/retry/#v=1`, 'A new review');
+    await page.getByLabel('Which system?').fill('Checkout');
+    await page.locator('textarea').first().fill(TYPED);
+    await page.getByText('Traps: 3 to check').first().click();
+    await page.getByLabel('It applies to us').first().check();
+    await page.getByLabel('Ruled out').nth(1).check();
+    const accepted = await acceptFirstRisk(page);
+    await expect(page.getByText(/^2 open risks.*saved on this device/)).toBeVisible();
+
+    await site.replace(thisVersion);
+    await page.reload();
+    await expect(page.getByRole('heading', { name: '2 open risks, 1 accepted' })).toBeVisible();
+    await expect(page.getByText('Answered · 1 trap applies · 1 trap to check')).toBeVisible();
+    await expect(page.locator('textarea').first()).toHaveValue(TYPED);
+    await expect(page.locator('li:has(:checked) a[href*="/run/"]')).toHaveAttribute('href', accepted);
+    await page.locator('#risk-1 summary').click();
+    await expect(page.locator('#risk-1').getByRole('link', { name: 'Option A' })).toBeVisible();
+
+    await addToReview(page, `${site.url}design/etcd/#v=1`, 'Checkout');
+    const added = page.locator('[id^=risk-]:has(a[href*="etcd/run/"])');
+    await added.first().getByLabel('Accept').check();
+    await expect(page.getByText('Saved on this device')).toBeVisible();
+    const texts = await added.locator('[id$=caveat]').allInnerTexts();
+    const headlines = texts.map((text) => text.replace(/\. .*/, '.'));
+    const caveat = texts.at(-1)?.replace(/^.*?\. /, '');
+
+    await site.replace(decksRelease);
+    const old = await onAnotherDevice(page, browser, site.url);
+    await expect(old.locator('textarea').first()).toHaveValue(TYPED);
+    await expect(old.locator('main input:checked')).toHaveCount(4);
+    const [openRisks, rest] = (await exported(old)).replaceAll('`', '').split('## Accepted risks');
+    for (const headline of headlines.slice(1)) expect(openRisks).toContain(`etcd: ${headline}`);
+    expect(openRisks).toContain(`| ${caveat} |`);
+    expect(openRisks).not.toMatch(/out of date|no longer shown/);
+    expect(rest).toContain(`etcd: ${headlines[0]}`);
+    expect(rest).toMatch(/## Configuration: etcd.*### Compared with/s);
+    await old.context().close();
+    await site.close();
+  },
+);
 
 test(
   'a saved review loses only its withdrawn advice, and the old release reads what this one adds',

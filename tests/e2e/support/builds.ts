@@ -9,6 +9,7 @@ import { buildSite, dist, root, type BuildOptions } from '#tests/support/built-s
 import {
   CONCEPT_CARDS_RELEASE,
   DAY_LIST_RELEASE,
+  DECKS_RELEASE,
   EXTRA_STEPS_RELEASE,
   IMPORTS_RELEASE,
   LAST_RELEASE,
@@ -55,6 +56,7 @@ const releaseOf = (commit: string): Build => ({
 });
 
 export const lastRelease: Build = releaseOf(LAST_RELEASE);
+export const decksRelease: Build = releaseOf(DECKS_RELEASE);
 export const dayListRelease: Build = releaseOf(DAY_LIST_RELEASE);
 export const conceptCardsRelease: Build = releaseOf(CONCEPT_CARDS_RELEASE);
 export const extraStepsRelease: Build = releaseOf(EXTRA_STEPS_RELEASE);
