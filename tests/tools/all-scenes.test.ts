@@ -23,6 +23,7 @@ test.each([
   'reader-ephemeral-nodes',
   'reader-commit',
   'design-steps',
+  'design-unseen-losses',
 ])('the released name %s still chooses a screen', (name) => {
   expect(chosenScenes([name])).toMatchObject({ ok: true, value: [{ name }] });
 });

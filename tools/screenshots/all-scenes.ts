@@ -28,6 +28,7 @@ export const scenes: readonly Scene[] = [
 const formerNames: ReadonlyMap<string, string> = new Map([
   ['step-predict', 'reader-figure'],
   ['design-advice', 'design-alternative'],
+  ['design-unseen-losses', 'design-answers'],
   ['design-fix', 'design-compare'],
   ['today-check-is-next', 'today'],
   ['module-not-begun', 'module-unfolded'],
