@@ -3,6 +3,7 @@ import { browserCheck, browserFallbacks } from './build/browsers/browsers-plugin
 import { buildTargets } from './build/browsers/oldest-browsers.ts';
 import { buildId } from './build/build-id.ts';
 import { content } from './build/content-plugin.ts';
+import { licencePlugins } from './build/licences/licences-plugin.ts';
 import { preview } from './build/preview-plugin.ts';
 import { cssNames } from './build/css-names.ts';
 import { chunkGroups, chunks, compileHint } from './build/chunk-groups.ts';
@@ -20,6 +21,7 @@ if (!/^\/([\w.~-]+\/)*$/.test(base)) throw new Error(`BASE_PATH must begin and e
 
 export default defineConfig(({ command }) => {
   const id = command === 'build' ? buildId(root) : 'development';
+  const licences = licencePlugins(root);
   return {
     root,
     base,
@@ -32,9 +34,11 @@ export default defineConfig(({ command }) => {
       preview(),
       sharedWorkers(),
       browserCheck(root),
-      browserFallbacks(root),
+      browserFallbacks(root, [licences.collect]),
       rendererStyles(),
       site(id),
+      licences.collect,
+      licences.write,
     ],
     define: {
       'import.meta.env.BUILD_ID': JSON.stringify(id),
@@ -64,7 +68,7 @@ export default defineConfig(({ command }) => {
     // A worker needs nearly all of its code at once, so it gets a single file.
     worker: {
       format: 'es',
-      plugins: () => [sqliteAlone(), browserCheck(root)],
+      plugins: () => [sqliteAlone(), browserCheck(root), licences.collect],
       rolldownOptions: { checks: { bundlerTimings: false }, output: { codeSplitting: false } },
     },
   };

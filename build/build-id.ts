@@ -5,7 +5,7 @@ import { courseFolder } from '#authoring/course-folder.ts';
 import { filesOfCourse } from '#authoring/parse/read-content.ts';
 
 /** All files and folders that a build is made from, beside the course. */
-const sources = ['index.html', 'vite.config.ts', 'package-lock.json', 'authoring', 'build', 'public', 'src'];
+const sources = ['LICENSE', 'index.html', 'vite.config.ts', 'package-lock.json', 'authoring', 'build', 'public', 'src'];
 
 /** A hash of the sources, so that the same sources always give the same build. The variable `BUILD_ID` overrides it. */
 export function buildId(root: string): string {

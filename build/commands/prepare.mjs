@@ -10,7 +10,7 @@ import { markAsInstalled, root, run, setUp } from './set-up.mjs';
 if (process.env['_PACOTE_NO_PREPARE_'] && process.env.npm_config_global === 'true') {
   console.error(
     'npm cannot install Quorum globally from a Git URL. Omit --global, ' +
-      'or run "npm pack" with the URL and install the file that it writes.',
+      'or run "npm pack --allow-git=all" with the URL and install the file that it writes.',
   );
   process.exit(1);
 }

@@ -36,11 +36,12 @@ const run = async (cwd: string, program: string, ...words: string[]): Promise<st
   (await promisify(execFile)(program, words, { cwd, env })).stdout.trim();
 
 /** Installs a package into an empty folder, and returns the path of its command. */
-async function install(folder: string, source: string): Promise<string> {
+async function install(folder: string, source: string, ...flags: string[]): Promise<string> {
   const home = mkdtempSync(join(folder, 'home-'));
-  await run(home, 'npm', 'install', '--prefix', '.', '--prefer-offline', '--no-audit', '--no-fund', source);
+  await run(home, 'npm', 'install', '--prefix', '.', '--prefer-offline', '--no-audit', '--no-fund', ...flags, source);
   const names = readdirSync(join(home, 'node_modules')).filter((name) => !name.startsWith('.'));
   expect(names.toSorted()).toEqual([...Object.keys(manifest.dependencies), 'quorum'].toSorted());
+  expect(readdirSync(join(home, 'node_modules/quorum/dist-package'))).toContain('licences.txt');
   return join(home, 'node_modules/.bin/quorum');
 }
 
@@ -127,9 +128,10 @@ test('a Git URL installs a course that works offline', otherInstalls, async ({ f
   await run(repository, 'git', ...author, 'commit', '--quiet', '--message', 'Add Quorum');
 
   const url = `git+${pathToFileURL(repository).href}`;
-  const globally = run(folder, 'npm', 'install', '--global', '--prefix', 'global', '--prefer-offline', url);
+  const allowGit = '--allow-git=all';
+  const globally = run(folder, 'npm', 'install', '--global', '--prefix', 'global', '--prefer-offline', allowGit, url);
   await expect(globally).rejects.toThrow('cannot install Quorum globally from a Git URL');
 
-  const quorum = await install(folder, url);
+  const quorum = await install(folder, url, allowGit);
   await studyOffline(page, await start(folder, quorum, [], { PORT: '0' }));
 });

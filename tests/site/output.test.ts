@@ -88,3 +88,21 @@ test('the page on which authors look at a single question is not deployed', () =
   expect(texts.filter((file) => /Answered wrong|All ids/.test(site.read(file)))).toEqual([]);
   expect(site.files.filter((file) => file.startsWith('dev/'))).toEqual([]);
 });
+
+test.each([
+  ['the app', 'Quorum', 'Permission is hereby granted'],
+  ['the pages', 'preact', 'Permission is hereby granted'],
+  ['the sync worker', 'aws4fetch', 'Permission is hereby granted'],
+  ['the package worker', 'pbf', 'Redistribution and use'],
+  ['the WebAssembly', '@sqlite.org/sqlite-wasm', 'Apache License'],
+  ['the service worker', 'workbox-core', 'Permission is hereby granted'],
+  ['the fallbacks', 'core-js', 'Permission is hereby granted'],
+  ['the font', '@fontsource/stix-two-math', 'SIL OPEN FONT LICENSE'],
+])('the licences cover %s', (_, name, words) => {
+  const notices = site.read('licences.txt').split(/^={80}$/m);
+  expect(notices.find((notice) => notice.trim().split(/\s/)[0] === name)).toContain(words);
+});
+
+test('the sources page links to the licences, and the router leaves that link to the browser', () => {
+  expect(site.read('you/sources/index.html')).toContain('<a href="/licences.txt" target="_blank"');
+});

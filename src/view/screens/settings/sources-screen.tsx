@@ -1,6 +1,7 @@
 import { counted } from '#base/counted.ts';
 import type { TrackFront } from '#content/compiled.ts';
 import type { Source } from '#content/reference/source.ts';
+import { href } from '#services/device/navigation-service.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { SourceLine } from '#ui/text/source-line.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
@@ -94,16 +95,6 @@ function SourcesView({ data: { sources } }: { readonly data: TrackFront }) {
 const byAuthor = (one: Source, other: Source): number =>
   one.author.localeCompare(other.author, 'en') || one.year - other.year || one.title.localeCompare(other.title, 'en');
 
-/** The packages that run in the learner's browser, and what each is for. */
-const builtWith: readonly (readonly [string, string])[] = [
-  ['preact', 'the interface'],
-  ['@preact/signals', 'state'],
-  ['idb', 'storage'],
-  ['ts-fsrs', 'the memory model, FSRS-6'],
-  ['workbox', 'offline support'],
-  ['zod', 'validating backups'],
-];
-
 function Licence({ hasSources }: { readonly hasSources: boolean }) {
   return (
     <section id="licence" class={`stack ${styles.group}`}>
@@ -112,17 +103,14 @@ function Licence({ hasSources }: { readonly hasSources: boolean }) {
         Quorum is free software under the MIT licence: you can use, change and share it as long as you keep the
         copyright notice.{hasSources && ' The sources belong to their authors; the course only cites them.'}
       </p>
-      <h3>Built with</h3>
-      <dl class={`lines ${styles.built}`}>
-        {builtWith.map(([name, use]) => (
-          <div key={name}>
-            <dt>
-              <code>{name}</code>
-            </dt>
-            <dd>{use}</dd>
-          </div>
-        ))}
-      </dl>
+      <p class="read">
+        Quorum includes open-source libraries and a font, which have their own licences. You need to be online to open
+        the{' '}
+        <a href={href('/licences.txt')} target="_blank" rel="noreferrer">
+          full licence texts
+        </a>
+        .
+      </p>
     </section>
   );
 }
