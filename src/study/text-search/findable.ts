@@ -7,7 +7,7 @@ import { SUMMARY_ID, textsOfSummary } from '#content/lessons/summary.ts';
 import type { Concept } from '#content/reference/concept.ts';
 
 export interface Findable extends Omit<SearchEntry, 'kind' | 'texts'> {
-  readonly kind: SearchEntry['kind'] | 'card' | 'ownCard' | 'note';
+  readonly kind: SearchEntry['kind'] | 'card' | 'ownCard' | 'ownDeck' | 'note';
   readonly passages: readonly Passage[];
 }
 

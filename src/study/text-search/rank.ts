@@ -42,6 +42,7 @@ const kindWeights: Record<Findable['kind'], number> = {
   sheet: 0.8,
   page: 0.8,
   ownCard: 1,
+  ownDeck: 1,
   note: 1.2,
 };
 

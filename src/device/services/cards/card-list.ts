@@ -3,8 +3,8 @@ import { ok, type Result } from '#base/result.ts';
 import { plainWordsOf } from '#content/own-cards/card-words.ts';
 import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
 import { plainText } from '#content/text/markup.ts';
-import type { Collection } from '#planner/collection.ts';
-import { type Import, importsOf, noImports } from '#progress/decks/imports.ts';
+import { deckNamesOf } from '#progress/decks/deck-naming.ts';
+import { type Import, importsOf, importsWithCards, noImports } from '#progress/decks/imports.ts';
 import { compareText } from '#progress/log/order.ts';
 import { IMPORT_FIELD, isPresent, textOf, type WritingRow } from '#progress/writing/writing.ts';
 import type { Services } from '#services/services.ts';
@@ -23,11 +23,18 @@ export interface ListedCard {
   readonly isDeleted: boolean;
 }
 
+export interface ImportedDeck extends Import {
+  /** As shown, so no other imported deck has it. */
+  readonly name: string;
+}
+
 export interface CardList {
   /** The learner's own cards, the newest first, and then those of the course in the order in which they are taught. */
   readonly cards: readonly ListedCard[];
   readonly own: readonly ListedCard[];
   readonly imports: readonly Import[];
+  /** The imports that still have cards. */
+  readonly importedDecks: readonly ImportedDeck[];
   readonly collection: Collection;
 }
 
@@ -53,8 +60,12 @@ export async function readCardList(
     const words = searchable([...texts, names.get(card.concept) ?? ''].join('\n'));
     return { card, words, fromImport: '', isDeleted: false };
   });
-  const imports = importsOf(writingsOf(own), importsRow.value ?? noImports);
-  return ok({ cards: [...own, ...ofCourse], own, imports, collection });
+  const ownWritings = writingsOf(own);
+  const imports = importsOf(ownWritings, importsRow.value ?? noImports);
+  const withCards = importsWithCards(imports, ownWritings);
+  const deckNames = deckNamesOf(withCards);
+  const importedDecks = withCards.map((each) => ({ ...each, name: deckNames.get(each.id) ?? '' }));
+  return ok({ cards: [...own, ...ofCourse], own, imports, importedDecks, collection });
 }
 
 /** The texts of the own cards among these, each once. */

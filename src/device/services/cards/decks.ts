@@ -23,6 +23,13 @@ export function deckIdOf(card: StudyCard, imports: readonly Import[]): string {
   return oldest ? importDeck(oldest) : WRITTEN_DECK;
 }
 
+export const holdsCard = ({ keys }: Import, card: StudyCard): boolean =>
+  'writing' in card && keys.has(card.writing.key);
+
+/** The names of all imported decks that list this card. */
+export const deckNamesOfCard = (card: StudyCard, { importedDecks }: CardList): readonly string[] =>
+  importedDecks.filter((deck) => holdsCard(deck, card)).map(({ name }) => name);
+
 export interface DeckCounts {
   /** The deck's share of today's review. */
   readonly today: number;

@@ -5,7 +5,7 @@ import type { IncomingCard } from '#card-files/file-card.ts';
 import type { Pause } from '#card-files/limits.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { type CardText, partsOfText } from '#content/own-cards/own-card.ts';
-import { deckNameOf, suggestedNameOf } from '#progress/decks/deck-naming.ts';
+import { deckNameOf, storedNameOf, suggestedNameOf } from '#progress/decks/deck-naming.ts';
 import {
   currentNamesOf,
   type Import,
@@ -34,6 +34,8 @@ import { lastTextOf } from './stored-texts.ts';
 export interface ImportStamp {
   /** The name of the file, or `PASTED`. */
   readonly name: string;
+  /** What the file calls its deck. An update ignores this, because the deck already has a name. */
+  readonly declaredName?: string | undefined;
   readonly now: Instant;
   /** The version of every text that it writes. */
   readonly version: string;
@@ -109,9 +111,9 @@ export async function planImport(
   return ok({
     version: stamp.version,
     import: planned,
-    deckName: suggestedNameOf(continued ?? planned, decks),
-    impliedName: deckNameOf(planned, decks),
-    ...(continued && { continuedName: deckNameOf(continued, decks) }),
+    deckName: continued ? suggestedNameOf(continued, decks) : suggestedNameOf(planned, decks, stamp.declaredName),
+    impliedName: storedNameOf(planned) ?? deckNameOf(planned, decks),
+    ...(continued && { continuedName: storedNameOf(continued) ?? deckNameOf(continued, decks) }),
     holds: texts.map(({ key }) => key).filter((key) => !continued?.keys.has(key) && !isWrittenByHand(key, known)),
     texts,
     repeated: file.repeated,

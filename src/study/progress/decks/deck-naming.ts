@@ -1,26 +1,35 @@
 /** What an import's deck is called. The name is kept apart from the label, because a newer file is matched by label. */
 import { capitalized } from '#base/capitalized.ts';
+import { groupedBy } from '#base/grouped-by.ts';
 import type { EventBody } from '#progress/log/event.ts';
+import { compareText } from '#progress/log/order.ts';
 import { type Import, nameInLabel } from './imports.ts';
 
 type Nameable = Pick<Import, 'id' | 'label' | 'names'>;
 
-/** A deck without a stored name is named after its file, with the time if another such deck has the same name. */
-export function deckNameOf(deck: Nameable, all: readonly Nameable[]): string {
-  const name = plainNameOf(deck);
-  const isNamesake = (other: Nameable): boolean =>
-    other.id !== deck.id && other.names.length === 0 && plainNameOf(other) === name;
-  return deck.names.length === 0 && all.some(isNamesake) ? deck.label : name;
+/** The name to show for each deck, by its ID. No two are the same, even if devices chose one name before they synced. */
+export function deckNamesOf(all: readonly Nameable[]): ReadonlyMap<string, string> {
+  const groups = groupedBy(all, plainNameOf);
+  const [names, taken] = [new Map<string, string>(), new Set<string>()];
+  // Sorted by ID, so that every device numbers the decks alike.
+  for (const deck of all.toSorted((one, other) => compareText(one.id, other.id))) {
+    const name = freeName(nameAmong(deck, groups.get(plainNameOf(deck)) ?? []), taken);
+    names.set(deck.id, name);
+    taken.add(name);
+  }
+  return names;
 }
 
+/** `deck` doesn't have to be among `all` yet. */
+export const deckNameOf = (deck: Nameable, all: readonly Nameable[]): string =>
+  deckNamesOf([deck, ...all.filter(({ id }) => id !== deck.id)]).get(deck.id) ?? '';
+
+export const storedNameOf = ({ names }: Nameable): string | undefined => names.at(-1)?.name;
+
 /** The deck's stored name or, without one, a name that no other deck has, such as "Flashcards (2)". */
-export function suggestedNameOf(deck: Nameable, all: readonly Nameable[]): string {
-  const name = plainNameOf(deck);
-  if (deck.names.length > 0) return name;
+export function suggestedNameOf(deck: Nameable, all: readonly Nameable[], declaredName = ''): string {
   const taken = new Set(all.filter(({ id }) => id !== deck.id).map(plainNameOf));
-  let number = 1;
-  while (taken.has(numberedName(name, number))) number += 1;
-  return numberedName(name, number);
+  return storedNameOf(deck) ?? freeName(shortened(tidiedName(declaredName).normalize()) || plainNameOf(deck), taken);
 }
 
 export const numberedName = (name: string, number: number): string => (number === 1 ? name : `${name} (${number})`);
@@ -35,7 +44,33 @@ export const deckNamed = ({ id, names }: Pick<Import, 'id' | 'names'>, name: str
   replaces: names.map((each) => each.version),
 });
 
-const plainNameOf = ({ names, label }: Nameable): string => names.at(-1)?.name ?? readableName(nameInLabel(label));
+/** Normalised, because a file's name can encode an accent differently from a keyboard. */
+const plainNameOf = (deck: Nameable): string =>
+  (storedNameOf(deck) ?? readableName(nameInLabel(deck.label))).normalize();
+
+/** Decks with the same name show their file, and also its time if that isn't enough. `namesakes` includes `deck`. */
+function nameAmong(deck: Nameable, namesakes: readonly Nameable[]): string {
+  if (namesakes.length === 1) return plainNameOf(deck);
+  if (namesakes.every(({ names }) => names.length === 0)) return deck.label;
+  const file = nameInLabel(deck.label);
+  const sharesFile = namesakes.some((other) => other !== deck && nameInLabel(other.label) === file);
+  return `${plainNameOf(deck)} (${sharesFile ? deck.label : file})`;
+}
+
+function freeName(name: string, taken: ReadonlySet<string>): string {
+  let number = 1;
+  while (taken.has(numberedName(name, number))) number += 1;
+  return numberedName(name, number);
+}
+
+/** Leaves room for a number within the limit on a deck's name. */
+const LONGEST_SUGGESTION_CHARACTERS = 70;
+
+/** Cuts at a space if there's one near the end, and never within a surrogate pair. */
+const shortened = (name: string): string =>
+  name.length <= LONGEST_SUGGESTION_CHARACTERS
+    ? name
+    : `${name.slice(0, LONGEST_SUGGESTION_CHARACTERS).replace(/ \S{0,20}$|[\uD800-\uDBFF]$/, '')}…`;
 
 /** "on_call.txt" becomes "On call". */
 function readableName(file: string): string {

@@ -25,6 +25,7 @@ import { ChangeButtons } from './change-buttons.tsx';
 interface CardDetailsProps {
   readonly listed: ListedCard;
   readonly collection: CardList['collection'];
+  readonly deckNames: readonly string[];
   readonly onApply: (change: CardChange) => void;
   readonly onClose: () => void;
 }
@@ -39,7 +40,7 @@ const labels = {
 };
 
 /** One card with its answer, its history and the paragraph that teaches it, and what can be done with it. */
-export function CardDetails({ listed, collection, onApply, onClose }: CardDetailsProps) {
+export function CardDetails({ listed, collection, deckNames, onApply, onClose }: CardDetailsProps) {
   const { card, isDeleted, fromImport } = listed;
   const { progress } = useServices();
   const row = collection.rows.get(card.id);
@@ -60,6 +61,11 @@ export function CardDetails({ listed, collection, onApply, onClose }: CardDetail
           {aboutCard(listed, collection)}
           {status.kind === 'learning' && ` · estimated recall ${Math.round(status.recall * 100)}\u00a0%`}
         </p>
+        {deckNames.map((name) => (
+          <p key={name} class="quiet">
+            Deck: <bdi>{name}</bdi>
+          </p>
+        ))}
         {isOwn && card.text.tags.length > 0 && <p class="quiet">Tags: {card.text.tags.join(', ')}</p>}
         {fromImport && <p class="quiet">Imported from {fromImport}</p>}
         <EarlierWording card={card} row={row} />

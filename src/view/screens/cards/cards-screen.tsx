@@ -6,6 +6,7 @@ import { PageHeader } from '#features/page/page-header.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
 import { documentTitle, type Screen } from '#features/page/screen.ts';
 import { noFilter } from '#services/cards/card-filter.ts';
+import { deckNamesOfCard } from '#services/cards/decks.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { CardBrowser } from './card-browser.tsx';
@@ -90,6 +91,7 @@ function CardsView({ data }: { readonly data: CardsData }): VNode {
           key={openId}
           listed={opened}
           collection={collection}
+          deckNames={list ? deckNamesOfCard(opened.card, list) : []}
           onClose={() => setOpenId('')}
           onApply={(chosen) => {
             setOpenId('');

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { DeckNameField, isNameTooLong } from '#features/cards/deck-name-field.tsx';
-import { tidiedName } from '#progress/decks/deck-naming.ts';
+import { storedNameOf, tidiedName } from '#progress/decks/deck-naming.ts';
 import type { Import } from '#progress/decks/imports.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
@@ -24,8 +24,8 @@ const NAME_MISSING = 'Enter a name for the deck.';
 
 export function RenameDialog({ model, imported, name, onClose }: RenameDialogProps): VNode {
   // A name that sync brings in while the learner is typing hasn't been seen, so saving must not replace it.
-  const [seen] = useState({ imported, name });
-  const [typed, setTyped] = useState(name);
+  const [seen] = useState({ imported, name: storedNameOf(imported) ?? name });
+  const [typed, setTyped] = useState(seen.name);
   const [wasSubmitted, setSubmitted] = useState(false);
   const field = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => {

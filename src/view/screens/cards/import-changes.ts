@@ -2,7 +2,7 @@
 import { checksumOf } from '#base/checksum.ts';
 import { counted } from '#base/counted.ts';
 import { keyOfOwnCard } from '#content/own-cards/own-card-id.ts';
-import { deckNamed, numberedName } from '#progress/decks/deck-naming.ts';
+import { deckNamed, numberedName, storedNameOf } from '#progress/decks/deck-naming.ts';
 import { type Import, importChanged, keysOnlyOf, labelOn } from '#progress/decks/imports.ts';
 import { deletionOf, textsWritten } from '#progress/writing/writing-edits.ts';
 import type { WritingRow } from '#progress/writing/writing.ts';
@@ -74,7 +74,7 @@ export function splitOf(whole: Import, list: CardList): CardChange {
     events: (version) => [
       ...importChanged(whole, version, 'releases', [...whole.keys]),
       ...parts.flatMap((part) => importChanged(part, version, 'holds', [...part.keys])),
-      ...named.map((part, index) => deckNamed(part, numberedName(name, index + 1), version)),
+      ...named.map((part, index) => deckNamed(part, numberedName(storedNameOf(whole) ?? name, index + 1), version)),
     ],
     undo: (version) => [{ kind: 'importUndone', version }],
   };

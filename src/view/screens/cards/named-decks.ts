@@ -3,9 +3,9 @@ import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import { DEEPER_DECK_NAME, WRITTEN_DECK_NAME } from '#features/cards/deck-names.ts';
 import { deckNameOf } from '#progress/decks/deck-naming.ts';
-import { type Import, importsWithCards } from '#progress/decks/imports.ts';
+import type { Import } from '#progress/decks/imports.ts';
 import { queryOfFilter } from '#services/cards/card-filter.ts';
-import { type CardList, writingsOf } from '#services/cards/card-list.ts';
+import type { CardList } from '#services/cards/card-list.ts';
 import { conceptDeck, DEEPER_DECK, importDeck, WRITTEN_DECK } from '#services/cards/decks.ts';
 import type { Hue } from '#ui/styles/hue.ts';
 
@@ -35,13 +35,7 @@ export const conceptDecks = ({ keyConcepts, modules }: CardsData): readonly Name
     hue: modules.find(({ id }) => id === concept.module)?.hue,
   }));
 
-export const importDecks = (list: CardList): readonly NamedDeck[] =>
-  listedImports(list).map((imported, _, all) => ({
-    id: importDeck(imported),
-    name: deckNameOf(imported, all),
-    imported,
-  }));
+export const importDecks = ({ importedDecks }: CardList): readonly NamedDeck[] =>
+  importedDecks.map((imported) => ({ id: importDeck(imported), name: imported.name, imported }));
 
-export const importName = (imported: Import, list: CardList): string => deckNameOf(imported, listedImports(list));
-
-const listedImports = ({ imports, own }: CardList): readonly Import[] => importsWithCards(imports, writingsOf(own));
+export const importName = (imported: Import, list: CardList): string => deckNameOf(imported, list.importedDecks);

@@ -1,8 +1,10 @@
-/** The learner's notes and cards as things that the search can find. */
+/** The learner's notes, decks and cards as things that the search can find. */
 import { useEffect, useState } from 'preact/hooks';
 import { plainWordsOf } from '#content/own-cards/card-words.ts';
 import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
-import { type CardList, type ListedCard, readCardList } from '#services/cards/card-list.ts';
+import { queryOfFilter } from '#services/cards/card-filter.ts';
+import { type CardList, type ImportedDeck, type ListedCard, readCardList } from '#services/cards/card-list.ts';
+import { deckNamesOfCard, importDeck } from '#services/cards/decks.ts';
 import { shownWords } from '#services/cards/study-card.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { useServices } from '#services/services.ts';
@@ -31,14 +33,16 @@ export function useCardList(): CardList | null | undefined {
 
 export function ownTextsOf(notes: readonly Note[], list: CardList | null | undefined): OwnTexts {
   const findableNotes = notes.map(findableNote);
+  const decks = list?.importedDecks.map(findableDeck) ?? [];
   const cards = list?.cards.filter((listed) => isOwn(listed, list)) ?? [];
   const texts = [
     ...notes.map(({ title, text, quote }) => normalized([title, text, quote].join(' '))),
+    ...decks.map(({ title }) => normalized(title)),
     ...cards.map(({ words }) => words),
   ];
   return {
     hasWord: (word) => texts.some((text) => hasWord(text, word)),
-    closestTo: (terms) => [...findableNotes, ...(list ? closestCards({ ...list, cards }, terms) : [])],
+    closestTo: (terms) => [...findableNotes, ...decks, ...(list ? closestCards({ ...list, cards }, terms) : [])],
   };
 }
 
@@ -55,8 +59,18 @@ const findableNote = ({ title, path, text, quote }: Note): Findable => ({
   passages: [text, quote].filter(Boolean).map((one) => ({ text: one })),
 });
 
+const findableDeck = (deck: ImportedDeck): Findable => ({
+  kind: 'ownDeck',
+  title: deck.name,
+  path: `/cards/${queryOfFilter({ deck: importDeck(deck) })}`,
+  about: '',
+  words: '',
+  passages: [],
+});
+
 /** The cards that have the most of the terms. This only looks for substrings, which is fast enough for 20,000. */
-function closestCards({ cards, collection }: CardList, terms: readonly WeighedTerm[]): readonly Findable[] {
+function closestCards(list: CardList, terms: readonly WeighedTerm[]): readonly Findable[] {
+  const { cards, collection } = list;
   const wanted = terms.map(({ forms, rarity }) => {
     const likeliest = [...forms].sort(([, one], [, other]) => other - one).slice(0, MOST_FORMS);
     // The stem of "retry" is "retri", which is no substring of it.
@@ -83,7 +97,7 @@ function closestCards({ cards, collection }: CardList, terms: readonly WeighedTe
         kind: 'ownCard',
         title: promptLine(card, row),
         path: `/cards/?card=${encodeURIComponent(card.id)}`,
-        about: '',
+        about: deckNamesOfCard(card, list).join(' · '),
         words: '',
         passages: [{ text: back.join(' · ') }],
       };

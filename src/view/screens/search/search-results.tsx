@@ -27,6 +27,7 @@ const kindNames: Record<Findable['kind'], string> = {
   page: 'Page',
   card: 'Card',
   ownCard: 'Your card',
+  ownDeck: 'Your deck',
   note: 'Your note',
 };
 

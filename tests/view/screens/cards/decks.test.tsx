@@ -5,6 +5,7 @@ import { deckNamed } from '#progress/decks/deck-naming.ts';
 import { textsWritten } from '#progress/writing/writing-edits.ts';
 import { cardsScreen } from '#screens/cards/cards-screen.tsx';
 import { reviewScreen } from '#screens/review/review-screen.tsx';
+import { filterCards, noFilter } from '#services/cards/card-filter.ts';
 import { readCardList } from '#services/cards/card-list.ts';
 import { countDecks, importDeck } from '#services/cards/decks.ts';
 import { readFilteredReview } from '#services/cards/read-filtered-review.ts';
@@ -220,4 +221,15 @@ test('the decks give way to a search and return when it is emptied, while the fi
   fireEvent.input(field, { target: { value: '' } });
   await decks();
   expect(document.activeElement).toBe(field);
+});
+
+test('a deck’s name finds its cards, and is shown in their details', async () => {
+  const { import: made } = await importCards(services, numberedCards(2));
+  await append(services, deckNamed(made, 'Field Botany', 'named'));
+  const list = await valueOf(readCardList(services));
+  const queries = ['botany', 'botany 2?', 'deck:"field botany"', '-deck:field*', 'tag:field*'];
+  expect(queries.map((q) => filterCards(list, { ...noFilter, q }).length)).toEqual([2, 1, 2, 3, 0]);
+  await open('/cards/?q=botany');
+  fireEvent.click(await screen.findByRole('button', { name: /^Mine 1/ }));
+  expect((await screen.findByRole('dialog')).textContent).toContain('Deck: Field Botany');
 });

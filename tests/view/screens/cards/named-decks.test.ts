@@ -91,3 +91,14 @@ test('two devices that rename a deck before syncing show the later name, and kee
   await sync(laptop, phone);
   expect(await storedNames(phone)).toEqual(['Locks and leases']);
 });
+
+test('a deck that is renamed to another deck’s name shows its file, and an update doesn’t store that', async () => {
+  const device = fakeServices();
+  await importCards(device, numberedCards(1), 'mine', 'birds.txt');
+  await importCards(device, numberedCards(2).slice(1), 'mine', 'trees.txt');
+  await rename(device, 'Birds');
+  expect(await shownNames(device)).toEqual(['Birds (trees.txt)', 'Birds (birds.txt)']);
+  const update = await importCards(device, numberedCards(3).slice(1), 'mine', 'trees.txt');
+  expect(update).toMatchObject({ deckName: 'Birds', continuedName: 'Birds' });
+  expect(await storedNames(device)).toEqual(['Birds']);
+});

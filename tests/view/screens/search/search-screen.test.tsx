@@ -6,6 +6,7 @@ import { searchScreen } from '#screens/search/search-screen.tsx';
 import { ContentUnavailable, type ContentService } from '#services/content/content-service.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { importCards, numberedCards } from '#tests/support/own-cards.ts';
 
 const at = (url: string) => history.replaceState(null, '', url);
 beforeEach(() => at('/search/'));
@@ -130,4 +131,14 @@ test('a query that is typed before the index is ready shows that it was taken', 
   find('bridge');
   await screen.findByText('Searching…');
   expect(screen.queryByText(/Search the whole course/)).toBeNull();
+});
+
+test('an imported deck is found by its name', async () => {
+  const services = fakeServices(fixtureContent());
+  const { import: made } = await importCards(services, numberedCards(2), 'mine', 'botany.csv');
+  await renderScreen(searchScreen, {}, services);
+  find('botany');
+  const link = await screen.findByRole('link', { name: 'Botany' });
+  expect(link.getAttribute('href')).toBe(`/cards/?deck=import%3A${made.id}`);
+  screen.getByRole('link', { name: '2 cards with these words' });
 });
