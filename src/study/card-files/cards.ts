@@ -29,7 +29,7 @@ import {
   type Side,
   withoutGaps,
 } from './sides.ts';
-import type { CardTable } from './table.ts';
+import { type CardTable, hasSheetHeader } from './table.ts';
 
 /** Only its name tells whether a note type asks in both directions, and Anki translates the names. */
 const REVERSED =
@@ -81,9 +81,9 @@ function withLine(text: CardText, line = ''): CardText {
 }
 
 /** Quizlet does not quote an answer of several lines. Spreadsheets and Anki put a tab into every row. */
-const continuesAnswer = ({ separator, headers, hasNames }: CardTable, { cells }: Row): boolean =>
-  (separator === '\t' ? !hasNames : isCustomSeparator(separator)) &&
-  !headers.isAnki &&
+const continuesAnswer = (table: CardTable, { cells }: Row): boolean =>
+  (table.separator === '\t' ? !hasSheetHeader(table) : isCustomSeparator(table.separator)) &&
+  !table.headers.isAnki &&
   cells.length === 1 &&
   !/^#|[?？]\s*$|\{\{c\d/.test(cells[0] ?? '');
 

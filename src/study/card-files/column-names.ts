@@ -26,7 +26,7 @@ const namesByRole = {
 
 export type Role = keyof typeof namesByRole;
 
-const plain = (text: string): string =>
+export const plainName = (text: string): string =>
   text
     .toLowerCase()
     .normalize('NFKD')
@@ -34,14 +34,14 @@ const plain = (text: string): string =>
 
 const roles = new Map(
   Object.entries(namesByRole).flatMap(([role, names]) =>
-    names.split(/\s+/).map((name) => [plain(name).replaceAll('_', ' '), role as Role] as const),
+    names.split(/\s+/).map((name) => [plainName(name).replaceAll('_', ' '), role as Role] as const),
   ),
 );
 
 /** "Question", "QUESTIONS:", "front_text", "Correct answer" and "Back (English)" all name their column. */
 export function roleOf(cell: string): Role | undefined {
   if (cell.length > 40) return undefined;
-  const name = plain(cell)
+  const name = plainName(cell)
     .replaceAll(/\(.*\)|[*:._]/g, ' ')
     .trim()
     .replace(/^(?:#|correct|card|the)\s*(?=\S)| +(?:text|side)$/g, '');

@@ -3,7 +3,7 @@ import { isAsking, type Role, roleOf } from './column-names.ts';
 import { columnOf, headerOf } from './headers.ts';
 import { answerKeysAmong, holdsOptions } from './quiz/quiz-names.ts';
 import { filledCells, type Row, fractionWhere } from './rows.ts';
-import type { CardTable } from './table.ts';
+import { type CardTable, hasSheetHeader } from './table.ts';
 
 /** Indexes of columns, or -1 for none. */
 export interface Columns {
@@ -78,8 +78,8 @@ export function guessPlainColumns(table: CardTable, sample: readonly Row[]): Col
     roles.flatMap((role) => byName.filter((column) => roleOf(table.names[column] ?? '') === role))[0];
   const clues: Clues = {
     fields,
-    namedQuestion: named('question', 'term'),
-    namedAnswer: named('answer', 'meaning'),
+    namedQuestion: table.sideColumns?.question ?? named('question', 'term'),
+    namedAnswer: table.sideColumns?.answer ?? named('answer', 'meaning'),
     namedTags: named('tags', 'topic'),
     cellsOf,
     isFull: (column) => cellsOf(column).length >= sample.length / 2,
@@ -121,7 +121,7 @@ function guessTags(table: CardTable, { fields, namedTags, cellsOf }: Clues, last
   if (declared >= 0) return declared;
   if (namedTags !== undefined) return namedTags;
   const last = table.separator === '\t' ? table.names.length - 1 : table.usualWidth - 1;
-  return !table.hasNames && last > lastSide && fields.includes(last) && areTags(cellsOf(last)) ? last : -1;
+  return !hasSheetHeader(table) && last > lastSide && fields.includes(last) && areTags(cellsOf(last)) ? last : -1;
 }
 
 /** The fields that have text in some row whose note type does not use them. */

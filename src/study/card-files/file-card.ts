@@ -41,4 +41,6 @@ export interface FileCard extends IncomingCard {
 export interface FileCards {
   readonly cards: readonly FileCard[];
   readonly remarks: readonly Remark[];
+  /** What the file calls its deck. Empty or missing if it doesn't say. */
+  readonly declaredName?: string;
 }

@@ -15,6 +15,7 @@ import { namesQuiz } from './quiz/quiz-names.ts';
 import type { Remark } from './remark.ts';
 import { commonest, filledCells, hasGap, markdownRowsIn, type Row, rowsIn, fractionWhere } from './rows.ts';
 import { guessSeparator } from './separator.ts';
+import { type SideColumns, sideColumnsIn } from './side-names.ts';
 
 /** What the learner may decide instead of our guesses. */
 export interface TableChoices {
@@ -41,6 +42,10 @@ export interface CardTable extends Required<Omit<TableChoices, 'notation'>>, Pic
   readonly doubtfulRow: readonly string[] | undefined;
   /** One for each column, and empty where a column has no name. */
   readonly names: readonly string[];
+  /** Only for a header that releases up to 1.6.0 took for a card. The cells below it are still parsed as they were then. */
+  readonly sideColumns: SideColumns | undefined;
+  /** What a JSON file calls the deck around its cards. */
+  readonly title?: string;
   /** The number of cells that a row usually has. */
   readonly usualWidth: number;
   /** Whether there is text beyond the last column that is read. */
@@ -93,7 +98,7 @@ interface FileRows extends Pick<CardTable, 'headers' | 'separator' | 'separators
 export function tableOf(file: FileRows, choices: TableChoices): CardTable {
   const { all, keys, headers, separator, separators, isMarkdown } = file;
   const declared = keys ?? headers.values.get('columns')?.split(separator);
-  const { first, hasNames } = keys ? { first: 0, hasNames: true } : startOf(all, headers, choices.hasNames);
+  const { first, hasNames, sideColumns } = headerRowOf(file, choices.hasNames);
   const nameRow = hasNames && !keys ? all[first] : undefined;
   const remarks = [...file.remarks, ...all.slice(0, first).map((row): Remark => ({ row, kind: 'title' }))];
   const named = nameRow?.cells ?? declared ?? [];
@@ -102,7 +107,9 @@ export function tableOf(file: FileRows, choices: TableChoices): CardTable {
   const widths = rows.map(({ cells }) => cells.length).filter((length) => length > 1);
   const html = headerOf(headers, 'html').toLowerCase();
   const isHtmlGuessed =
-    html !== 'true' && html !== 'false' && guessHtml(rows, headers, separator === '\t' && !hasNames);
+    html !== 'true' &&
+    html !== 'false' &&
+    guessHtml(rows, headers, separator === '\t' && !hasSheetHeader({ hasNames, sideColumns }));
   return {
     headers,
     separators,
@@ -111,16 +118,34 @@ export function tableOf(file: FileRows, choices: TableChoices): CardTable {
     doubtfulRow: isMarkdown || keys ? undefined : doubtfulRowOf(all, first, headers),
     separator,
     hasNames,
+    sideColumns,
     isHtml: choices.isHtml ?? (html === 'true' || isHtmlGuessed),
     isHtmlGuessed: isHtmlGuessed && !isMarkdown,
     isPlainText: !(choices.isHtml ?? html !== 'false'),
     notation: choices.notation,
     names: Array.from({ length: Math.min(width, MOST_COLUMNS) }, (_, index) => named[index]?.trim() ?? ''),
-    usualWidth: named.length || (commonest(widths) ?? 1),
+    usualWidth: (sideColumns ? declared?.length : named.length) || (commonest(widths) ?? 1),
     rows,
     remarks,
     hasMoreColumns: width > MOST_COLUMNS && rows.some(({ cells }) => filledCells(cells.slice(MOST_COLUMNS)).length > 0),
   };
+}
+
+/** Whether the header shows that the file comes from a spreadsheet, rather than from Quizlet or an old version of Anki. */
+export const hasSheetHeader = ({ hasNames, sideColumns }: Pick<CardTable, 'hasNames' | 'sideColumns'>): boolean =>
+  hasNames && !sideColumns;
+
+function headerRowOf({ all, keys, headers }: FileRows, chosen: boolean | undefined) {
+  if (keys) return { first: 0, hasNames: true, sideColumns: undefined };
+  const sideColumns = chosen === false ? undefined : sideColumnsOf(all, headers);
+  return { ...startOf(all, headers, sideColumns ? true : chosen), sideColumns };
+}
+
+function sideColumnsOf(rows: readonly Row[], headers: Headers): SideColumns | undefined {
+  const { first, hasNames } = startOf(rows, headers, undefined);
+  // Anki's own exports have such columns, and never a row of names.
+  const isExport = (['guid', 'notetype', 'deck', 'tags'] as const).some((role) => columnOf(headers, role) >= 0);
+  return hasNames || isExport ? undefined : sideColumnsIn(rows[first]?.cells.slice(0, MOST_COLUMNS) ?? []);
 }
 
 function withOptions(rows: readonly Row[], names: readonly string[]): readonly Row[] {
@@ -162,7 +187,11 @@ const isMarkdownTable = (lines: readonly string[], separator: string, { isAnki }
 function doubtfulRowOf(rows: readonly Row[], first: number, headers: Headers): readonly string[] | undefined {
   const cells = rows[first]?.cells ?? [];
   if (headers.isAnki || namesBothSides(cells)) return undefined;
-  return looksLikeNames(cells) || startOf(rows, headers, undefined).hasNames ? cells : undefined;
+  return looksLikeNames(cells) ||
+    sideColumnsIn(cells.slice(0, MOST_COLUMNS)) ||
+    startOf(rows, headers, undefined).hasNames
+    ? cells
+    : undefined;
 }
 
 /** Rows that were copied from a chat or a README still have the fence of their block around them. */

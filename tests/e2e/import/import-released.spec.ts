@@ -4,6 +4,7 @@ import { isPresent, textsOf } from '#progress/writing/writing.ts';
 import {
   CONCEPT_CARDS_RELEASE,
   DAY_LIST_RELEASE,
+  DECKS_RELEASE,
   EXTRA_STEPS_RELEASE,
   IMPORTS_RELEASE,
   LAST_RELEASE,
@@ -21,10 +22,20 @@ test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 const headline = (page: Page) => page.locator('main').getByText(/^Found/);
 const cards = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
 
-/** Each release misreads the first cards of its file. `added` counts those that it takes for a part of another. */
+/** Each release misreads the first cards of its file. `added` counts those that it takes for a part of another, and `newRows`. */
 const files = [
   {
     release: LAST_RELEASE,
+    name: 'sides.csv',
+    text: 'FRONTSIDE;BACKSIDE\nLease?;Lock\nName a quorum;Majority\nWhat is a WAL?;A log',
+    // The header's card stays, because a new parser never removes a stored card.
+    answers: ['BACKSIDE', 'Lock', 'Majority', 'My log', 'Raft'],
+    newRows: '\nName a protocol;Raft',
+    added: 1,
+    hasDecks: true,
+  },
+  {
+    release: DECKS_RELEASE,
     name: 'quiz.json',
     text: JSON.stringify([
       { question: 'Lease?', options: ['Lock', 'Log'], answer: 0 },
@@ -104,7 +115,7 @@ async function reviewFirstOf(page: Page, name: string, hasDecks: boolean): Promi
 const textsByKey = async (page: Page) =>
   new Map((await storedRows(page, 'ownCard')).filter(isPresent).map((row) => [row.key, textsOf(row)]));
 
-for (const { release, name, text, answers, added = 0, hasDecks = false } of files)
+for (const { release, name, text, answers, newRows = '', added = 0, hasDecks = false } of files)
   test(
     `what ${release} imported is found again, and it syncs two decks with the same guids and questions`,
     release === LAST_RELEASE ? {} : olderReleases,
@@ -125,7 +136,7 @@ for (const { release, name, text, answers, added = 0, hasDecks = false } of file
 
       await test.step('the same file on the laptop mends the same cards', async () => {
         const [before, schedules] = [await textsByKey(old), await storedRows(old, 'card')];
-        await importFile(page, name, text, /^Yes/);
+        await importFile(page, name, text + newRows, /^Yes/);
         const after = await textsByKey(page);
         expect([...after.keys()]).toEqual(expect.arrayContaining([...before.keys()]));
         expect(after.size).toBe(before.size + added);

@@ -43,18 +43,18 @@ test('a deck is reviewed, updated with a reworded card that keeps its schedule, 
     '0 started',
     '2 cards',
   ]);
-  await expect(page).toHaveTitle('Locks · Quorum');
+  await expect(page).toHaveTitle('Ops · Quorum');
   await page.getByRole('link', { name: 'Review 2 cards' }).tap();
   await expect(page.locator('main')).toContainText('Why does a lok');
   await gradeCard(page, 'Good');
 
   await open(page, 'cards/');
   await decks(page).tap();
-  await expect(page.getByRole('heading', { level: 1, name: 'Locks' })).toBeFocused();
+  await expect(page.getByRole('heading', { level: 1, name: 'Ops' })).toBeFocused();
   await page.getByRole('link', { name: /^Update from a file locks.md/ }).tap();
   await choose(page, 'locks-2.md', locks('lock'));
   await expect(headline(page)).toHaveText('Found 2 cards: 1 changed and 1 unchanged.');
-  await expect(page.getByText('This updates your deck “Locks”.')).toBeVisible();
+  await expect(page.getByText('This updates your deck “Ops”.')).toBeVisible();
   await expect(page.getByRole('list', { name: 'Reworded cards' }).locator('mark')).toHaveText(['lok', 'lock']);
   expect(await overflow(page)).toEqual([]);
   await page.getByLabel('This is the same card').uncheck();
@@ -69,10 +69,10 @@ test('a deck is reviewed, updated with a reworded card that keeps its schedule, 
   await button(page, 'Remove deck').tap();
   await expect(page.getByRole('dialog')).toContainText('deletes 2 cards, of which you’ve reviewed 1 and edited none');
   await page.getByRole('dialog').getByRole('button', { name: 'Remove', exact: true }).tap();
-  await expect(page.getByText('Removed “Locks” and 2 cards.')).toBeFocused();
+  await expect(page.getByText('Removed “Ops” and 2 cards.')).toBeFocused();
   await expect(decks(page)).toHaveCount(0);
   await button(page, 'Undo').tap();
-  await expect(decks(page)).toContainText(['Locks Imported · 2 cards']);
+  await expect(decks(page)).toContainText(['Ops Imported · 2 cards']);
 });
 
 test('Update asks again about another deck with the same questions, which then gets a deck of its own', async ({

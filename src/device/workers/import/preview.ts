@@ -21,7 +21,7 @@ export interface PlanChoices {
   readonly updates?: ImportStamp['updates'];
 }
 
-export interface Planning extends Omit<ImportStamp, 'continues' | 'updates'> {
+export interface Planning extends Omit<ImportStamp, 'declaredName' | 'continues' | 'updates'> {
   readonly choices: PlanChoices;
   /** The ids of the course's cards. */
   readonly courseCards: readonly string[];
@@ -33,7 +33,7 @@ interface SourceCards extends TextCards {
   readonly isTooMany?: boolean;
 }
 
-export interface CardsPreview extends Omit<SourceCards, 'cards'> {
+export interface CardsPreview extends Omit<SourceCards, 'cards' | 'declaredName'> {
   /** The first of the cards that the import adds or changes without a question, and whether there are more. */
   readonly firstCards: readonly FileCard[];
   readonly hasMoreCards: boolean;
@@ -58,7 +58,7 @@ export async function previewCards<ReadingError>(
 ): Promise<Previewed<ReadingError>> {
   const found = await readSource((fraction) => pause(READING * fraction));
   if (!found.ok) return found;
-  const { cards: answered, remarks: allRemarks, ...about } = found.value;
+  const { cards: answered, remarks: allRemarks, declaredName, ...about } = found.value;
   const { copiesCourse, takesUnanswered, continues, updates } = planning.choices;
   const unanswered = allRemarks.flatMap(({ row, card }) =>
     card ? { ...card, row, text: { ...card.text, isReversed: false }, schedules: [] } : [],
@@ -75,7 +75,7 @@ export async function previewCards<ReadingError>(
     .filter(({ row }) => !leftOut.has(row))
     .map((card) => (lacking.has(card.row) ? { ...card, lacksPictures: true } : card));
   const whilePlanning: Pause = (fraction) => pause(READING + (1 - READING) * fraction);
-  const plan = await planImport(log, incoming, { ...planning, continues, updates }, whilePlanning);
+  const plan = await planImport(log, incoming, { ...planning, declaredName, continues, updates }, whilePlanning);
   if (!plan.ok) return plan;
   for (const kind of ['repeated', 'tooLong', 'known'] as const)
     for (const { row } of plan.value[kind].flatMap((index) => incoming[index] ?? [])) leftOut.set(row, kind);

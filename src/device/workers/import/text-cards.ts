@@ -2,6 +2,7 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import { readCards } from '#card-files/cards.ts';
 import { type Columns, guessColumns, samplesOf, unusedColumns } from '#card-files/columns.ts';
+import { deckNameOfTable } from '#card-files/declared-name.ts';
 import { fencedCardsIn } from '#card-files/fenced-cards.ts';
 import type { FileCards } from '#card-files/file-card.ts';
 import { type KeptKeys, withFormerCards } from '#card-files/former-reading.ts';
@@ -127,5 +128,13 @@ async function tableCards(
   const found = await readCards(table, columns, findImage, (fraction) => pause((1 + fraction) / 2));
   if (!found) return failed('tooMany');
   const { rows: _rows, remarks: _remarks, ...shape } = table;
-  return ok({ ...found, guesses: { table: shape, samples, columns, unused: unusedColumns(table, columns) } });
+  // Releases up to 1.6.0 ignored this header, so they may have keyed the cards by another column.
+  const former =
+    table.sideColumns && (await tableCards(parse, text, { ...choices, hasNames: false }, findImage, () => pause(1)));
+  return ok({
+    ...found,
+    cards: former?.ok ? withFormerCards(found.cards, former.value, 'always') : found.cards,
+    declaredName: deckNameOfTable(table),
+    guesses: { table: shape, samples, columns, unused: unusedColumns(table, columns) },
+  });
 }

@@ -1,6 +1,7 @@
 /** Reads the cards of an Anki package. The pictures are only hashed here, and read again when they are stored. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { cardsOfNote } from '#card-files/anki/note-cards.ts';
+import { commonDeckName } from '#card-files/declared-name.ts';
 import type { FileCard, FileCards } from '#card-files/file-card.ts';
 import { LARGEST_PACKAGE_BYTES, MOST_CARDS } from '#card-files/limits.ts';
 import { condensed, type Remark } from '#card-files/remark.ts';
@@ -59,6 +60,7 @@ export async function readPackage(
     return ok({
       cards,
       remarks: condensed(remarks),
+      declaredName: commonDeckName(chosen.map(({ name }) => name)),
       isTooMany,
       images: found(),
       largeImages: tooLarge(),

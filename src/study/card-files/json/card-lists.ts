@@ -9,6 +9,8 @@ import { type Field, fieldsIn } from './json-fields.ts';
 export interface CardList {
   /** The key that holds the list, or else the name of the deck around it. */
   readonly name: string;
+  /** The titles of the objects around it, outermost first. */
+  readonly titles: readonly string[];
   readonly items: readonly JsonValue[];
   readonly line: number;
 }
@@ -27,12 +29,13 @@ interface Candidate extends CardList {
 }
 
 const CARD_KEY = /^(?:(?:flash_?)?cards|questions|notes|items|terms|words|entries|vocabulary|data)$/i;
+const TITLE_KEY = /^(?:deck|(?:(?:deck|set|quiz)[ _-]?)?(?:name|title))$/i;
 const SAMPLE_ITEMS = 20;
 
 export function cardListsIn(top: JsonContainer): FoundLists {
   const [only, second] = top.values;
   const root = isContainer(only) && second === undefined ? only : top;
-  const candidates = [...candidatesIn(root, 'cards', '', 0)];
+  const candidates = [...candidatesIn(root, 'cards', '', [], 0)];
   const best = candidates.reduce<Candidate | undefined>(
     (one, other) => (one && !isBetter(other, one) ? one : other),
     undefined,
@@ -58,7 +61,13 @@ const isBetter = (one: Candidate, other: Candidate): boolean =>
 /** The score of a list whose items have a question and an answer by name. */
 const STRONG = 4;
 
-function* candidatesIn(container: JsonContainer, key: string, deck: string, depth: number): Generator<Candidate> {
+function* candidatesIn(
+  container: JsonContainer,
+  key: string,
+  deck: string,
+  titles: readonly string[],
+  depth: number,
+): Generator<Candidate> {
   const items = itemsOf(container, key);
   const records = items.filter(isContainer).slice(0, SAMPLE_ITEMS);
   if (records.some((record) => hasSides(fieldsIn(record)))) {
@@ -69,14 +78,18 @@ function* candidatesIn(container: JsonContainer, key: string, deck: string, dept
       names.some((name) => roleOf(name) === 'question') && (namesBothSides(names) || records.some(quizItemOf));
     // The root has no key to vouch for it, because it may just as well list decks.
     const score = (isStrong ? STRONG : 2 * Number(namesBothSides(names))) + Number(depth > 0 && CARD_KEY.test(key));
-    yield { name: CARD_KEY.test(key) ? deck : key, items, line: container.line, depth, names, score };
+    yield { name: CARD_KEY.test(key) ? deck : key, titles, items, line: container.line, depth, names, score };
     if (isStrong) return;
   }
   const title = ['name', 'title', 'deck', 'category', 'topic'].map((each) => valueAt(container, each));
   const ownDeck = title.find((value) => typeof value === 'string') ?? (CARD_KEY.test(key) || key === '' ? deck : key);
+  const declared = container.values.find(
+    (value, at) => typeof value === 'string' && TITLE_KEY.test(container.keys?.[at] ?? ''),
+  );
+  const ownTitles = typeof declared === 'string' ? [...titles, declared] : titles;
   for (const [at, value] of container.values.entries())
     if (isContainer(value) && (container.keys || value.values.some(isContainer)))
-      yield* candidatesIn(value, container.keys?.[at] ?? '', ownDeck, depth + 1);
+      yield* candidatesIn(value, container.keys?.[at] ?? '', ownDeck, ownTitles, depth + 1);
 }
 
 const hasSides = (fields: readonly Field[]): boolean => fields.length > 1 || fields.some(([, text]) => hasGap(text));

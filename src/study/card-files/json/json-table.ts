@@ -1,6 +1,7 @@
 /** Turns the cards of a JSON file into a table, so that they go the same way as the rows of a sheet. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { roleOf } from '../column-names.ts';
+import { commonDeckName } from '../declared-name.ts';
 import { readHeaders } from '../headers.ts';
 import { MOST_COLUMNS, MOST_ROWS, type Pause } from '../limits.ts';
 import { quizItemOf } from '#card-files/quiz/quiz-parser.ts';
@@ -42,8 +43,8 @@ export async function readJsonTable(
       all.push({ ...row, cells: cellsOf(hasDecks ? withDeck(fields, list) : fields, names), quiz: quizItemOf(item) });
   }
   const source = { all, remarks, headers: readHeaders([]), separator: '', separators: [], isMarkdown: false };
-  if (!hasKeys) return ok(tableOf({ ...source, all: all.map((row) => padded(row, names.length)) }, choices));
-  return ok(tableOf({ ...source, keys: names }, choices));
+  const rows = hasKeys ? { ...source, keys: names } : { ...source, all: all.map((row) => padded(row, names.length)) };
+  return ok({ ...tableOf(rows, choices), title: commonDeckName(cards.map(({ titles }) => titles.join('::'))) });
 }
 
 /** The header or an event of a backup, which an editor may have reformatted. */

@@ -2,6 +2,7 @@
 import { groupedBy } from '#base/grouped-by.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { Instant } from '#scheduling/study-day.ts';
+import { commonDeckName } from '../declared-name.ts';
 import type { FileCard, FileCards } from '../file-card.ts';
 import { MOST_CARDS, type Pause } from '../limits.ts';
 import type { Remark } from '../remark.ts';
@@ -10,6 +11,7 @@ import type { FindImage } from '../sides.ts';
 import type { Block, Draft } from './block.ts';
 import { cardOfDraft } from './draft-card.ts';
 import { remarksOnFile, rowOf, sameNames } from './file-remarks.ts';
+import { titleOfFile } from './file-title.ts';
 import type { TextFile } from './is-markdown.ts';
 import { type OpenFile, openFile } from './open-file.ts';
 import { type DoubtfulLines, isPlainQuiz, withUnmarkedCards } from './plain-cards.ts';
@@ -131,7 +133,8 @@ async function cardsOf(files: readonly ScannedFile[], { findImage, now, pause }:
     }
     for (const remark of remarksOnFile(name, file, drafts)) remarks.push(remark);
   }
-  return { cards, remarks: [...remarks, ...sameNames(pictures)] };
+  const titles = files.flatMap(({ file, drafts }) => (drafts.length > 0 ? titleOfFile(file, drafts) : []));
+  return { cards, remarks: [...remarks, ...sameNames(pictures)], declaredName: commonDeckName(titles) };
 }
 
 /** Gives each card the headings above it as a tag. */

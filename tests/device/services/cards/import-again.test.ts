@@ -1,4 +1,4 @@
-/** Files that 5a639497 or 7d2b3e56 misread are imported again. `stored` has the cards that its parsers made of each. */
+/** Files that earlier releases misread are imported again. `stored` has the cards that their parsers made of each. */
 import { describe, expect, test } from 'vitest';
 import type { IncomingCard } from '#card-files/file-card.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
@@ -346,4 +346,24 @@ test('a card below a numbered heading keeps its key from 7d2b3e56, and loses the
 test('unrelated chat replies share no key, although 7d2b3e56 read the same question in both', async () => {
   const reply = (q: string): string => `Cards:\n\`\`\`json\n[\n{"id": 1, "q": "${q}", "a": "So"}\n]\n\`\`\``;
   expect(await keysOf(await cardsOf(reply('Why?')))).not.toEqual(await keysOf(await cardsOf(reply('How?'))));
+});
+
+test.each([
+  ['FRONTSIDE;BACKSIDE\nOwl;Hoots\nGull;Cries', 'Gull'],
+  ['BACKSIDE;FRONTSIDE\nHoots;Owl\nCries;Gull', 'Cries'],
+])('%j, whose header c0e35a39 stored as a card, keeps its keys, schedules and edits', async (text, edited) => {
+  const rows = text.split('\n').map((row) => row.split(';'));
+  const stored = rows.map(([prompt = '', answer = '']) => incoming({ prompt, answer }, `\n${prompt}`));
+  const services = fakeServices();
+  const first = await importCards(services, stored);
+  for (const { key } of first.texts) await grade(services, ownCardId(key, 'front'));
+  await editCard(services, edited, { answer: 'My words' });
+  const schedules = await valueOf(services.progress.rows('card'));
+
+  const cards = await cardsOf(text);
+  const again = await importCards(services, cards, 'mine', 'team.csv', first.import.id);
+  expect(again).toMatchObject({ added: 0, unmatched: [{ prompt: rows[0]?.[0] }] });
+  expect(await cardLines(services)).toEqual([rows[0]?.join(' → '), 'Gull → My words', 'Owl → Hoots']);
+  expect(await valueOf(services.progress.rows('card'))).toEqual(schedules);
+  expect(await keysOf(cards)).toEqual(first.texts.slice(1).map(({ key }) => key));
 });

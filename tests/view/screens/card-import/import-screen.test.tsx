@@ -279,3 +279,16 @@ test('the preview of JSON names the keys that it uses and leaves out, and a synt
   await paste('[{"front": "Lease?"\n"back": "A lock"}]');
   await screen.findAllByText(/This JSON has a syntax error at line 2, column 1\./);
 });
+
+test('a new deck gets the name that its file declares, but an update keeps the deck’s name', async () => {
+  await paste('#deck:Garden Birds\nOwl?\tHoots');
+  await press('Import 1 card');
+  await screen.findByText('Added 1 card to your reviews.');
+  expect(await deckNames()).toEqual(['Garden Birds']);
+
+  await importCards(services, [incoming({ prompt: 'Oak?', answer: 'Acorns' }, '\nOak?')]);
+  await paste('#deck:Trees\nOak?\tAcorns\nPine?\tCones');
+  fireEvent.click(await screen.findByRole('radio', { name: 'Yes, update those cards' }));
+  await screen.findByText('This updates your deck “Team”.');
+  expect(screen.getByLabelText<HTMLInputElement>('Deck name').value).toBe('Team');
+});

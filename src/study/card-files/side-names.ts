@@ -1,0 +1,48 @@
+/**
+ * More names for a card's two sides, which releases up to 1.6.0 imported as a card. Add new names here rather than to
+ * `roleOf`, which also chooses separators, JSON lists and Markdown styles, and so decides the keys of stored cards.
+ */
+import { plainName, roleOf } from './column-names.ts';
+
+export interface SideColumns {
+  readonly question: number;
+  readonly answer: number;
+}
+
+/** The columns of the two sides, if this row names both. */
+export function sideColumnsIn(cells: readonly string[]): SideColumns | undefined {
+  const sides = cells.map(sideOf);
+  const [question, answer] = [sides.indexOf('question'), sides.indexOf('answer')];
+  return question >= 0 && answer >= 0 ? { question, answer } : undefined;
+}
+
+const setOf = (names: string): ReadonlySet<string> => new Set(plainName(names).split(/\s+/));
+
+/** Without spaces or punctuation. */
+const fronts = setOf(`obverse cue clue ques qn 1 one first vorne vorn vokabel avant devant faceavant delante frontal
+  partedelantera carafrontal davanti domande voorzijde vragen woord begrip forside framside fremside ord begrepp frågor
+  etupuoli sana awers pytania słowo pojęcie přednístrana líc slovo pojem előlap szó față cuvânt önyüz sorular kelime
+  terim depan kata istilah mặttrước từ thuậtngữ лицо лицеваясторона передняясторона вопросы запитання термін μπροστά λέξη
+  السؤال الكلمة كلمة المصطلح الوجه מילה सवाल शब्द ด้านหน้า คำศัพท์ 前面 题目 題目 單字 單詞 词语 术语 おもて 問い 問 앞 용어`);
+
+const backs = setOf(`reverse rear flip ans def 2 two second hinten rueckseite loesung uebersetzung arrière dos derrière
+  facearrière detrás atrás trasera partetrasera posterior caraposterior trás dietro risposte significato traduzione
+  achterzijde antwoorden betekenis vertaling definitie bagside bakside betydning betydelse översättning takapuoli
+  käännös rewers odpowiedzi tłumaczenie definicja znaczenie zadnístrana rub překlad význam definice hátlap jelentés spate
+  traducere arkayüz cevaplar anlam tanım belakang arti definisi mặtsau nghĩa địnhnghĩa оборот обратнаясторона
+  оборотнаясторона задняясторона ответы значение переклад визначення πίσω μετάφραση الجواب الإجابة المعنى معنى التعريف الظهر
+  תרגום जवाब अर्थ ด้านหลัง ความหมาย 反面 后面 後面 意思 定义 定義 解释 翻译 翻譯 うら 答 訳 뒤 의미 정의`);
+
+/** What surrounds the name in "FRONTSIDE", "questionText" or "Back of the card". */
+const FILLER = /^(?:(?:flash)?card|side)|(?:(?:of(?:the)?)?(?:flash)?card|side|face|text|content|field|html)+$/g;
+
+function sideOf(cell: string): keyof SideColumns | undefined {
+  if (cell.length > 40) return undefined;
+  const whole = plainName(cell).replaceAll(/\(.*\)|[\s*:._-]/g, '');
+  const name = whole.replaceAll(FILLER, '');
+  // "Side one" names a side, but "one" is a word to learn.
+  if (/^(?:[a-z\d]|one|two|first|second)$/.test(name) && !whole.includes('side')) return undefined;
+  const role = roleOf(cell) ?? roleOf(whole.replace(/^side/, 'side ')) ?? roleOf(name);
+  if (role === 'question' || role === 'term' || fronts.has(name)) return 'question';
+  return role === 'answer' || role === 'meaning' || backs.has(name) ? 'answer' : undefined;
+}

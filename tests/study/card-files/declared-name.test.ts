@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import { sharedFile } from '#card-files/shared-file.ts';
+import { ankiPackage } from '#tests/support/anki-packages.ts';
+import { readChosen } from '#tests/support/card-files.ts';
+import { readBytes } from '#tests/support/read-package.ts';
+import { valueOf } from '#tests/support/stores.ts';
+
+const cards = [{ question: 'Owl?', answer: 'Hoots', title: 'A card' }];
+const json = JSON.stringify;
+const card = 'Q: Owl?\nA: Hoots\n';
+
+test.each([
+  ['header.txt', 'Garden Birds', '#deck:Garden Birds\nOwl?\tHoots'],
+  ['column.txt', 'Birds', '#deck column:1\nBirds::Owls\tOwl?\tHoots\nBirds::Gulls\tGull?\tCries'],
+  ['column.csv', 'Wild birds', 'Deck,Question,Answer\nWild birds,Owl?,Hoots\nWild\u00a0birds,Gull?,Cries'],
+  ['two-decks.csv', '', 'Deck,Question,Answer\nBirds,Owl?,Hoots\nTrees,Oak?,Acorns'],
+  ['export.txt', '', sharedFile([{ guid: 'quorum-a', type: 'Basic', front: 'Owl?', back: 'Hoots', tags: [] }])],
+  ['wrapped.json', 'Birds', json({ deck: { deckName: 'Birds', cards } })],
+  ['decks.json', 'Nature', json({ title: 'Nature', decks: ['Birds', 'Trees'].map((name) => ({ name, cards })) })],
+  ['list.json', '', json(cards)],
+  ['matter.md', 'Birds: owls', `---\ntitle: "Birds: owls"\n---\n# Other\n${card}`],
+  ['heading.md', 'C# birds', `# **C#** birds\n\n${card}`],
+  ['generic.md', '', `# Flashcards\n\n${card}`],
+  ['chapters.md', '', `# Birds\n\n${card}\n# Trees\n\n${card}`],
+  ['question.md', '', '# Owl?\n\nHoots'],
+])('%s declares the name "%s"', async (file, name, text) => {
+  expect((await valueOf(readChosen(text, file))).declaredName).toBe(name);
+});
+
+test.each([
+  [['Garden Birds', 'Left out'], 'Garden Birds'],
+  [['Birds::Part 1'], 'Birds: Part 1'],
+  [['Birds::Owls', 'Birds'], 'Birds'],
+  [['Birds', 'Trees'], ''],
+  [['Default'], ''],
+])('a package with the decks %j declares the name "%s"', async (decks, name) => {
+  const bytes = ankiPackage(decks.map((deck) => ({ fields: [deck, 'b'], cards: [{ deck }] })));
+  expect((await valueOf(readBytes(bytes, { leftOutDecks: ['Left out'] }))).declaredName).toBe(name);
+});
