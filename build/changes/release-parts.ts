@@ -34,7 +34,7 @@ const parts: readonly ReleasePart[] = [
     name: 'older releases',
     tests:
       /^tests\/(e2e\/\w+\/(import-\w+|backup|update-stalls|design-review-released)|long\/([\w-]*release|deck-names))\.spec\.ts$/,
-    covers: /^(src\/device\/|src\/study\/(progress|card-files)\/|public\/|build\/service-worker)/,
+    covers: /^(src\/device\/|src\/study\/(progress|planner|card-files)\/|public\/|build\/service-worker)/,
   },
   {
     name: 'the largest import',

@@ -3,6 +3,7 @@ import { ok, type Result } from '#base/result.ts';
 import { plainWordsOf } from '#content/own-cards/card-words.ts';
 import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
 import { plainText } from '#content/text/markup.ts';
+import type { Collection } from '#planner/collection.ts';
 import { deckNamesOf } from '#progress/decks/deck-naming.ts';
 import { type Import, importsOf, importsWithCards, noImports } from '#progress/decks/imports.ts';
 import { compareText } from '#progress/log/order.ts';

@@ -142,7 +142,10 @@ test('a link to a deck that isn’t here says so', async () => {
   expect(await pathOf('See all decks')).toBe('/cards/');
 });
 
-test('a deck with a due card shows just its counts until its concept is started', async () => {
+test('a deck with a due card from another module shows just its counts until its concept is started', async () => {
+  const deck = await services.content.deck();
+  const cards = deck.cards.map((card) => (card.id === 'watch-1' ? { ...card, module: '9.0' } : card));
+  services = fakeServices({ ...services.content, deck: async () => ({ ...deck, cards }) });
   await grade(services, 'watch-1', 'again');
   services.pass({ days: 1 });
   await open('/cards/');
