@@ -5,7 +5,10 @@
 import { expect, test, vi } from 'vitest';
 import { issueLine } from '#authoring/issue.ts';
 import { compiledContent } from '#build/compiled-content.ts';
-import type { ModuleContent } from '#content/compiled.ts';
+import type { ModuleContent, Deck, TrackIndex } from '#content/compiled.ts';
+import { noStanding } from '#progress/course/standing.ts';
+import { conceptLevels } from '#progress/memory/concept-level.ts';
+import { cardProjection } from '#progress/projections/card-projection.ts';
 import { root } from '#tests/support/built-site.ts';
 import { courseOfCommit, lacksHistory } from '#tests/support/other-commits.ts';
 import { releases } from './samples.ts';
@@ -14,11 +17,22 @@ import { releases } from './samples.ts';
 const withGuesses: readonly string[] = ['3c1a735d', '37c2a1b7'];
 const FIRST_WITH_STEPS = 'ac334263';
 
-test.for(releases)('the course of %s still builds', (release, { skip }) => {
+/** The key concepts that wouldn't be Very strong for someone who has held every card for three weeks. */
+function unreachableConcepts(files: readonly { name: string; json: string }[]) {
+  const read = (wanted: string): unknown => JSON.parse(files.find(({ name }) => name === wanted)!.json);
+  const deck = read('cards') as Deck;
+  const held = { major: 99, heldDays: 21, memory: { stability: 30, difficulty: 5 } };
+  const rows = new Map(deck.cards.map(({ id }) => [id, { ...cardProjection.initial(id), ...held }]));
+  const levels = conceptLevels({ deck, rows, studyRows: noStanding, today: 0 });
+  return (read('track') as TrackIndex).keyConcepts.filter(({ id }) => levels.get(id)?.strength !== 'veryStrong');
+}
+
+test.for(releases)('the course of %s still builds, with a level for every key concept', (release, { skip }) => {
   skip(lacksHistory(release), `The history does not have ${release}.`);
   vi.stubEnv('COURSE', courseOfCommit(release));
   const { files, issues } = compiledContent(root);
   expect(issues.map(issueLine)).toEqual([]);
+  expect(unreachableConcepts(files)).toEqual([]);
   const sections = files
     .filter(({ name }) => name.startsWith('module-'))
     .flatMap(({ json }) => (JSON.parse(json) as ModuleContent).sections);
