@@ -10,7 +10,7 @@ import type { Rule } from './known.ts';
 
 /** Answers should have fewer than 12 words. With more than 20, a card no longer asks for a single fact. */
 const mostWordsOfAnswer = 20;
-const mostInList = 3;
+const mostInList = 4;
 const mostRows = 7;
 
 /** Each card asks for a single fact, and nobody can answer it without knowing that fact. */

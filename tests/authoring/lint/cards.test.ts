@@ -15,7 +15,7 @@ describe('a card must ask for a single fact', () => {
     ],
     [{ prompt: 'Is there fog?', answer: 'Only in March.' }, at('prompt', 'do not ask a yes-or-no question')],
     [{ answer: 'wave '.repeat(21).trim() }, at('answer', '21 words; an answer has at most 20')],
-    [{ answer: 'Fog, tide, wind and night.' }, at('answer', 'a list of 4; at most 3, or a card for each')],
+    [{ answer: 'Fog, tide, wind, ice and night.' }, at('answer', 'a list of 5; at most 4, or a card for each')],
   ])('%o', (card, issue) => expect(issuesOf(card)).toEqual([issue]));
 });
 
