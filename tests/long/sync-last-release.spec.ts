@@ -354,3 +354,35 @@ for (const release of [LAST_RELEASE, DECKS_RELEASE, DAY_LIST_RELEASE])
       }
     },
   );
+
+test('c0e35a39 and this version each keep the grade of a card that only the other has', async ({
+  page: laptop,
+  newDevice,
+  code,
+}) => {
+  const phone = await newDevice('c0e35a39');
+  for (const [page, words] of [
+    [laptop, 'four+fundamental+difficulties'],
+    [phone, 'It+stays+saved+commits'],
+  ] as const) {
+    await open(page, 'learn/5.1/two-machines-is-enough/');
+    await sectionIsOpen(page);
+    await button(page, 'Skip section').click();
+    await button(page, 'Undo and read it').waitFor();
+    await open(page, `review/?q=${words}`);
+    await gradeCard(page, 'Good');
+    await page.getByText('Done with these cards').waitFor();
+    await join(page, code);
+  }
+  await exchange(laptop, phone);
+  await exchange(phone, laptop);
+  const { events } = await stored(laptop);
+  for (const card of ['four-difficulties-named', 'lost-answer-keeps-commit'])
+    expect(JSON.stringify(events)).toContain(card);
+  expect((await stored(phone)).events).toEqual(events);
+  for (const page of [laptop, phone]) {
+    await expect(status(page)).not.toContainText('damaged');
+    await openReview(page);
+    await gradeCard(page, 'Good');
+  }
+});

@@ -7,41 +7,52 @@ import { parsedCourse } from '#build/compiled-content.ts';
 import type { CheckBank, QuestionPages, TrackIndex } from '#content/compiled.ts';
 import { isAddedSince } from '#progress/course/familiarity.ts';
 import { nextStep } from '#progress/course/next-step.ts';
+import type { EventBody } from '#progress/log/event.ts';
 import { textsWritten } from '#progress/writing/writing-edits.ts';
+import { SECONDS_PER_CARD } from '#scheduling/review-time.ts';
 import { namedContent } from '#services/content/content-service.ts';
 import { PASTED } from '#progress/decks/imports.ts';
 import { TRAP_APPLIES, TRAP_RULED_OUT } from '#services/design-review/review-fields.ts';
 import { summaryOfReview } from '#services/design-review/review-summary.ts';
+import { createDailyLearner } from '#tests/support/daily-learner.ts';
 import { createLearner } from '#tests/support/learner.ts';
 import { idsToStart, readReview } from '#tests/support/read-review.ts';
 import { standingFrom } from '#tests/support/standing.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { linesOf, sample } from './samples.ts';
 
-const files = compile(parsedCourse(join(import.meta.dirname, '../..')));
+const course = parsedCourse(join(import.meta.dirname, '../..'));
+const retired = new Set(course.tombstones.map(({ value }) => value.id));
+const files = compile(course);
 const content = namedContent(new Set(files.keys()), async (name) => files.get(name));
 const now = { at: Date.UTC(2026, 11, 31, 12), offset: 0 };
 const releases = ['5a639497', '7d2b3e56', 'c0e35a39'];
 const rowsOf = (name: string, release: string) =>
   linesOf(sample(`${name}-${release}.txt`)).map((line) => line.split(' '));
 
-/** Somebody who has read every main section and passed every check of that release. */
+/** The events of somebody who has read every main section and passed every check of that release. */
+function graduation(release: string): readonly EventBody[] {
+  const firstWords = (name: string) => [...new Set(rowsOf(name, release).map(([first = '']) => first))];
+  return [
+    ...firstWords('steps').map((path): EventBody => {
+      const [module = '', section = ''] = path.split('/');
+      return { kind: 'sectionRead', module, section };
+    }),
+    ...firstWords('questions').flatMap((module): EventBody[] => [
+      { kind: 'checkStarted', attempt: module, module, items: [] },
+      { kind: 'checkFinished', attempt: module, module, right: 8, of: 10, passed: true },
+    ]),
+  ];
+}
+
 async function graduate(release: string) {
   const learner = createLearner(content, now);
   learner.goTo(1);
-  for (const path of new Set(rowsOf('steps', release).map(([first = '']) => first))) {
-    const [module = '', section = ''] = path.split('/');
-    await learner.append({ kind: 'sectionRead', module, section });
-  }
-  for (const module of new Set(rowsOf('questions', release).map(([first = '']) => first)))
-    await learner.append(
-      { kind: 'checkStarted', attempt: module, module, items: [] },
-      { kind: 'checkFinished', attempt: module, module, right: 8, of: 10, passed: true },
-    );
+  await learner.append(...graduation(release));
   return learner;
 }
 
-test.each(releases)('no card of %s starts again', async (release) => {
+test.each(releases)('no card of %s starts again, or goes without a tombstone', async (release) => {
   const learner = await graduate(release);
   const majors = new Map(rowsOf('cards', release).map(([card = '', major]) => [card, Number(major)]));
   for (const [card, major] of majors) await learner.grade(card, major, 'recall', 'easy');
@@ -49,9 +60,44 @@ test.each(releases)('no card of %s starts again', async (release) => {
   const { entries, collection } = await readReview(learner.services);
   const toStart = idsToStart(collection);
   const { cards } = collection;
-  expect([...majors.keys()].filter((card) => !cards.has(card))).toEqual([]);
+  expect([...majors.keys()].filter((card) => !cards.has(card) && !retired.has(card))).toEqual([]);
   expect([...toStart, ...entries.map(({ card }) => card)].filter((card) => majors.has(card))).toEqual([]);
 });
+
+// c0e35a39 has the same sections, cards and major revisions as 7d2b3e56.
+test.each([
+  [10, 15],
+  [3, 5],
+])(
+  'a graduate of c0e35a39 stays finished, and gets the added cards at %i a day in %i minutes',
+  async (mostNew, minutes) => {
+    const learner = await createDailyLearner(content);
+    const { cards } = await content.deck();
+    const known = rowsOf('cards', '7d2b3e56').map(([card = '']) => card);
+    const main = cards.filter(({ isDeeper }) => !isDeeper).map(({ id }) => id);
+    for (const card of known.filter((id) => main.includes(id) || retired.has(id)))
+      await learner.grade(card, 'recall', 'easy');
+    await learner.log(
+      ...graduation('7d2b3e56'),
+      { kind: 'sectionRead', module: '5.3', section: 'six-questions-for-a-checkout' },
+      { kind: 'settingChanged', name: 'newCardsPerDay', value: mostNew },
+      { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: minutes },
+    );
+    const toStart = async () => idsToStart((await learner.day()).collection!).filter((id) => main.includes(id));
+    const added = main.filter((id) => !known.includes(id));
+    expect(added).toContain('what-a-lease-is');
+    expect(await toStart()).toEqual(added);
+
+    for (let day = 0; day < added.length; day++) {
+      learner.wait(1);
+      const before = (await toStart()).length;
+      expect((await learner.day()).plan.step).toBeNull();
+      expect((await learner.review()) * SECONDS_PER_CARD).toBeLessThanOrEqual(minutes * 60);
+      expect(before - (await toStart()).length).toBeLessThanOrEqual(mostNew);
+    }
+    expect(await toStart()).toEqual([]);
+  },
+);
 
 test.each(releases)('no section or check of %s reopens', async (release) => {
   const { progress } = (await graduate(release)).services;

@@ -35,14 +35,14 @@ test('the first screen of all cards has one row of filters and at least four who
 });
 
 test('offline, the figure of a card comes with its answer, and not before', async ({ page, context }) => {
-  const card = deck().cards.find(({ id }) => id === 'lost-answer-keeps-commit');
+  const card = deck().cards.find(({ id }) => id === 'lost-request-or-lost-reply');
   await open(page, '');
   await installed(page);
   await context.setOffline(true);
   const loaded = page.waitForResponse(/card-figures/);
   await open(page, `cards/cram/?q=${encodeURIComponent(card?.prompt ?? '')}`);
   await loaded;
-  const figure = openCard(page).getByRole('img', { name: /the order is still saved/ });
+  const figure = openCard(page).getByRole('img', { name: /Neither caller hears anything/ });
   await expect(figure).toHaveCount(0);
   await page.getByRole('button', { name: 'Show answer' }).tap();
   await expect(figure).toBeInViewport({ ratio: 1 });
