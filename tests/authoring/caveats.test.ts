@@ -225,3 +225,11 @@ test.each([
   const step = section?.value.steps?.find((each) => each.id === id);
   expectCaveats(plainText(`${step?.text} ${step?.why}`), [caveat]);
 });
+
+test.each([
+  ['key-done-after-the-answer', /deduplicat/],
+  ['ask-if-the-call-fails', /deduplicat/],
+  ['four-difficulties-named', /speed.*crashes.*time.*knowing/],
+])('the front of %s has what makes its answer the right one', (id, condition) => {
+  expect(allCards(course).find(({ value }) => value.id === id)?.value.prompt).toMatch(condition);
+});

@@ -64,7 +64,6 @@ test.each(releases)('no card of %s starts again, or goes without a tombstone', a
   expect([...toStart, ...entries.map(({ card }) => card)].filter((card) => majors.has(card))).toEqual([]);
 });
 
-// c0e35a39 has the same sections, cards and major revisions as 7d2b3e56.
 test.each([
   [10, 15],
   [3, 5],
@@ -73,12 +72,12 @@ test.each([
   async (mostNew, minutes) => {
     const learner = await createDailyLearner(content);
     const { cards } = await content.deck();
-    const known = rowsOf('cards', '7d2b3e56').map(([card = '']) => card);
+    const known = rowsOf('cards', 'c0e35a39').map(([card = '']) => card);
     const main = cards.filter(({ isDeeper }) => !isDeeper).map(({ id }) => id);
     for (const card of known.filter((id) => main.includes(id) || retired.has(id)))
       await learner.grade(card, 'recall', 'easy');
     await learner.log(
-      ...graduation('7d2b3e56'),
+      ...graduation('c0e35a39'),
       { kind: 'sectionRead', module: '5.3', section: 'six-questions-for-a-checkout' },
       { kind: 'settingChanged', name: 'newCardsPerDay', value: mostNew },
       { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: minutes },

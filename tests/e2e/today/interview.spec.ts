@@ -67,8 +67,10 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
     await open(page, 'you/settings/');
     await page.getByText('Deadline', { exact: true }).tap();
     await page.getByLabel('What to learn by then').selectOption('5.1');
+    await expect(page.getByText(`the remaining ${core} cards of 5.1`)).toBeVisible();
     await page.getByLabel('Ready by').fill('2026-03-03');
-    await expect(page.getByText(`the remaining ${core} cards of 5.1`)).toContainText('by 3 March');
+    await expect(page.getByText('Deadline: 3 March')).toBeVisible();
+    await expect(page.getByText('fit your daily limit')).toContainText('7 sections and 1 check left');
     await page.getByRole('link', { name: 'See or cram the remaining cards' }).tap();
     await expect(page.getByRole('heading', { name: `${core} cards` })).toBeVisible();
   });
