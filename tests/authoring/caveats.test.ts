@@ -229,6 +229,7 @@ test.each([
 test.each([
   ['key-done-after-the-answer', /deduplicat/],
   ['ask-if-the-call-fails', /deduplicat/],
+  ['one-database-needs-consensus-for-failover', /waits for a replica/],
   ['four-difficulties-named', /speed.*crashes.*time.*knowing/],
 ])('the front of %s has what makes its answer the right one', (id, condition) => {
   expect(allCards(course).find(({ value }) => value.id === id)?.value.prompt).toMatch(condition);
