@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { counted } from '#base/counted.ts';
 import type { Day } from '#planner/day.ts';
+import type { ModuleSummary } from '#content/compiled.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/styles/icon.tsx';
@@ -19,9 +20,8 @@ interface SuggestionCardProps {
 /** Once the day is done, the card says so, and its button is only an offer. */
 export function SuggestionCard({ suggestion, day, fading }: SuggestionCardProps): VNode | null {
   if (!suggestion && !day?.isDone) return null;
-  const module = (suggestion?.step ?? day?.plan.step)?.module ?? suggestion?.rereadIn ?? day?.modules.at(-1);
   return (
-    <section class={`lines ${css.card}`} aria-label="What to do next" data-hue={module?.hue}>
+    <section class={`lines ${css.card}`} aria-label="What to do next" data-hue={moduleOf(suggestion, day)?.hue}>
       {day?.isDone && (
         <div class={css.done}>
           <Icon name="check" />
@@ -50,3 +50,6 @@ export function SuggestionCard({ suggestion, day, fading }: SuggestionCardProps)
     </section>
   );
 }
+
+const moduleOf = (suggestion: Suggestion | null, day: Day | undefined): ModuleSummary | undefined =>
+  (suggestion?.step ?? day?.plan.step)?.module ?? suggestion?.rereadIn ?? day?.modules.at(-1);

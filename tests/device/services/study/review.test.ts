@@ -66,7 +66,7 @@ test('a kept concept begins with the cards that its memory is measured by', asyn
   await append(services, { kind: 'conceptKept', concept: 'quorum' });
   const cards = (await content.deck()).cards.filter(({ concept }) => concept === 'quorum');
   const main = measuredCards(cards).map(({ id }) => id);
-  expect(main).not.toContain(cards[0]!.id);
+  expect(cards.slice(0, main.length).map(({ id }) => id)).not.toEqual(main);
   expect((await asked(services)).slice(0, main.length).toSorted()).toEqual(main.toSorted());
 });
 

@@ -30,8 +30,8 @@ test('sources are listed by kind, each with its origin, the day of the last chec
   entry.getByText(/Checked 20 November 2026\. Its text could not be opened\./);
 });
 
-test('the page lists the packages that the app is built with', async () => {
+test('the page names its own licence, and links to those of its packages', async () => {
   await renderScreen(sourcesScreen, {}, fakeServices());
   screen.getByText(/MIT licence/);
-  for (const name of ['preact', '@preact/signals', 'idb', 'ts-fsrs', 'workbox', 'zod']) screen.getByText(name);
+  expect(screen.getByRole('link', { name: /licence texts/ }).getAttribute('href')).toBe('/licences.txt');
 });
