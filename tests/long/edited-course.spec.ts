@@ -51,11 +51,13 @@ function copyOf(source: string, name: string) {
 function ourCourseWithAdditions(): string {
   const { folder, read, write } = copyOf('content/distributed-systems', 'ours');
   const [module, concept, cardsFile] = ['5.1', 'added-concept', 'modules/5.1/cards/slow-or-dead.json'];
-  const [first, ...others] = read(cardsFile).cards;
+  const [{ cards }, released] = [read(cardsFile), read('released.json')];
+  const first = cards.find(({ id }: { id: string }) => id in released);
+  const others = cards.filter((each: object) => each !== first);
   const { paragraph } = first;
   const card = { id: 'added-card', concept, paragraph, prompt: 'What does backpressure say?', answer: 'Slow down.' };
   // The card goes back to its released revision, in case that has been raised since.
-  const reworded = { ...first, rev: read('released.json')[first.id].rev, prompt: `Reworded: ${first.prompt}` };
+  const reworded = { ...first, rev: released[first.id].rev, prompt: `Reworded: ${first.prompt}` };
   write(cardsFile, { module, cards: [reworded, ...others, card] });
   const options = [
     { id: 'reject', text: 'Reject requests until there is room', isRight: true, why: 'Senders slow down.' },
