@@ -67,6 +67,13 @@ export const itemsOf = ({ items, extraItems, deeperItems }: CourseModule): reado
   ...deeperItems,
 ];
 
+/** Where to report an issue with a module's questions as a whole. */
+export const checkFolderOf = ({ module }: CourseModule): Located<null> => ({
+  value: null,
+  file: module.file.replace(/module\.json$/, 'check/'),
+  path: '',
+});
+
 export const allSections = (course: Course): readonly Located<Section>[] => course.modules.flatMap(sectionsOf);
 export const allCards = (course: Course): readonly Located<Card>[] => course.modules.flatMap((each) => each.cards);
 export const allItems = (course: Course): readonly Located<Item>[] => course.modules.flatMap(itemsOf);

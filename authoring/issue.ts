@@ -23,6 +23,8 @@ export interface ContentIssue {
   /** The JSON path in the file, or empty for the file as a whole. */
   readonly path: string;
   readonly reason: string;
+  /** What to write instead, if the reason doesn't already say so. */
+  readonly remedy?: string | undefined;
   /** Absent for parse errors, which count as `broken`. */
   readonly severity?: Severity;
 }
@@ -57,6 +59,10 @@ export const withSeverity = (severity: Severity, issues: readonly ContentIssue[]
 export const asFlaw = (issues: readonly ContentIssue[]): readonly ContentIssue[] => withSeverity('flaw', issues);
 export const asStyle = (issues: readonly ContentIssue[]): readonly ContentIssue[] => withSeverity('style', issues);
 
-export function issueLine(issue: ContentIssue): string {
-  return [issue.file, issue.path, issue.reason].filter((part) => part !== '').join(': ');
+export const withRemedy = (remedy: string | undefined, issues: readonly ContentIssue[]): readonly ContentIssue[] =>
+  issues.map((issue) => ({ ...issue, remedy }));
+
+export function issueLine({ file, path, reason, remedy }: ContentIssue): string {
+  const line = [file, path, reason].filter((part) => part !== '').join(': ');
+  return remedy === undefined ? line : `${line}. ${remedy}`;
 }

@@ -40,6 +40,11 @@ export const cardsPerKeyConceptOfOutline = 6;
 export const longestIsRightAtMost = 0.4;
 export const lengthGuessBelow = 0.45;
 export const wordsGuessBelow = 0.5;
+/**
+ * A guesser often reaches those scores by luck if there are only a few questions with one right option. Such a bank gets a
+ * higher limit, and an even smaller one isn't tested.
+ */
+export const smallBank = { least: 5, most: 15, guessBelow: 0.7 } as const;
 
 export const isWithin = (value: number, range: Range): boolean =>
   range.least <= value && value <= (range.most ?? Infinity);

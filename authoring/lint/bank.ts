@@ -1,29 +1,22 @@
 import { CHECK_ITEMS } from '#assessment/check-size.ts';
 import { situationsOf } from '#assessment/twins.ts';
 import { counted } from '#base/counted.ts';
-import { itemsOf, sectionsOf, type CourseModule } from '../course.ts';
-import { type ContentIssue, issueAt, issueIf } from '../issue.ts';
+import { checkFolderOf, itemsOf, sectionsOf, type CourseModule } from '../course.ts';
+import { type ContentIssue, issueAt, issueIf, withRemedy } from '../issue.ts';
 import type { Item } from '#content/questions/item.ts';
 import { blocksOf, predictionOf } from '#content/lessons/minutes.ts';
 import { wholeQuestion } from '#content/questions/question-words.ts';
 import { meaningfulWords } from '../meaningful-words.ts';
-import {
-  appliedShare,
-  itemsPerKeyConcept,
-  itemsPerObjective,
-  lengthGuessBelow,
-  longestIsRightAtMost,
-  wordsGuessBelow,
-} from './amounts.ts';
-import { guesserScore, likesFamiliarWords, likesLongOptions, longestIsRightShare, opposite } from './guesser.ts';
+import { appliedShare, itemsPerKeyConcept, itemsPerObjective } from './amounts.ts';
+import { guessIssues } from './guessable-banks.ts';
 import { completeModules, type Known, type Rule } from './known.ts';
 
 /** The pass mark is fixed, so a shorter check would be hard or impossible to pass. */
 export const banksFillTheirChecks: Rule = (course) =>
-  completeModules(course).flatMap(({ module, items }) => {
-    const found = situationsOf(items.map(({ value }) => value)).length;
-    const reason = `a check asks ${CHECK_ITEMS} questions on main steps, and this module has ${found}; add ${CHECK_ITEMS - found} in its folder check/`;
-    return issueIf(found < CHECK_ITEMS, module, '', reason);
+  completeModules(course).flatMap((module) => {
+    const found = situationsOf(module.items.map(({ value }) => value)).length;
+    const reason = `a check asks ${CHECK_ITEMS} questions on main steps, and this module has ${found}; add ${CHECK_ITEMS - found} to a file in this folder (a twin doesn’t count)`;
+    return issueIf(found < CHECK_ITEMS, checkFolderOf(module), '', reason);
   });
 
 /**
@@ -38,72 +31,25 @@ export const banksAreFair: Rule = (course, known) =>
     return [...spreadIssues(module, keyConcepts), ...guessIssues(module, known), ...repeatIssues(module, known)];
   });
 
-function spreadIssues({ module, items }: CourseModule, keyConcepts: readonly string[]): readonly ContentIssue[] {
-  const situations = situationsOf(items.map(({ value }) => value));
-  const count = (isMeant: (item: Item) => boolean) => situations.filter(isMeant).length;
-  const applied = count((item) => item.style !== 'recall');
+function spreadIssues(module: CourseModule, keyConcepts: readonly string[]): readonly ContentIssue[] {
+  const situations = situationsOf(module.items.map(({ value }) => value));
+  const folder = checkFolderOf(module);
+  const shortage = (key: 'objective' | 'concept', id: string, least: number): readonly ContentIssue[] => {
+    const found = situations.filter((item) => item[key] === id).length;
+    const reason = `the ${key} ${id} has ${counted(found, 'question')} on main steps and needs ${least}, so add ${least - found} with "${key}": "${id}"`;
+    return issueIf(found < least, folder, '', reason);
+  };
+  const applied = situations.filter(({ style }) => style !== 'recall').length;
   return [
-    ...module.value.objectives.flatMap(({ id }, index) => {
-      const found = count((item) => item.objective === id);
-      const reason = `${found} check items are for the objective ${id}; it needs at least ${itemsPerObjective}`;
-      return issueIf(found < itemsPerObjective, module, `objectives[${index}]`, reason);
-    }),
-    ...keyConcepts.flatMap((id) => {
-      const found = count((item) => item.concept === id);
-      const reason = `${counted(found, 'check item')} on the key concept ${id}; it needs at least ${itemsPerKeyConcept}`;
-      return issueIf(found < itemsPerKeyConcept, module, '', reason);
-    }),
+    ...module.module.value.objectives.flatMap(({ id }) => shortage('objective', id, itemsPerObjective)),
+    ...keyConcepts.flatMap((id) => shortage('concept', id, itemsPerKeyConcept)),
     ...issueIf(
       applied < situations.length * appliedShare,
-      module,
+      folder,
       '',
-      `${applied} of ${situations.length} check items are a scenario or a prediction; at least half must be`,
+      `${applied} of ${situations.length} questions describe a situation and at least half must, so write more whose "style" is "scenario", "prediction" or "decision"`,
     ),
   ];
-}
-
-function guessIssues({ module, items }: CourseModule, known: Known): readonly ContentIssue[] {
-  const bank = items.map((item) => item.value);
-  const longest = longestIsRightShare(bank) ?? 0;
-  const likesFamiliar = likesFamiliarWords(wordsTaughtWith(known));
-  const guessers = [
-    { picks: 'the longest option', strategy: likesLongOptions, below: lengthGuessBelow },
-    { picks: 'the shortest option', strategy: opposite(likesLongOptions), below: lengthGuessBelow },
-    { picks: 'the option with the most words from its section', strategy: likesFamiliar, below: wordsGuessBelow },
-    {
-      picks: 'the option with the fewest words from its section',
-      strategy: opposite(likesFamiliar),
-      below: wordsGuessBelow,
-    },
-  ];
-  const inPercent = (share: number) => `${(share * 100).toFixed(1)} %`;
-  const most = inPercent(longestIsRightAtMost);
-  return [
-    ...issueIf(
-      longest > longestIsRightAtMost,
-      module,
-      '',
-      `the right option is the longest in ${inPercent(longest)} of the items; at most ${most}`,
-    ),
-    ...guessers.flatMap(({ picks, strategy, below }) => {
-      const score = guesserScore(bank, strategy) ?? 0;
-      const reason = `picking ${picks} scores ${inPercent(score)}; it must score less than ${inPercent(below)}`;
-      return issueIf(score >= below, module, '', reason);
-    }),
-  ];
-}
-
-/** The words of the section or page that teaches an item. They are gathered once for all the items that it teaches. */
-function wordsTaughtWith({ paragraphs }: Known): (item: Item) => ReadonlySet<string> {
-  const byPlace = new Map<string, ReadonlySet<string>>();
-  return ({ teaches }) => {
-    const place = `${teaches.split('#')[0]}#`;
-    const words =
-      byPlace.get(place) ??
-      meaningfulWords([...paragraphs.values()].flatMap(({ ref, texts }) => (ref.startsWith(place) ? texts : [])));
-    byPlace.set(place, words);
-    return words;
-  };
 }
 
 /** If two questions share more than this part of their words, we treat them as the same question. */
@@ -146,7 +92,11 @@ function repeatIssues(module: CourseModule, known: Known): readonly ContentIssue
       bank
         .slice(0, index)
         .find((other) => isAlike(sameItem, other.words, words) && other.item.value.id !== item.value.twin?.id);
-    return repeated === undefined ? [] : [issueAt(item, 'prompt', `it asks the same as ${repeated.where}`)];
+    return repeated === undefined
+      ? []
+      : withRemedy('Describe a different situation.', [
+          issueAt(item, 'prompt', `it asks the same as ${repeated.where}`),
+        ]);
   });
 }
 

@@ -1,6 +1,6 @@
 import { allCards, type Course, type CourseModule } from '../course.ts';
 import { trapWithId } from '../earlier-formats/trap-with-id.ts';
-import { type ContentIssue, type Located, issueAt, issueIf, asStyle } from '../issue.ts';
+import { type ContentIssue, type Located, issueAt, issueIf, asStyle, withRemedy } from '../issue.ts';
 import { citationsIn } from '#content/text/markup.ts';
 import { proseOf } from '#content/lessons/minutes.ts';
 import { blocksOfCase } from '#content/lessons/opening-case.ts';
@@ -8,6 +8,8 @@ import { allBlocks, textsOfBlock } from '../paragraphs.ts';
 import type { Block } from '#content/lessons/section.ts';
 import type { Known, Rule } from './known.ts';
 import { measuredIn, unsourced } from './measured.ts';
+
+const HOW_TO_CITE = 'cite one from sources/ as [@source-id]';
 
 /**
  * Text about something that happened or was measured must name its source, or a recorded run that shows it. A program
@@ -24,7 +26,7 @@ export const claimsNameSources: Rule = (course, known) => [
 function blockIssues(block: Located<Block>): readonly ContentIssue[] {
   const texts = block.value.kind === 'own-words' ? textsOfBlock(block.value) : proseOf(block.value);
   if (texts.flatMap(citationsIn).length > 0 || ('records' in block.value && block.value.records)) return [];
-  if (block.value.kind === 'incident') return [issueAt(block, 'text', 'an incident needs a source')];
+  if (block.value.kind === 'incident') return [issueAt(block, 'text', `an incident needs a source, so ${HOW_TO_CITE}`)];
   const measured = texts.flatMap((text) => measuredIn(text) ?? [])[0];
   return measured === undefined ? [] : [issueAt(block, '', unsourced(measured))];
 }
@@ -33,10 +35,15 @@ function modulePageIssues({ module }: CourseModule): readonly ContentIssue[] {
   const { openingCase, didYouKnow = [], mistakes = [], takeaways = [] } = module.value;
   const isCaseCited = !openingCase || blocksOfCase(openingCase).flatMap(proseOf).flatMap(citationsIn).length > 0;
   return [
-    ...issueIf(!isCaseCited, module, 'openingCase.text', 'an incident needs a source'),
+    ...issueIf(!isCaseCited, module, 'openingCase.text', `an incident needs a source, so ${HOW_TO_CITE}`),
     ...didYouKnow.flatMap(({ text }, index) => {
       const isUncited = citationsIn(text).length === 0;
-      return issueIf(isUncited, module, `didYouKnow[${index}].text`, 'a surprising fact needs a source');
+      return issueIf(
+        isUncited,
+        module,
+        `didYouKnow[${index}].text`,
+        `a surprising fact needs a source, so ${HOW_TO_CITE}`,
+      );
     }),
     ...mistakes.flatMap(({ instead }, index) => uncitedNumber(module, `mistakes[${index}].instead`, instead)),
     ...takeaways.flatMap(({ text }, index) => uncitedNumber(module, `takeaways[${index}].text`, text)),
@@ -78,6 +85,9 @@ function cardIssues(course: Course, known: Known): readonly ContentIssue[] {
     if (measured !== undefined) return [issueAt(card, 'sources', unsourced(measured))];
     const cited = known.paragraphs.get(paragraph)?.citations ?? [];
     const reason = `its paragraph cites ${cited.join(', ')}, so the card needs a source too`;
-    return issueIf(cited.length > 0, card, 'sources', reason);
+    return withRemedy(
+      `Write "sources": ["${cited[0]}"], if that one supports it.`,
+      issueIf(cited.length > 0, card, 'sources', reason),
+    );
   });
 }

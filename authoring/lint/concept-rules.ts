@@ -18,6 +18,7 @@ export const conceptsCanBeLearnt: Rule = (course, { paragraphs }) =>
     const found = allCards(course).filter(
       ({ value }) => value.concept === id && paragraphs.get(value.paragraph)?.extraStep === undefined,
     ).length;
+    const folder = `modules/${concept.value.module}/cards/`;
     const isLikeItself = lookAlikes.some((other) => other.concept === id);
     const isAlone = !isKey && below === undefined;
     return [
@@ -35,14 +36,14 @@ export const conceptsCanBeLearnt: Rule = (course, { paragraphs }) =>
         isKey && found === 0,
         concept,
         '',
-        `a key concept is measured by its cards, so add a card with "concept": "${id}"`,
+        `a key concept is measured by its cards, so add ${course.track.value.isStrict ? counted(needed, 'card') : 'a card'} with "concept": "${id}" in ${folder}`,
       ),
       ...asStyle(
         issueIf(
           isKey && found > 0 && found < needed,
           concept,
           '',
-          `${counted(found, 'card')} on the key concept ${id}; it needs at least ${needed}`,
+          `${counted(found, 'card')} on the key concept ${id}; it needs at least ${needed}, so add ${needed - found} with "concept": "${id}" in ${folder}`,
         ),
       ),
     ];

@@ -5,7 +5,7 @@ import { incidentSetUp } from '../earlier-formats/incident-set-up.ts';
 import { asFlaw, asStyle, issueIf, partAt, type ContentIssue } from '../issue.ts';
 import type { Rule } from './known.ts';
 import { loadedModels } from './loaded-models.ts';
-import { unresolved, unresolvedIn } from './references.ts';
+import { unresolved, unresolvedIn } from './unresolved.ts';
 
 /** Every rule of a design model says where it comes from, and the lessons that its answers link to exist. */
 export const designsNameSources: Rule = ({ designs }, known) =>

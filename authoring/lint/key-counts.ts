@@ -1,6 +1,7 @@
 /** If "Both" is hardly ever the key, or nearly always, learners can answer without reading the question. */
 import type { Item } from '#content/questions/item.ts';
 import { plainText } from '#content/text/markup.ts';
+import { checkFolderOf } from '../course.ts';
 import { issueIf } from '../issue.ts';
 import { isWithin, rangeText, type Range } from './amounts.ts';
 import { optionsWithOneRight } from './guesser.ts';
@@ -19,11 +20,11 @@ export interface KeyCount {
 
 /** Each check of a strict course is counted by itself, because a fair one must not make up for an unfair one. */
 export const keysFollowChance: Rule = ({ track, modules }) =>
-  (track.value.isStrict ? modules : []).flatMap(({ module, items }) =>
-    keyCountsOf(items.map(({ value }) => value)).flatMap((count) => {
+  (track.value.isStrict ? modules : []).flatMap((module) =>
+    keyCountsOf(module.items.map(({ value }) => value)).flatMap((count) => {
       const { rightIn, wrongIn } = count;
       const reason = `${keyCountWords(count)}. It is right in: ${named(rightIn)}. It is wrong in: ${named(wrongIn)}`;
-      return issueIf(!isWithin(rightIn.length, fairRange(count)), module, '', reason);
+      return issueIf(!isWithin(rightIn.length, fairRange(count)), checkFolderOf(module), '', reason);
     }),
   );
 

@@ -3,7 +3,7 @@ import { allImplied, strongerThan } from '#content/reference/model-order.ts';
 import type { Model } from '#content/reference/models.ts';
 import { allBlocks } from '../paragraphs.ts';
 import type { Known, Rule } from './known.ts';
-import { unresolvedIn } from './references.ts';
+import { unresolvedIn } from './unresolved.ts';
 
 /**
  * The models of a map must form a partial order, and what the map says about their histories must not contradict that

@@ -4,14 +4,12 @@ import { asFlaw, asStyle, type ContentIssue, type Located, issueAt, issueIf } fr
 import { blocksOf, isExperiment, proseWords } from '#content/lessons/minutes.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { Section } from '#content/lessons/section.ts';
-import { canMakeRevisionSheet } from '#content/lessons/summary.ts';
 import { isWithin, itemsPerDeeperSection, rangeText, wordsOfScreen } from './amounts.ts';
 import { completeModules, type Rule } from './known.ts';
 
-/** A module that can be read has all its parts. */
+/** A module teaches what it promises, and its sections can be read. */
 export const modulesAreWhole: Rule = (course) =>
   completeModules(course).flatMap((module) => [
-    ...asStyle(partIssues(module)),
     ...asStyle(coverIssues(module)),
     ...sectionsOf(module).flatMap(sectionIssues),
     ...module.deeper.flatMap((section) => deeperIssues(section, module.deeperItems)),
@@ -36,27 +34,25 @@ export const courseCanBeShown: Rule = ({ track, modules, questions, designs }) =
   ];
 };
 
-function partIssues({ module, sections }: CourseModule): readonly ContentIssue[] {
-  const { openingCase, mistakes, didYouKnow, takeaways, furtherReading, questions } = module.value;
-  const hasSheet = canMakeRevisionSheet(sections.map(({ value }) => value));
-  const parts = { mistakes, didYouKnow, ...(!hasSheet && { takeaways }), furtherReading, questions };
-  const missing = Object.entries(parts)
-    .filter(([, part]) => part === undefined || part.length === 0)
-    .map(([name]) => name);
-  return [...(openingCase === undefined ? ['openingCase'] : []), ...missing].map((name) =>
-    issueAt(module, name, 'a complete module needs this part'),
-  );
-}
-
 function coverIssues({ module, sections }: CourseModule): readonly ContentIssue[] {
   const covered = new Set(sections.flatMap((section) => section.value.covers));
   const aimedAt = new Set(sections.flatMap((section) => section.value.objectives));
   return [
     ...module.value.covers.flatMap(({ id }, index) =>
-      issueIf(!covered.has(id), module, `covers[${index}]`, `no section covers ${id}`),
+      issueIf(
+        !covered.has(id),
+        module,
+        `covers[${index}]`,
+        `no section covers ${id}, so add it to a section’s "covers", or remove it here`,
+      ),
     ),
     ...module.value.objectives.flatMap(({ id }, index) =>
-      issueIf(!aimedAt.has(id), module, `objectives[${index}]`, `no section has the objective ${id}`),
+      issueIf(
+        !aimedAt.has(id),
+        module,
+        `objectives[${index}]`,
+        `no section has the objective ${id}, so add it to a section’s "objectives", or remove it here`,
+      ),
     ),
   ];
 }
@@ -91,7 +87,7 @@ function sectionIssues(section: Located<Section>): readonly ContentIssue[] {
 function deeperIssues(section: Located<Section>, items: readonly Located<Item>[]): readonly ContentIssue[] {
   const situations = situationsOf(items.map(({ value }) => value));
   const own = situations.filter(({ teaches }) => teaches.startsWith(`${section.value.id}#`)).length;
-  const reason = `${own} questions teach from this section; a deeper section needs ${itemsPerDeeperSection}`;
+  const reason = `${own} questions teach from this section; a deeper section needs ${itemsPerDeeperSection}, so add some in check/ whose "teaches" starts with ${section.value.id}#`;
   return asStyle(issueIf(own < itemsPerDeeperSection, section, '', reason));
 }
 

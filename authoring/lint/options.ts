@@ -3,7 +3,7 @@ import { forAuthors } from '#assessment/kinds.ts';
 import { refersToOthers } from '#assessment/last-options.ts';
 import type { AnswerForm } from '#assessment/response.ts';
 import { allItems, allSections, type Course } from '../course.ts';
-import { asFlaw, asStyle, type ContentIssue, type Located, issueAt, issueIf, partAt } from '../issue.ts';
+import { asFlaw, asStyle, type ContentIssue, type Located, issueAt, issueIf, withRemedy, partAt } from '../issue.ts';
 import type { Item, Option } from '#content/questions/item.ts';
 import { countWords, plainText } from '#content/text/markup.ts';
 import { blocksOf } from '#content/lessons/minutes.ts';
@@ -83,7 +83,10 @@ export const placeIssues = (list: Located<Worded>): readonly ContentIssue[] =>
 
 export function oneRight(options: Located<readonly Pick<Option, 'isRight'>[]>, path: string): readonly ContentIssue[] {
   const right = options.value.filter((option) => option.isRight === true).length;
-  return right === 1 ? [] : [issueAt(options, path, `exactly one option must be right, not ${right}`)];
+  return withRemedy(
+    'Write "isRight": true on the correct one only.',
+    issueIf(right !== 1, options, path, `exactly one option must be right, not ${right}`),
+  );
 }
 
 function answerIssues(located: Located<Item>): readonly ContentIssue[] {
@@ -139,5 +142,8 @@ export function lengthIssues(
   const ratio = Math.max(...lengths) / Math.min(...lengths);
   if (ratio <= mostLengthRatio) return [];
   const reason = `the longest option is ${ratio.toFixed(2)} times as long as the shortest; at most ${mostLengthRatio}`;
-  return asStyle([issueAt(located, path, reason)]);
+  const [shortest, longest] = [Math.min(...lengths), Math.max(...lengths)].map(
+    (length) => texts[lengths.indexOf(length)],
+  );
+  return asStyle(withRemedy(`Shorten “${longest}”, or lengthen “${shortest}”.`, [issueAt(located, path, reason)]));
 }

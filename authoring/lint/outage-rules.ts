@@ -9,7 +9,7 @@ import { lessonOfOutage } from '../paragraphs.ts';
 import type { Rule } from './known.ts';
 import { loadedModels } from './loaded-models.ts';
 import { lengthIssues, oneRight } from './options.ts';
-import { unresolved } from './references.ts';
+import { unresolved } from './unresolved.ts';
 
 /** An outage cites its report, asks fair questions, changes only what its diagram has, and teaches its own card. */
 export const outagesAreWhole: Rule = ({ outages, designs }, known) =>

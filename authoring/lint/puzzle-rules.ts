@@ -14,7 +14,7 @@ import { claimIssues } from './claim-rules.ts';
 import type { Known, Rule } from './known.ts';
 import { repeatedIds } from './names.ts';
 import { lengthIssues } from './options.ts';
-import { unresolved, unresolvedIn } from './references.ts';
+import { unresolved, unresolvedIn } from './unresolved.ts';
 
 /**
  * A puzzle must be stored under its own name, link to the section that teaches it, and have a proof. The build checks

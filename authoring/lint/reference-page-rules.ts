@@ -3,7 +3,7 @@ import { asFlaw, type ContentIssue, type Located, issueAt, issueIf, partAt } fro
 import { catalogEntries } from '../loaded-protocols.ts';
 import type { Known, Rule } from './known.ts';
 import { repeatedIds } from './names.ts';
-import { unresolved, unresolvedIn } from './references.ts';
+import { unresolved, unresolvedIn } from './unresolved.ts';
 
 /**
  * A page to look up a protocol belongs to one that the lab can run. It says what goes wrong without each rule that the

@@ -1,5 +1,5 @@
 import { allCards, allItems, allSections, itemsOf, sectionsOf, type Course, type CourseModule } from '../course.ts';
-import { asFlaw, type ContentIssue, type Located, issueAt } from '../issue.ts';
+import { asFlaw, type ContentIssue, type Located, issueIf } from '../issue.ts';
 import { WHOLE_MODULE } from '#content/questions/item.ts';
 import { blocksOf } from '#content/lessons/minutes.ts';
 import { allBlocks } from '../paragraphs.ts';
@@ -7,10 +7,7 @@ import type { Section } from '#content/lessons/section.ts';
 import type { Known, Rule } from './known.ts';
 import { repeatedIds } from './names.ts';
 import { allTexts } from './texts.ts';
-
-interface Lookup {
-  readonly has: (id: string) => boolean;
-}
+import { unresolved, unresolvedIn } from './unresolved.ts';
 
 /** Every id that the content refers to must exist. */
 export const referencesResolve: Rule = (course, known) => [
@@ -27,27 +24,6 @@ export const referencesResolve: Rule = (course, known) => [
   ...recordReferences(course, known),
 ];
 
-export function unresolved(
-  located: Located<unknown>,
-  path: string,
-  id: string | undefined,
-  among: Lookup,
-  noun: string,
-): readonly ContentIssue[] {
-  return id === undefined || among.has(id) ? [] : [issueAt(located, path, `there is no ${noun} ${id}`)];
-}
-
-/** In `path`, `[]` stands for the index of each id, as in `books[].source`. */
-export function unresolvedIn(
-  located: Located<unknown>,
-  path: string,
-  ids: readonly string[],
-  among: Lookup,
-  noun: string,
-): readonly ContentIssue[] {
-  return ids.flatMap((id, index) => unresolved(located, path.replace('[]', `[${index}]`), id, among, noun));
-}
-
 const sourceOf = ({ source }: { readonly source: string }): string => source;
 
 const idsOf = (things: readonly { readonly id: string }[]): ReadonlySet<string> => new Set(things.map(({ id }) => id));
@@ -58,8 +34,13 @@ function trackReferences({ track, modules }: Course, known: Known): readonly Con
   const walked = new Set(path.modules);
   return [
     ...unresolvedIn(track, 'path.modules[]', path.modules, known.modules, 'module'),
-    ...modules.flatMap(({ module }) =>
-      unresolved(module, 'id', module.value.id, walked, 'step on the track’s path for'),
+    ...[...known.modules].flatMap((id) =>
+      issueIf(
+        !walked.has(id),
+        track,
+        'path.modules',
+        `add "${id}" to this list, where learners should take that module`,
+      ),
     ),
     ...unresolvedIn(track, 'books[].source', books.map(sourceOf), known.sources, 'source'),
     ...unresolvedIn(track, 'papers[].source', papers.map(sourceOf), known.sources, 'source'),
@@ -79,8 +60,13 @@ function moduleReferences(each: CourseModule, known: Known): readonly ContentIss
   return [
     ...unresolvedIn(module, 'sections[]', sections, here, 'section with the id'),
     ...unresolvedIn(module, 'deeper[]', deeper, here, 'section with the id'),
-    ...sectionsOf(each).flatMap((section) =>
-      unresolved(section, 'id', section.value.id, listed, 'place in module.json for the section'),
+    ...[...here].flatMap((id) =>
+      issueIf(
+        !listed.has(id),
+        module,
+        'sections',
+        `add "${id}" to this list, or to "deeper" if that section is optional`,
+      ),
     ),
     ...unresolvedIn(module, 'questions[]', module.value.questions, known.questions, 'question'),
     ...unresolvedIn(module, 'furtherReading[].source', reading.map(sourceOf), known.sources, 'source'),

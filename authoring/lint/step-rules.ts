@@ -5,7 +5,7 @@ import { isJudged } from '#content/lessons/step-answers.ts';
 import type { Step } from '#content/lessons/step.ts';
 import { actionOf } from '../actions.ts';
 import { allSections, type Course } from '../course.ts';
-import { asFlaw, asStyle, issueAt, issueIf, partAt, type ContentIssue, type Located } from '../issue.ts';
+import { asFlaw, asStyle, issueAt, issueIf, partAt, withRemedy, type ContentIssue, type Located } from '../issue.ts';
 import { mainStepsOf } from '../main-steps.ts';
 import type { Rule } from './known.ts';
 
@@ -35,9 +35,19 @@ function paceIssues(section: Located<Section>, steps: readonly Step[]): readonly
   const hasLull = steps.some((_, index) => index >= 2 && steps.slice(index - 2, index + 1).every(({ ask }) => !ask));
   const isVaried = asks.some((ask) => actionOf(ask).isHandsOn);
   return [
-    ...issueIf(asks.length * 3 < steps.length * 2, section, 'steps', 'two steps in three need an action'),
-    ...issueIf(hasLull, section, 'steps', 'three steps in a row have no action'),
-    ...issueIf(!isVaried, section, 'steps', 'a section does not consist of choices alone'),
+    ...issueIf(
+      asks.length * 3 < steps.length * 2,
+      section,
+      'steps',
+      'two steps in three need an action, so add an "ask" to more of them',
+    ),
+    ...issueIf(hasLull, section, 'steps', 'three steps in a row have no action, so add an "ask" to one'),
+    ...issueIf(
+      !isVaried,
+      section,
+      'steps',
+      'a section needs more than multiple choice, so give one step an "ask" of the kind "point", "dial", "predict" or "move"',
+    ),
   ];
 }
 
@@ -68,8 +78,10 @@ function partIssues(step: Located<Step>): readonly ContentIssue[] {
         'this step has no right answer to explain, so remove its “why”',
       ),
     ),
-    ...asStyle(issueIf(!picture && wanted === 'wanted', step, 'picture', 'a step needs a picture')),
-    ...issueIf(!picture && wanted === 'needed', step, 'picture', 'a step needs a picture'),
+    ...withRemedy('Add one from docs/how-to/draw-a-picture.md.', [
+      ...asStyle(issueIf(!picture && wanted === 'wanted', step, 'picture', 'a step needs a picture')),
+      ...issueIf(!picture && wanted === 'needed', step, 'picture', 'a step needs a picture'),
+    ]),
     ...issueIf(
       picture !== undefined && wanted === 'own',
       step,

@@ -1,5 +1,5 @@
 /** The schemas let a small course leave out much that a strict course has to write. */
-import { allCards, allItems, allSections, type Course } from '../course.ts';
+import { allItems, allSections, type Course } from '../course.ts';
 import { issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { joinedPath, valueAt } from '../json-path.ts';
 import { isWithin, rangeText, type Range } from './amounts.ts';
@@ -29,38 +29,22 @@ const ofTrack: Parts = {
 };
 const ofModule: Parts = {
   hue: ['the accent colour, such as "amber", "indigo", "teal" or "plum"'],
-  status: ['"complete" or "outline"'],
-  minutes: ['the planned reading time, as { "least", "most" }'],
   summary: ['a few sentences on what the module is about'],
   topics: ['a list of topics to show on the learning path', filled],
-  covers: ['a list of the topics that its sections must cover, each as { "id", "name" }', filled],
-  objectives: ['a list of what learners can do afterwards, each as { "id", "text" }', { least: 4, most: 5 }],
-  questions: ['a list of ids from questions.json, or []'],
+  objectives: ['a list of what learners can do afterwards, each as { "id", "text" }', { least: 1, most: 5 }],
 };
 const ofSection: Parts = {
-  covers: ['a list of ids from "covers" in module.json', filled],
   objectives: ['a list of ids from "objectives" in module.json', filled],
   recall: ['a list of the ids of the cards to ask at the end', { least: 2, most: 3 }],
   ask: ['a question to take away, as { "question": an id from questions.json, "text" }'],
 };
 const ofSummary: Parts = { 'summary.points': ['a list of sentences that sum up the section', { least: 3, most: 5 }] };
-const ofConcept: Parts = {
-  explanation: ['a list of paragraphs, each as { "id", "text" }, or []'],
-  lookAlikes: ['a list of easily confused concepts, each as { "concept", "difference" }, or []'],
-  aliases: ['a list of other names that search should find, or []'],
-  sources: ['a list of ids from sources/, or []'],
-};
-const ofCard: Parts = {
-  sources: ['a list of ids from sources/, or [] for common knowledge'],
-  angle: ['"definition", "case", "contrast" or "why"'],
-};
 const ofItem: Parts = {
   objective: ['an id from "objectives" in module.json'],
   style: ['"recall", "scenario", "prediction" or "decision"'],
 };
 const ofSingle: Parts = { options: ['a list of answers, each as { "id", "text", "why" }', { least: 3 }] };
-const ofNumericTwin: Parts = { traps: ['a list of likely wrong answers, each as { "value", "why" }', filled] };
-const ofNumeric: Parts = { tolerance: ['how far off a correct answer may be, or 0'], ...ofNumericTwin };
+const ofNumeric: Parts = { traps: ['a list of likely wrong answers, each as { "value", "why" }', filled] };
 
 export const strictCourseHasEveryPart: Rule = (course) => {
   if (!course.track.value.isStrict) return [];
@@ -74,14 +58,12 @@ export const strictCourseHasEveryPart: Rule = (course) => {
         ...(section.value.summary && ofSummary),
       }),
     ),
-    ...course.concepts.flatMap((concept) => lacking(concept, ofConcept)),
-    ...allCards(course).flatMap((card) => lacking(card, ofCard)),
     ...allItems(course).flatMap((item) => lacking(item, partsOfItem(item))),
   ];
 };
 
 function partsOfItem({ value: { kind }, path }: Located<{ readonly kind: string }>): Parts {
-  if (path.endsWith('.twin')) return kind === 'numeric' ? ofNumericTwin : {};
+  if (path.endsWith('.twin')) return kind === 'numeric' ? ofNumeric : {};
   return { ...ofItem, ...(kind === 'single' && ofSingle), ...(kind === 'numeric' && ofNumeric) };
 }
 

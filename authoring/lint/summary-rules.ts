@@ -36,7 +36,7 @@ function missingIssues(section: Located<Section>): readonly ContentIssue[] {
     steps !== undefined && !summary,
     section,
     'summary',
-    'a section of steps needs a summary and a takeaway',
+    'a section of steps needs a "takeaway" of one sentence, and a "summary" as { "picture", "points" }',
   );
 }
 

@@ -1,5 +1,5 @@
 import { allItems, type Course } from '../course.ts';
-import { issueAt, type ContentIssue } from '../issue.ts';
+import { issueAt, withRemedy, type ContentIssue } from '../issue.ts';
 import { markupNodes, type MarkupNode } from '#content/text/markup.ts';
 import { parseParagraphs } from '#content/text/paragraph-breaks.ts';
 import { optionsOf } from './item-parts.ts';
@@ -7,27 +7,30 @@ import type { Rule } from './known.ts';
 import { doubleNegatives, everywhere, inOptions, negation, negativeStem, type Phrase } from './phrases.ts';
 import { allTexts, type LocatedText } from './texts.ts';
 
-export const wordingIsPlain: Rule = (course) => [
-  ...allTexts(course).flatMap((text) =>
-    reasons(proseOf(text.nodes), everywhere).map((reason) => issueAt(text, '', reason)),
-  ),
-  ...allItems(course).flatMap((item) => {
-    const facts = proseOf(markupNodes(item.value.text ?? ''));
-    const prompt = proseOf(markupNodes(item.value.prompt));
-    const isNegative = negativeStem.test(prompt);
-    return [
-      ...reasons(facts, doubleNegatives).map((reason) => issueAt(item, 'text', reason)),
-      ...reasons(prompt, doubleNegatives).map((reason) => issueAt(item, 'prompt', reason)),
-      ...optionsOf(item.value).flatMap((option, index) => {
-        const prose = proseOf(markupNodes(option.text));
-        const said = reasons(prose, [...inOptions, ...doubleNegatives]);
-        const twice =
-          isNegative && negation.test(prose) ? ['no double negative: the question already asks what is not true'] : [];
-        return [...said, ...twice].map((reason) => issueAt(item, `options[${index}].text`, reason));
-      }),
-    ];
-  }),
-];
+export const wordingIsPlain: Rule = (course) =>
+  withRemedy('Reword the text without that.', [
+    ...allTexts(course).flatMap((text) =>
+      reasons(proseOf(text.nodes), everywhere).map((reason) => issueAt(text, '', reason)),
+    ),
+    ...allItems(course).flatMap((item) => {
+      const facts = proseOf(markupNodes(item.value.text ?? ''));
+      const prompt = proseOf(markupNodes(item.value.prompt));
+      const isNegative = negativeStem.test(prompt);
+      return [
+        ...reasons(facts, doubleNegatives).map((reason) => issueAt(item, 'text', reason)),
+        ...reasons(prompt, doubleNegatives).map((reason) => issueAt(item, 'prompt', reason)),
+        ...optionsOf(item.value).flatMap((option, index) => {
+          const prose = proseOf(markupNodes(option.text));
+          const said = reasons(prose, [...inOptions, ...doubleNegatives]);
+          const twice =
+            isNegative && negation.test(prose)
+              ? ['no double negative: the question already asks what is not true']
+              : [];
+          return [...said, ...twice].map((reason) => issueAt(item, `options[${index}].text`, reason));
+        }),
+      ];
+    }),
+  ]);
 
 const reasons = (prose: string, phrases: readonly Phrase[]): readonly string[] =>
   phrases.filter(({ pattern }) => pattern.test(prose)).map(({ reason }) => reason);

@@ -4,7 +4,7 @@ import { asFlaw, asStyle, issueIf, type ContentIssue, type Located } from '../is
 import { isWithin, rangeText, wordsOfAnswer } from './amounts.ts';
 import { uncitedNumber } from './claims.ts';
 import type { Rule } from './known.ts';
-import { unresolvedIn } from './references.ts';
+import { unresolvedIn } from './unresolved.ts';
 
 /**
  * A worked example answers the questions in order, at about the length that a learner would write. It may skip some, so

@@ -21,7 +21,7 @@ import { convertedPuzzle, schemaOfPuzzle, type PuzzleFile } from '../earlier-for
 import { schemaOfOutage, type OutageFile } from '../earlier-formats/outage-file.ts';
 import { presentWhatIf } from '../former-wordings/conditions.ts';
 import { presentPuzzle } from '../former-wordings/games.ts';
-import { issueAt, issueIf, partAt, type ContentIssue, type Located } from '../issue.ts';
+import { issueAt, issueIf, withRemedy, partAt, type ContentIssue, type Located } from '../issue.ts';
 import { queuesFile } from '../queue/queues-file.ts';
 import { withDecidedAnswers } from './decided-steps.ts';
 import { claimIssues, queueIssues, withoutClaims } from './queue-results.ts';
@@ -44,7 +44,7 @@ export const formats = {
   track: format(/^track\.json$/, z.preprocess(withConceptOrder, track), whole),
   module: format(/^modules\/[^/]+\/module\.json$/, z.preprocess(withoutRetiredKeys, moduleFile), (file) => ({
     entries: [file],
-    issues: folderIssues(file, file.value.id),
+    issues: folderIssues(file, file.value.id, 'id'),
   })),
   section: format(/^modules\/[^/]+\/sections\/[^/]+\.json$/, section, sectionIn),
   cards: format<CardsFile, Card>(/^modules\/[^/]+\/cards\/[^/]+\.json$/, schemaOfCards, (file) => ({
@@ -113,7 +113,8 @@ function listIn<Key extends string, Value>(
   return { entries: file.value[key].map((value, index) => partAt(file, `${key}[${index}]`, value)) };
 }
 
-function folderIssues(file: Located<unknown>, module: string): readonly ContentIssue[] {
+function folderIssues(file: Located<unknown>, module: string, key = 'module'): readonly ContentIssue[] {
   const folder = /^(?:.*\/)?modules\/([^/]+)\/./.exec(file.file)?.[1];
-  return issueIf(folder !== module, file, 'module', `the file says ${module} but is in the folder of ${folder}`);
+  const reason = `the file says ${module} but is in the folder of ${folder}`;
+  return withRemedy(`Write "${folder}" here, or move the file.`, issueIf(folder !== module, file, key, reason));
 }

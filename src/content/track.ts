@@ -213,7 +213,10 @@ export const moduleFile = z.strictObject({
     .strictObject({
       title: shared.title,
       frames: frames.optional().describe('A story in two to five pictures, each with a caption.'),
-      text: z.array(markup).min(1).describe('The text that learners read, without markup.'),
+      text: z
+        .array(markup)
+        .min(1)
+        .describe('The paragraphs of the story. Cite its source in one of them, as [@source-id].'),
     })
     .optional()
     .describe(

@@ -62,6 +62,8 @@ export const paths = {
   released: `${folder}released.json`,
 };
 
+export const checkFolder = `${folder}modules/9.1/check/`;
+
 export function filesOf(fixture: Fixture): ContentFile[] {
   const module = fixture.module.id;
   const contents: Record<keyof typeof paths, unknown> = {
@@ -104,11 +106,11 @@ export function courseOf(fixture: Fixture): Course {
   return course.value;
 }
 
-/** The issues that the linter reports after a test has planted an error, as lines. */
+/** The issues that the linter reports after a test has planted an error, as lines without their remedies. */
 export function issuesAfter(plant: (fixture: Fixture) => void): string[] {
   const fixture = soundFixture();
   plant(fixture);
-  return lintCourse(courseOf(fixture)).map(issueLine);
+  return lintCourse(courseOf(fixture)).map((issue) => issueLine({ ...issue, remedy: undefined }));
 }
 
 /** Gives a real family of drills a place in this course. */

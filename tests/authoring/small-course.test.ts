@@ -40,12 +40,12 @@ test.each<Edit>([
 
 test('a strict course has to write what this one leaves out', () => {
   const { errors } = checked(strict);
-  for (const key of ['hook', 'path.end', 'books', 'objectives', 'ask', 'cards[0].angle', 'items[0].options'])
+  for (const key of ['hook', 'path.end', 'books', 'objectives', 'ask', 'items[0].style', 'items[0].options'])
     expect(errors).toContainEqual(expect.stringContaining(`.json: ${key}: `));
 });
 
 test.each<readonly [string, Edit]>([
-  ['has 9; add 1 in its folder check/', [/\{"kind":"numeric".*?\},/, '']],
+  ['has 9; add 1 to a file in this folder', [/\{"kind":"numeric".*?\},/, '']],
   [
     'there is no paragraph changing-shape#one-cicle',
     ['"teaches":"changing-shape#one-cycle', '"teaches":"changing-shape#one-cicle'],
@@ -83,6 +83,6 @@ test('"isStrict": false is the same as leaving it out', () => {
 
 test('the message for a missing key says what belongs there', () => {
   expect(checked(strict).errors).toContainEqual(
-    expect.stringContaining('cards[0].angle: add this key, with "definition", "case", "contrast" or "why"'),
+    expect.stringContaining('items[0].style: add this key, with "recall", "scenario", "prediction" or "decision"'),
   );
 });

@@ -85,7 +85,7 @@ test.each(['production', 'start'])('a %s build stops for broken content, without
   write(breakRules);
   // Vite prints an error with `inspect`.
   expect(await built({ mode }).catch(inspect)).toBe(
-    `The content has 1 issue:\n${paths.track}: quote.source: there is no source lost\nThe app can’t show the course until you fix this.`,
+    `The content has 1 issue:\n${paths.track}: quote.source: there is no source lost. You can use “harbour-1999”. A new source goes in a file in sources/.\nThe app can’t show the course until you fix this.`,
   );
 });
 
@@ -95,7 +95,7 @@ test('house style only gets a warning from the build, but fails the content chec
     fixture.track.quote = soundFixture().track.quote;
   });
   expect((await built()).warnings).toEqual([
-    `The content has 1 warning:\n${paths.module}\n  summary: no exclamation marks`,
+    `The content has 1 warning:\n${paths.module}\n  summary: no exclamation marks. Reword the text without that.`,
   ]);
   vi.spyOn(console, 'log').mockImplementation(() => undefined);
   expect(checkContent(root)).toBe(1);

@@ -115,7 +115,7 @@ test.afterAll(() => Promise.all(stoppers.map((stop) => stop())));
 
 test('our course is served with the additions, and the warnings say what to write', async ({ page }) => {
   expect(ours.output).toMatch(/The content has \d+ warnings:/);
-  expect(ours.output).toContain('angle: add this key, with "definition", "case", "contrast" or "why"');
+  expect(ours.output).toContain('style: add this key, with "recall", "scenario", "prediction" or "decision"');
   const errors = pageErrorsOf(page);
   for (const [path, text] of [
     ['concepts/added-concept/', 'Slowing senders'],
@@ -134,7 +134,7 @@ test('the content that npm start has cached still fails the check, and stops a b
     spawnSync(process.execPath, args, { cwd: root, env: { ...usersEnvironment, COURSE: course }, encoding: 'utf8' });
   expect(run('build/run.mjs', 'build/check-content.ts')).toMatchObject({
     status: 1,
-    stdout: expect.stringContaining('angle: add this key'),
+    stdout: expect.stringContaining('style: add this key'),
   });
   const { status, stderr } = run('node_modules/vite/bin/vite.js', 'build', '--outDir', join(scratch, 'site'));
   expect(status).toBe(1);

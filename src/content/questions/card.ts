@@ -29,7 +29,7 @@ export const card = z.strictObject({
   angle: z
     .enum(['definition', 'case', 'contrast', 'why'])
     .default('definition')
-    .describe('The angle from which the card tests its idea.'),
+    .describe('A note for authors on how the card tests its idea. The app doesn’t use it.'),
   prompt: markup.describe('The front of the card. A cloze contains its answer once, as {{hidden words}}.'),
   answer: markup.optional().describe('The back of the card, in at most 20 words. A cloze has none.'),
   note: markup.optional().describe('A sentence that is shown below the answer.'),

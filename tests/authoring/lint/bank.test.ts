@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { guesserScore, likesFamiliarWords, likesLongOptions, longestIsRightShare } from '#authoring/lint/guesser.ts';
 import type { Item } from '#content/questions/item.ts';
-import { issuesAfter, item, paths, soundFixture, type Fixture } from '../fixture.ts';
+import { checkFolder, issuesAfter, item, paths, soundFixture, type Fixture } from '../fixture.ts';
 
 /** Changes every single-choice item. Its first option is the right one. */
 const eachSingle = (fixture: Fixture, change: (item: Extract<Item, { kind: 'single' }>, index: number) => void) =>
@@ -9,19 +9,19 @@ const eachSingle = (fixture: Fixture, change: (item: Extract<Item, { kind: 'sing
 
 test('a bank needs four items for each objective', () => {
   expect(issuesAfter(({ items }) => items.splice(0, 1))).toEqual([
-    `${paths.module}: objectives[0]: 3 check items are for the objective name-the-harbour; it needs at least 4`,
+    `${checkFolder}: the objective name-the-harbour has 3 questions on main steps and needs 4, so add 1 with "objective": "name-the-harbour"`,
   ]);
 });
 
 test('a bank needs four items for each key concept', () => {
   expect(issuesAfter(({ items }) => items.slice(3).forEach((each) => (each.concept = 'bridge')))).toEqual([
-    `${paths.module}: 3 check items on the key concept crossing; it needs at least 4`,
+    `${checkFolder}: the concept crossing has 3 questions on main steps and needs 4, so add 1 with "concept": "crossing"`,
   ]);
 });
 
 test('at least half of a bank must apply what was learnt', () => {
   expect(issuesAfter(({ items }) => items.slice(0, 12).forEach((each) => (each.style = 'recall')))).toEqual([
-    `${paths.module}: 11 of 23 check items are a scenario or a prediction; at least half must be`,
+    `${checkFolder}: 11 of 23 questions describe a situation and at least half must, so write more whose "style" is "scenario", "prediction" or "decision"`,
   ]);
 });
 
@@ -32,8 +32,8 @@ test('a learner who always picks the longest option must not pass', () => {
     ),
   );
   expect(issues).toEqual([
-    `${paths.module}: the right option is the longest in 47.1 % of the items; at most 40.0 %`,
-    `${paths.module}: picking the longest option scores 47.1 %; it must score less than 45.0 %`,
+    `${checkFolder}: the right option is the longest in 47.1 % of the items; at most 40.0 %`,
+    `${checkFolder}: picking the longest option scores 47.1 %; it must score less than 45.0 %`,
   ]);
 });
 
@@ -43,9 +43,7 @@ test('a learner who always picks the shortest option must not pass', () => {
       Object.assign(options[0] ?? {}, index < 8 ? { text: 'Engines ahead' } : {}),
     ),
   );
-  expect(issues).toEqual([
-    `${paths.module}: picking the shortest option scores 52.9 %; it must score less than 45.0 %`,
-  ]);
+  expect(issues).toEqual([`${checkFolder}: picking the shortest option scores 52.9 %; it must score less than 45.0 %`]);
 });
 
 test('a learner who always picks the words of the section must not pass', () => {
@@ -55,7 +53,7 @@ test('a learner who always picks the words of the section must not pass', () => 
     ),
   );
   expect(issues).toEqual([
-    `${paths.module}: picking the option with the most words from its section scores 68.6 %; it must score less than 50.0 %`,
+    `${checkFolder}: picking the option with the most words from its section scores 68.6 %; it must score less than 50.0 %`,
   ]);
 });
 
@@ -68,7 +66,7 @@ test('a learner who always avoids the words of the section must not pass', () =>
     }),
   );
   expect(issues).toEqual([
-    `${paths.module}: picking the option with the fewest words from its section scores 62.7 %; it must score less than 50.0 %`,
+    `${checkFolder}: picking the option with the fewest words from its section scores 62.7 %; it must score less than 50.0 %`,
   ]);
 });
 
@@ -103,3 +101,18 @@ test('a bank without single-choice items has no score for guessing', () => {
   const items = soundFixture().items.filter((each) => each.kind === 'ordering');
   expect([guesserScore(items, likesLongOptions), longestIsRightShare(items)]).toEqual([null, null]);
 });
+
+test.each([
+  [10, 6, false],
+  [10, 7, true],
+  [4, 4, false],
+])(
+  'of %i questions, the longest option is right in %i, and whether that is reported is %s',
+  (size, long, isReported) => {
+    const issues = issuesAfter((fixture) => {
+      fixture.items = fixture.items.filter(({ kind }) => kind === 'single').slice(0, size);
+      eachSingle(fixture, ({ options }, index) => (options[index < long ? 0 : 1]!.text = 'Engines ahead, gently'));
+    });
+    expect(issues.some((issue) => /picking the longest|is the longest/.test(issue))).toBe(isReported);
+  },
+);

@@ -9,7 +9,7 @@ describe('a claim must name its source:', () => {
     [
       'an incident',
       (all) => Object.assign(block(all, 1), { text: 'A ferry waited.' }),
-      `${paths.section}: screens[1].blocks[1].text: an incident needs a source`,
+      `${paths.section}: screens[1].blocks[1].text: an incident needs a source, so cite one from sources/ as [@source-id]`,
     ],
     [
       'a number in a list',
@@ -31,12 +31,12 @@ describe('a claim must name its source:', () => {
     [
       'the opening case',
       ({ module }) => (module.openingCase = { title: 'Fog', text: ['A ferry waited.'] }),
-      `${paths.module}: openingCase.text: an incident needs a source`,
+      `${paths.module}: openingCase.text: an incident needs a source, so cite one from sources/ as [@source-id]`,
     ],
     [
       'a did-you-know',
       ({ module }) => (module.didYouKnow = [{ id: 'horns', text: 'Fog horns carry far.' }]),
-      `${paths.module}: didYouKnow[0].text: a surprising fact needs a source`,
+      `${paths.module}: didYouKnow[0].text: a surprising fact needs a source, so cite one from sources/ as [@source-id]`,
     ],
     [
       'a number in a mistake',

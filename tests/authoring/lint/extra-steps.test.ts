@@ -19,6 +19,6 @@ test('the cards at the end and the minimums of a check count only main steps', (
   const issues = stepIssuesAfter((fixture) => extraFrom(fixture, 0)).join('\n');
   expect(issues).toMatch(/at least 2 main steps/);
   expect(issues).toMatch(/recall\[0\]: the card .* belongs to the extra step/);
-  expect(issues).toMatch(/0 check items are for the objective/);
+  expect(issues).toMatch(/the objective \S+ has 0 questions/);
   expect(issues).toMatch(/1 card on the key concept/);
 });

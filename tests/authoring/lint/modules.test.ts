@@ -13,29 +13,14 @@ function onlyWarningsAfter(plant: (fixture: Fixture) => void): string[] {
 
 const cases: readonly (readonly [string, (fixture: Fixture) => void, string])[] = [
   [
-    'an opening case',
-    ({ module }) => delete module.openingCase,
-    `${paths.module}: openingCase: a complete module needs this part`,
-  ],
-  [
-    'takeaways',
-    ({ module }) => (module.takeaways = []),
-    `${paths.module}: takeaways: a complete module needs this part`,
-  ],
-  [
-    'its questions to ask',
-    ({ module }) => (module.questions = []),
-    `${paths.module}: questions: a complete module needs this part`,
-  ],
-  [
     'a section for each topic',
     ({ module }) => module.covers.push({ id: 'ice', name: 'Ice' }),
-    `${paths.module}: covers[1]: no section covers ice`,
+    `${paths.module}: covers[1]: no section covers ice, so add it to a section’s "covers", or remove it here`,
   ],
   [
     'a section for each objective',
     ({ section }) => section.objectives.pop(),
-    `${paths.module}: objectives[3]: no section has the objective keep-the-log`,
+    `${paths.module}: objectives[3]: no section has the objective keep-the-log, so add it to a section’s "objectives", or remove it here`,
   ],
   [
     'screens that are short enough',
@@ -160,7 +145,9 @@ describe('a deeper section', () => {
       fixture.module.covers.push({ id: 'ice', name: 'Ice' });
       fixture.deeper[0]?.covers.push('ice');
     });
-    expect(issues).toEqual([`${paths.module}: covers[1]: no section covers ice`]);
+    expect(issues).toEqual([
+      `${paths.module}: covers[1]: no section covers ice, so add it to a section’s "covers", or remove it here`,
+    ]);
   });
   test('asks at least two questions of its own', () => {
     const issues = issuesAfter((fixture) => {
@@ -168,7 +155,7 @@ describe('a deeper section', () => {
       fixture.items.pop();
     });
     expect(issues).toEqual([
-      `${deeperPath('in-the-fog')}: 1 questions teach from this section; a deeper section needs 2`,
+      `${deeperPath('in-the-fog')}: 1 questions teach from this section; a deeper section needs 2, so add some in check/ whose "teaches" starts with in-the-fog#`,
     ]);
   });
   test('must be named in module.json', () => {
@@ -177,7 +164,7 @@ describe('a deeper section', () => {
       delete fixture.module.deeper;
     });
     expect(issues).toContain(
-      `${deeperPath('in-the-fog')}: id: there is no place in module.json for the section in-the-fog`,
+      `${paths.module}: sections: add "in-the-fog" to this list, or to "deeper" if that section is optional`,
     );
   });
 });
@@ -189,7 +176,9 @@ test('an outline may be incomplete, but its key concepts need enough cards to be
     delete module.mistakes;
     section.covers = ['water'];
   });
-  expect(issues).toEqual([`${paths.concepts}: concepts[0]: 3 cards on the key concept crossing; it needs at least 6`]);
+  expect(issues).toEqual([
+    `${paths.concepts}: concepts[0]: 3 cards on the key concept crossing; it needs at least 6, so add 3 with "concept": "crossing" in modules/9.1/cards/`,
+  ]);
 });
 
 describe('a concept', () => {
@@ -208,6 +197,8 @@ describe('a concept', () => {
   });
   test('needs two cards if it is a key concept, so that its level means something', () => {
     const issues = issuesAfter(({ cards }) => cards.slice(1).forEach((card) => (card.concept = 'bridge')));
-    expect(issues).toEqual([`${paths.concepts}: concepts[0]: 1 card on the key concept crossing; it needs at least 2`]);
+    expect(issues).toEqual([
+      `${paths.concepts}: concepts[0]: 1 card on the key concept crossing; it needs at least 2, so add 1 with "concept": "crossing" in modules/9.1/cards/`,
+    ]);
   });
 });

@@ -13,7 +13,7 @@ describe('an id that does not exist is reported:', () => {
     [
       'a module beside the path',
       ({ track }) => (track.path.modules = ['9.0']),
-      `${paths.track}: path.modules[0]: there is no module 9.0`,
+      `${paths.track}: path.modules: add "9.1" to this list, where learners should take that module`,
     ],
     [
       'a book',

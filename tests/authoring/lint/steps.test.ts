@@ -25,7 +25,7 @@ test('the steps of the fixture follow every rule', () => expect(stepIssuesAfter(
 describe('the pace of a section:', () =>
   expectEach([
     [
-      'steps: two steps in three need an action',
+      'steps: two steps in three need an action, so add an "ask" to more of them',
       (fixture) => {
         keep(fixture, 'how-many', 'two-are-enough', 'letter-and-reply')?.push({
           ...statement(fixture, 'again'),
@@ -34,11 +34,11 @@ describe('the pace of a section:', () =>
       },
     ],
     [
-      'steps: three steps in a row have no action',
+      'steps: three steps in a row have no action, so add an "ask" to one',
       (fixture) => fixture.section.steps?.splice(2, 0, statement(fixture, 'one'), statement(fixture, 'two')),
     ],
     [
-      'steps: a section does not consist of choices alone',
+      'steps: a section needs more than multiple choice, so give one step an "ask" of the kind "point", "dial", "predict" or "move"',
       (fixture) => {
         keep(fixture, 'how-many', 'two-are-enough', 'why-wait');
         stepIn(fixture, 'how-many').replaces = ['letter-and-reply'];

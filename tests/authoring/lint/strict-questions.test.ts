@@ -4,7 +4,16 @@ import { issueLine } from '#authoring/issue.ts';
 import { keysFollowChance } from '#authoring/lint/key-counts.ts';
 import { knownOf, type Rule } from '#authoring/lint/known.ts';
 import { coreNamesItsSteps } from '#authoring/lint/teaching-steps.ts';
-import { addTwin, courseOf, issuesAfter, paths, soundFamily, soundFixture, type Fixture } from '../fixture.ts';
+import {
+  addTwin,
+  courseOf,
+  issuesAfter,
+  checkFolder,
+  paths,
+  soundFamily,
+  soundFixture,
+  type Fixture,
+} from '../fixture.ts';
 import { inSteps, stepsFixture } from '../steps-fixture.ts';
 
 /** What a rule says about a strict course. It must say nothing about the same course without `isStrict`. */
@@ -68,7 +77,7 @@ describe('in a strict course, an option that stands for the others', () => {
     const counts =
       '“Both” is the key in 1 of the 12 questions and twins that offer it; chance says 4.0, so 2 to 6 would be fair';
     expect(strictIssues(keysFollowChance, fixture)).toEqual([
-      `${paths.module}: ${counts}. It is right in: same-in-fog. It is wrong in: ${first}, ${others.join(', ')}`,
+      `${checkFolder}: ${counts}. It is right in: same-in-fog. It is wrong in: ${first}, ${others.join(', ')}`,
     ]);
     expect(countsOf(courseOf(fixture).modules[0]!)).toContain(`Check of 9.1: ${counts}`);
   });

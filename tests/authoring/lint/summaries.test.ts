@@ -42,7 +42,9 @@ test.each<[string, Plant]>([
 test('only a strict course needs summaries, and it then has no takeaways beside them', () => {
   expect(issuesOf(summariesStandAlone, inSteps)).toBe('');
   expect(issuesOf(summariesStandAlone, strict)).toBe('');
-  expect(issuesOf(summariesStandAlone, inSteps, strict)).toContain('needs a summary and a takeaway');
+  expect(issuesOf(summariesStandAlone, inSteps, strict)).toContain(
+    'needs a "takeaway" of one sentence, and a "summary"',
+  );
   expect(issuesOf(summariesStandAlone, withSummary, strict)).toContain('takeaways: the revision sheet');
 });
 

@@ -34,7 +34,7 @@ function courseWith(change: (example: WorkedExample) => void) {
 }
 
 const issuesAfter = (change: (example: WorkedExample) => void): readonly string[] =>
-  lintCourse(courseWith(change)).map(issueLine);
+  lintCourse(courseWith(change)).map((issue) => issueLine({ ...issue, remedy: undefined }));
 
 /** Ends the second answer with this text, and makes the answer long enough. */
 const saying = (text: string) => (example: WorkedExample) => {

@@ -61,7 +61,7 @@ test('all errors are reported at once, each with its path', () => {
     fixture.questions.length = 0;
   });
   expect(errors).toEqual([
-    `${paths.cards}: cards[1].angle: in card “reply-is-lost”: “angle” must be “definition”, “case”, “contrast” or “why”, but it is the text “sideways”. What it is for: The angle from which the card tests its idea.`,
+    `${paths.cards}: cards[1].angle: in card “reply-is-lost”: “angle” must be “definition”, “case”, “contrast” or “why”, but it is the text “sideways”. What it is for: A note for authors on how the card tests its idea. The app doesn’t use it.`,
     expect.stringContaining(`${paths.cards}: cards[1].extra: in card “reply-is-lost”: there is no key “extra” here.`),
     `${paths.concepts}: concepts[0].name: in concept “crossing”: “name” must be a text in quotes, but it is the number 7. What it is for: The name that learners see, without markup.`,
     `${paths.questions}: questions: “questions” must not be empty`,
@@ -83,7 +83,7 @@ test('a duplicate id is reported with the place that already uses it, even if th
 
 test('a file in the folder of another module is rejected', () => {
   expect(errorsAfter((fixture) => Object.assign(fixture.section, { module: '9.2' }))).toEqual([
-    `${paths.section}: module: the file says 9.2 but is in the folder of 9.1`,
+    `${paths.section}: module: the file says 9.2 but is in the folder of 9.1. Write "9.1" here, or move the file.`,
   ]);
 });
 

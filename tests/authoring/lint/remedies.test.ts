@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { issueLine } from '#authoring/issue.ts';
+import { lintCourse } from '#authoring/lint/lint-course.ts';
+import { courseOf, soundFixture, type Fixture } from '../fixture.ts';
+
+const singlesOf = ({ items }: Fixture) => items.filter((item) => item.kind === 'single');
+const guessable = singlesOf(soundFixture())
+  .slice(0, 8)
+  .map(({ id }) => id);
+
+test.each<[string, (fixture: Fixture) => unknown]>([
+  ['Did you mean “crossing”? A new concept goes in', ({ cards }) => (cards[0]!.concept = 'crosing')],
+  ['Did you mean “two-harbours#two-are-enough”?', ({ cards }) => (cards[0]!.paragraph = 'two-harbours#two-are-enuf')],
+  ['You can use “two-are-enough”, ', ({ cards }) => (cards[0]!.paragraph = 'two-harbours#lost')],
+  ['You can use “name-the-harbour”, ', ({ items }) => (items[0]!.objective = 'lost')],
+  ['or lengthen “Go”', (fixture) => (singlesOf(fixture)[0]!.options[0]!.text = 'Go')],
+  [
+    `in some of these: ${guessable.join(', ')}`,
+    (fixture) =>
+      singlesOf(fixture)
+        .slice(0, 8)
+        .forEach(({ options }) => (options[0]!.text = 'To two harbours')),
+  ],
+])('a message says what to write: %s', (remedy, plant) => {
+  const fixture = soundFixture();
+  plant(fixture);
+  expect(lintCourse(courseOf(fixture)).map(issueLine)).toContainEqual(expect.stringContaining(remedy));
+});
