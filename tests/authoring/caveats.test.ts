@@ -1,16 +1,15 @@
 /** What makes a recipe safe, and what a command puts at stake, stands where a reader finds it. */
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { allCards, allSections } from '#authoring/course.ts';
 import { trapWithId } from '#authoring/earlier-formats/trap-with-id.ts';
 import { mainStepsOf } from '#authoring/main-steps.ts';
-import { parsedCourse } from '#build/compiled-content.ts';
 import { plainText } from '#content/text/markup.ts';
 import { blocksOf, proseOf } from '#content/lessons/minutes.ts';
 import { stepNamed } from '#content/lessons/step-answers.ts';
+import { pinnedCourse } from '#tests/support/pinned-course.ts';
 import { expectCaveats } from './caveat-terms.ts';
 
-const course = parsedCourse(join(import.meta.dirname, '../..'));
+const course = pinnedCourse();
 
 test.each([
   ['saved-without-a-reply', 'silence, whether or not, saved', 'this database, flushes, durable'],

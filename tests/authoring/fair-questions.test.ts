@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
-import { root } from '#tests/support/built-site.ts';
-import { readCourse } from '#tools/screenshots/studied-weeks.ts';
+import { pinnedContent } from '#tests/support/pinned-course.ts';
 
-const { content } = await readCourse(root);
+const content = pinnedContent();
 const banks = await Promise.all(['5.1', '5.2', '5.3'].map((id) => content.check(id)));
 const items = new Map(banks.flatMap((bank) => bank?.items ?? []).map((item) => [item.id, item]));
 const main = (await content.deck()).cards.filter(({ isDeeper }) => !isDeeper);

@@ -1,15 +1,16 @@
 /** Advice that loses data or hides an outage if one of its conditions is left out. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { allSections } from '#authoring/course.ts';
-import { parsedCourse } from '#build/compiled-content.ts';
 import { blocksOf, proseOf } from '#content/lessons/minutes.ts';
 import type { Section } from '#content/lessons/section.ts';
 import { stepNamed } from '#content/lessons/step-answers.ts';
+import { pinnedCourse, pinnedJson } from '#tests/support/pinned-course.ts';
 import { expectCaveats } from './caveat-terms.ts';
 
-const sections = allSections(parsedCourse(join(import.meta.dirname, '../..'))).map(({ value }) => value);
+const course = pinnedCourse();
+const sections = allSections(course).map(({ value }) => value);
 
 function textIn(section: Section, id: string): string {
   const current = stepNamed(section.steps, id)?.id ?? id;
@@ -100,9 +101,9 @@ test.each([
 ])('%s leaves out %s, which would mislead there', (place, terms) => expect(blockAt(place)).not.toMatch(terms));
 
 /** Every line of the lessons' files, in which each paragraph, card side and option has a line of its own. */
-const lessonLines = readdirSync('content/distributed-systems', { recursive: true, encoding: 'utf8' })
-  .filter((file) => /^(modules|concepts|puzzles|track|questions).*\.json$/.test(file))
-  .flatMap((file) => readFileSync(`content/distributed-systems/${file}`, 'utf8').split('\n'));
+const lessonLines = [...course.writtenFiles]
+  .filter(([file]) => /distributed-systems\/(modules|concepts|puzzles|track|questions)/.test(file))
+  .flatMap(([, json]) => JSON.stringify(pinnedJson(json), null, 1).split('\n'));
 
 test.each([
   ['switching on Redis’s log', /appendonly yes/, /empty/],

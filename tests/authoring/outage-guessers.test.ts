@@ -1,11 +1,10 @@
 /** Somebody who looks at no evidence must not get through the course's outages by the shape of their options. */
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { compile } from '#authoring/compile/compile.ts';
-import { parsedCourse } from '#build/compiled-content.ts';
 import type { OutagePages, PlayedOption } from '#content/compiled.ts';
+import { pinnedCourse } from '#tests/support/pinned-course.ts';
 
-const course = parsedCourse(join(import.meta.dirname, '../..'));
+const course = pinnedCourse();
 const { outages } = compile(course).get('optional/outages') as OutagePages;
 const questions = outages.flatMap(({ moments }) => moments.flatMap(({ question }) => question ?? []));
 

@@ -1,12 +1,10 @@
 /** Kubernetes marks the pods of a silent node as not ready, so they keep running but leave their Services. */
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { compile } from '#authoring/compile/compile.ts';
-import { parsedCourse } from '#build/compiled-content.ts';
 import type { CheckBank, Deck, ModuleContent } from '#content/compiled.ts';
 import { rightAnswerOf, stepNamed } from '#content/lessons/step-answers.ts';
+import { pinnedFiles } from '#tests/support/pinned-course.ts';
 
-const files = compile(parsedCourse(join(import.meta.dirname, '../..')));
+const files = pinnedFiles();
 const { items } = files.get('check-5.1') as CheckBank;
 const section = (files.get('module-5.1') as ModuleContent).sections.find(({ id }) => id === 'kubernetes-as-an-example');
 const step = stepNamed(section?.steps, 'running-without-traffic');

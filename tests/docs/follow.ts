@@ -4,10 +4,15 @@
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdtempSync, readFileSync, symlinkSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
+import type { Course } from '#authoring/course.ts';
+import { writeContent } from '#authoring/write-content.ts';
+import { parsedCourse } from '#build/compiled-content.ts';
+import { isPinned, pinnedJson } from '#tests/support/pinned-course.ts';
 import { applySample } from './apply-sample.ts';
 import { type CodeBlock, codeBlocksIn } from './code-blocks.ts';
 import { commandError, isEndless, pathsIn } from './commands.ts';
@@ -33,7 +38,23 @@ export function copyRepository(): string {
   cpSync(root, copy, { recursive: true, filter: isSource });
   // Windows lets everybody make a junction, unlike a symbolic link. Other systems ignore the kind.
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
+  removeAdditions(copy);
   return copy;
+}
+
+/** The course's owner may have added the same samples already, or used their ids. */
+function removeAdditions(copy: string): void {
+  const course = parsedCourse(root);
+  for (const [file, json] of course.writtenFiles) {
+    const pinned = file === course.ledger.file ? withoutAddedIds(course) : pinnedJson(json);
+    if (pinned === null) rmSync(join(copy, file));
+    else if (!isDeepStrictEqual(pinned, json)) writeContent(join(copy, file), JSON.stringify(pinned, null, 2));
+  }
+}
+
+function withoutAddedIds({ ledger, tombstones }: Course): object {
+  const isKept = (id: string) => isPinned(id) || tombstones.some(({ value }) => value.id === id);
+  return Object.fromEntries(Object.entries(ledger.value).filter(([id]) => isKept(id)));
 }
 
 /** Does everything that a document says, except for the commands that never end. Throws at the first line that is wrong. */

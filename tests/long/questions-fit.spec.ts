@@ -11,6 +11,7 @@ import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
 import { type Level, levels } from '#assessment/drill-head.ts';
 import type { Family } from '#drills/family.ts';
 import { sampleOf } from '#tests/support/sweep.ts';
+import { isPinned } from '#tests/support/pinned-course.ts';
 import { expect } from '../e2e/support/app-test.ts';
 import { answerItem } from '../e2e/support/check-taker.ts';
 import { checkBank, deeperBank } from '../e2e/support/course.ts';
@@ -73,7 +74,10 @@ async function expectToFit(page: Page, module: string, item: Item): Promise<void
 
 const modules = ['5.1', '5.2', '5.3'];
 const questions = modules.flatMap((module) =>
-  sampleWithLongest([...checkBank(module).items, ...deeperBank(module).items], 10).map((item) => ({ module, item })),
+  sampleWithLongest(
+    [...checkBank(module).items, ...deeperBank(module).items].filter(({ id }) => isPinned(id)),
+    10,
+  ).map((item) => ({ module, item })),
 );
 const drills = modules.flatMap((module) =>
   families

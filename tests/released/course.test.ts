@@ -1,8 +1,5 @@
 /** The course has gained screens and sections since the releases, and some ideas have left its core. */
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parsedCourse } from '#build/compiled-content.ts';
-import { compile } from '#authoring/compile/compile.ts';
 import type { CheckBank, Deck, DeeperContent, TrackIndex } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
 import type { LogEvent } from '#progress/log/event.ts';
@@ -17,9 +14,10 @@ import { foreignShareOf } from '#services/content/foreign-share.ts';
 import { createLearner } from '#tests/support/learner.ts';
 import { idsToStart, readReview } from '#tests/support/read-review.ts';
 import { standingFrom } from '#tests/support/standing.ts';
+import { pinnedFiles } from '#tests/support/pinned-course.ts';
 import { linesOf, releases, sample } from './samples.ts';
 
-const files = compile(parsedCourse(join(import.meta.dirname, '../..')));
+const files = pinnedFiles();
 const deck = files.get('cards') as Deck;
 
 const rows = releases.flatMap((release) => {

@@ -1,9 +1,6 @@
 /** Rewording the course must cost the learners of earlier releases nothing. */
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { compile } from '#authoring/compile/compile.ts';
 import { trapWithId } from '#authoring/earlier-formats/trap-with-id.ts';
-import { parsedCourse } from '#build/compiled-content.ts';
 import type { CheckBank, QuestionPages, TrackIndex } from '#content/compiled.ts';
 import { isAddedSince } from '#progress/course/familiarity.ts';
 import { nextStep } from '#progress/course/next-step.ts';
@@ -19,11 +16,12 @@ import { createLearner } from '#tests/support/learner.ts';
 import { idsToStart, readReview } from '#tests/support/read-review.ts';
 import { standingFrom } from '#tests/support/standing.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { pinnedCourse, pinnedFiles } from '#tests/support/pinned-course.ts';
 import { linesOf, sample } from './samples.ts';
 
-const course = parsedCourse(join(import.meta.dirname, '../..'));
+const course = pinnedCourse();
 const retired = new Set(course.tombstones.map(({ value }) => value.id));
-const files = compile(course);
+const files = pinnedFiles();
 const content = namedContent(new Set(files.keys()), async (name) => files.get(name));
 const now = { at: Date.UTC(2026, 11, 31, 12), offset: 0 };
 const releases = ['5a639497', '7d2b3e56', 'c0e35a39'];

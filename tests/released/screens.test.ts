@@ -1,8 +1,5 @@
 /** A saved place is the number of a screen, and a note, a bookmark or a link names a block. */
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { parsedCourse } from '#build/compiled-content.ts';
-import { compile } from '#authoring/compile/compile.ts';
 import type { ModuleContent } from '#content/compiled.ts';
 import { blocksOfLesson, stepWithBlock, type Lesson } from '#content/lessons/lesson.ts';
 import { isJudged, stepNamed } from '#content/lessons/step-answers.ts';
@@ -15,9 +12,10 @@ import { openSection } from '#screens/lesson/lesson-opening.ts';
 import { halfToGoOnIn, isOnOnePage, pathOfMovedBlock, withMovedPlace } from '#screens/lesson/lesson-places.ts';
 import { unloadedLesson, type Place } from '#screens/lesson/lesson-state.ts';
 import type { ContentService } from '#services/content/content-service.ts';
+import { pinnedFiles } from '#tests/support/pinned-course.ts';
 import { allLinks, linesOf, sample } from './samples.ts';
 
-const files = compile(parsedCourse(join(import.meta.dirname, '../..')));
+const files = pinnedFiles();
 const content = {
   module: async (id: string) => files.get(`module-${id}`),
   deeper: async (id: string) => files.get(`optional/deeper-${id}`),

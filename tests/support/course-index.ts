@@ -1,8 +1,7 @@
-import { join } from 'node:path';
-import { compiledContent } from '#build/compiled-content.ts';
 import type { ConceptPages, Deck, ModuleContent, SearchFile } from '#content/compiled.ts';
 import { indexing, type CourseIndex } from '#text-search/course-index.ts';
 import { findablesOf, type Findable } from '#text-search/findable.ts';
+import { pinnedFiles } from '#tests/support/pinned-course.ts';
 
 export function indexOf(findables: readonly Findable[], synonyms: CourseIndex['synonyms']): CourseIndex {
   const slices = indexing(findables, synonyms);
@@ -12,10 +11,9 @@ export function indexOf(findables: readonly Findable[], synonyms: CourseIndex['s
   }
 }
 
-/** The index that the app builds, from the same files. */
+/** The index that the app builds, for the pinned course, because added pages change the ranking. */
 export function realCourseIndex(): CourseIndex {
-  const built = compiledContent(join(import.meta.dirname, '../..'));
-  const files = new Map<string, unknown>(built.files.map(({ name, json }) => [name, JSON.parse(json)]));
+  const files = pinnedFiles();
   const { entries, synonyms } = files.get('search') as SearchFile;
   const sections = [...files].flatMap(([name, file]) =>
     /module-|deeper-/.test(name) ? (file as ModuleContent).sections : [],

@@ -1,14 +1,13 @@
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parsedCourse } from '#build/compiled-content.ts';
 import { compile } from '#authoring/compile/compile.ts';
 import type { DeeperContent, ModuleContent, PuzzlePages, TrackFront, TrackIndex } from '#content/compiled.ts';
 import type { Figure } from '#content/figures/figure.ts';
+import { pinnedCourse, pinnedFiles } from '#tests/support/pinned-course.ts';
 import { courseOf, soundFixture } from '../fixture.ts';
 import { askIn, stepsFixture } from '../steps-fixture.ts';
 
-const course = parsedCourse(join(import.meta.dirname, '../../..'));
-const files = compile(course);
+const course = pinnedCourse();
+const files = pinnedFiles();
 const sections = course.modules.flatMap(({ module: { value } }) => [
   ...(files.get(`module-${value.id}`) as ModuleContent).sections,
   ...(files.get(`optional/deeper-${value.id}`) as DeeperContent).sections,

@@ -62,7 +62,7 @@ test('what the course has besides its lessons is one tap away from a tab', async
     await expect(page.getByRole('list', { name: 'Key concepts' }).getByText(name, { exact: true })).toBeVisible();
   await open(page, 'practise/');
   await page.getByRole('link', { name: /^Questions to ask/ }).tap();
-  await expect(page.locator('#table summary')).toHaveCount(6);
+  await expect(page.locator('#table summary')).toHaveCount(conceptPages().questions.length);
 });
 
 test('an address unfolds what it points at, and a citation shows its folded source', async ({ page }) => {
@@ -115,8 +115,10 @@ test('on the narrowest phone nothing in a module’s card is cut off, even with 
   await expect(shown(page, 'Your reviews')).toBeVisible();
   await page.setViewportSize({ width: 320, height: 568 });
   const concepts = page.getByRole('list', { name: 'Key concepts' }).getByRole('link');
-  // The two modules that aren't started only name their concepts.
-  await expect(concepts).toHaveCount(3);
+  // The modules that aren't started only name their concepts.
+  await expect(concepts).toHaveCount(
+    conceptPages().concepts.filter(({ isKey, module }) => isKey && module === '5.1').length,
+  );
   for (const text of ['', 'larger']) {
     await page.evaluate((size) => Object.assign(document.documentElement.dataset, { text: size, visit: 'same' }), text);
     const cutOff = await page

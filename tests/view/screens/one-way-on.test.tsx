@@ -17,18 +17,17 @@ import { createReviewModel, type ReviewModel } from '#screens/review/review-mode
 import { ReviewOver } from '#screens/review/review-over.tsx';
 import { courseEndScreen } from '#screens/you/course-record-screen.tsx';
 import { youScreen } from '#screens/you/you-screen.tsx';
-import { root } from '#tests/support/built-site.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { valueOf } from '#tests/support/stores.ts';
 import { append } from '#tests/support/studying.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
-import { readCourse } from '#tools/screenshots/studied-weeks.ts';
 import buttonStyles from '#ui/controls/button.module.css';
 import { pathOfStep } from '#progress/course/next-step.ts';
 import { todayScreen } from '#screens/today/today-screen.tsx';
 import { createLessonModel } from '#screens/lesson/lesson-model.ts';
+import { pinnedContent } from '#tests/support/pinned-course.ts';
 
-const { content } = await readCourse(root);
+const content = pinnedContent();
 const { modules } = await content.track();
 const places = modules.flatMap(({ id, sections }) => sections.map((section) => ({ module: id, section: section.id })));
 type Place = (typeof places)[number];

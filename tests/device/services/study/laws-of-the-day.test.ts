@@ -10,14 +10,13 @@ import type { SettingName } from '#progress/log/settings.ts';
 import { filterCards, noFilter } from '#services/cards/card-filter.ts';
 import { readCardList } from '#services/cards/card-list.ts';
 import { countDecks } from '#services/cards/decks.ts';
-import { root } from '#tests/support/built-site.ts';
 import { createDailyLearner, type DailyLearner } from '#tests/support/daily-learner.ts';
 import { importCards, numberedCards } from '#tests/support/own-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { sampleOf, sampleOrWhole } from '#tests/support/sweep.ts';
-import { readCourse } from '#tools/screenshots/studied-weeks.ts';
+import { pinnedContent } from '#tests/support/pinned-course.ts';
 
-const { content } = await readCourse(root);
+const content = pinnedContent();
 const [{ modules, keyConcepts }, deck, { puzzles }] = await Promise.all([
   content.track(),
   content.deck(),

@@ -14,6 +14,7 @@ import { withManyCards } from '#tests/support/many-cards.ts';
 import { readReview } from '#tests/support/read-review.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append, grade } from '#tests/support/studying.ts';
+import { pinnedContent } from '#tests/support/pinned-course.ts';
 
 const sectionRead: EventBody = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' };
 const asked = async (services: FakeServices) =>
@@ -34,7 +35,7 @@ test('new cards come only from sections that were read and concepts that were ke
 });
 
 test('a learner who has read all sections of a module gets all of its cards but those of outages and extra steps', async () => {
-  const { content } = contentFromDisk(join(import.meta.dirname, '../../../..')).visit();
+  const content = pinnedContent();
   const [{ modules }, deck] = await Promise.all([content.track(), content.deck()]);
   for (const { id, sections: core, deeper } of modules) {
     const sections = [...core, ...deeper];
@@ -61,7 +62,7 @@ test('every card of an extra step is marked as optional, which the queue and the
 });
 
 test('a kept concept begins with the cards that its memory is measured by', async () => {
-  const { content } = contentFromDisk(join(import.meta.dirname, '../../../..')).visit();
+  const content = pinnedContent();
   const services = fakeServices(content);
   await append(services, { kind: 'conceptKept', concept: 'quorum' });
   const cards = (await content.deck()).cards.filter(({ concept }) => concept === 'quorum');

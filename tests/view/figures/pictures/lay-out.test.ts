@@ -1,21 +1,17 @@
 /** Laws of the layouts, tried on every picture of the course. */
 import { expect, test } from 'vitest';
 import { allSections } from '#authoring/course.ts';
-import { parse } from '#authoring/parse/parse.ts';
-import { readContent } from '#authoring/parse/read-content.ts';
-import { runSimulation } from '#authoring/parse/run-simulation.ts';
 import { rulesOf } from '#content/actions/actions.ts';
 import { hasKind } from '#content/figures/picture-changes.ts';
 import type { Picture } from '#content/figures/picture.ts';
 import { openingPicture, statesOfPicture } from '#content/lessons/step-pictures.ts';
-import { families } from '#drills/catalog.ts';
 import { collisionsIn } from '#figures/pictures/collisions.ts';
 import { type Drawable, fittingWidthPx, isTable, layOut, NARROW_PX } from '#figures/pictures/lay-out.ts';
 import { USUAL_PX } from '#figures/pictures/sketch.ts';
 import { layOutTable } from '#figures/pictures/table-layout.ts';
+import { pinnedCourse } from '#tests/support/pinned-course.ts';
 
-const parsed = parse(readContent('.'), runSimulation, families);
-const pictures = (parsed.ok ? allSections(parsed.value) : []).flatMap(({ value: { id, steps = [] } }) =>
+const pictures = allSections(pinnedCourse()).flatMap(({ value: { id, steps = [] } }) =>
   steps.flatMap((step) => {
     const opening = openingPicture(steps, step);
     const targets = (step.ask && rulesOf(step.ask).targets?.(step.ask)) ?? [];

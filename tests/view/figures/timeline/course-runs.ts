@@ -20,6 +20,7 @@ import { endingMarks } from '#screens/puzzles/ending-marks.ts';
 import { roundTelling, tellingOf } from '#screens/puzzles/telling.ts';
 import { lastState, replayAll, type Replay } from '#simulator/replay.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
+import { isPinned } from '#tests/support/pinned-course.ts';
 
 export interface Run {
   readonly id: string;
@@ -31,7 +32,7 @@ export interface Run {
 
 const { files } = compiledContent(join(import.meta.dirname, '../../../..'));
 const puzzles = files.flatMap(({ name, json }) =>
-  /^puzzles-\d/.test(name) ? (JSON.parse(json) as PuzzlePages).puzzles : [],
+  /^puzzles-\d/.test(name) ? (JSON.parse(json) as PuzzlePages).puzzles.filter(({ id }) => isPinned(id)) : [],
 );
 
 function gameOf(system: PuzzleSystem): Game {

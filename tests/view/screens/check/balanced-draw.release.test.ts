@@ -3,19 +3,18 @@ import { describe, expect, test } from 'vitest';
 import { itemsOnMainSteps } from '#assessment/main-items.ts';
 import { sectionOfItem } from '#assessment/mixed-draw.ts';
 import { openingOf } from '#assessment/openings.ts';
-import { compiledContent } from '#build/compiled-content.ts';
 import type { CheckBank, ConceptPages, ModuleContent } from '#content/compiled.ts';
 import type { ItemHead } from '#content/questions/item.ts';
 import { drillHead, parseDrillId } from '#assessment/drill-head.ts';
 import { drillOf } from '#drills/drill-of.ts';
 import type { CheckRow } from '#progress/projections/rows.ts';
 import { headOf, startAttempt } from '#assessment/check-attempt.ts';
-import { root } from '#tests/support/built-site.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
 import { wholeQuestion } from '#content/questions/question-words.ts';
+import { pinnedFiles } from '#tests/support/pinned-course.ts';
 
-const { files } = compiledContent(root);
-const compiled = (name: string): unknown => JSON.parse(files.find((file) => file.name === name)?.json ?? '');
+const files = pinnedFiles();
+const compiled = (name: string): unknown => files.get(name);
 
 const drawn = new Map<string, ReturnType<typeof drawChecks>>();
 

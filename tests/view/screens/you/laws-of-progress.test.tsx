@@ -12,13 +12,12 @@ import { readToday } from '#services/study/read-day.ts';
 import { createYouModel } from '#screens/you/you-model.ts';
 import { youScreen } from '#screens/you/you-screen.tsx';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
-import { root } from '#tests/support/built-site.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { valueOf } from '#tests/support/stores.ts';
 import { append } from '#tests/support/studying.ts';
-import { readCourse } from '#tools/screenshots/studied-weeks.ts';
+import { pinnedContent } from '#tests/support/pinned-course.ts';
 
-const { content } = await readCourse(root);
+const content = pinnedContent();
 const [track, deck] = await Promise.all([content.track(), content.deck()]);
 const { modules } = track;
 const places = modules.flatMap(({ id, sections }) => sections.map((section) => ({ module: id, section: section.id })));

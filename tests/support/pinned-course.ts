@@ -1,0 +1,79 @@
+/**
+ * Our course without anything that its owner has added, which only has to pass the content check. It's for tests that hold
+ * our own writing to more than that, or whose expected values depend on how much content there is.
+ */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { compile } from '#authoring/compile/compile.ts';
+import type { Course, CourseModule } from '#authoring/course.ts';
+import type { Located } from '#authoring/issue.ts';
+import { compiledContent, parsedCourse } from '#build/compiled-content.ts';
+import { namedContent, type ContentService } from '#services/content/content-service.ts';
+
+const root = join(import.meta.dirname, '../..');
+const ids = new Set(readFileSync(join(import.meta.dirname, 'pinned-ids.txt'), 'utf8').split(/\s+/));
+
+export const isPinned = (id: string): boolean => ids.has(id);
+
+export function pinnedCourse(course = parsedCourse(root)): Course {
+  return {
+    ...course,
+    track: { ...course.track, value: withPinnedOrder(course.track.value) },
+    modules: course.modules.filter(({ module }) => isPinned(module.value.id)).map(pinnedModule),
+    concepts: pinned(course.concepts),
+    questions: pinned(course.questions),
+    sources: pinned(course.sources),
+    puzzles: pinned(course.puzzles),
+    outages: pinned(course.outages),
+    writtenFiles: new Map([...course.writtenFiles].filter(([, json]) => pinnedJson(json) !== null)),
+  };
+}
+
+/** The compiled files by name. If nothing has been added, they come from the build's cache. */
+export function pinnedFiles(): ReadonlyMap<string, unknown> {
+  const whole = parsedCourse(root);
+  const course = pinnedCourse(whole);
+  if (!isDeepStrictEqual(course, whole)) return compile(course);
+  return new Map(compiledContent(root).files.map(({ name, json }) => [name, JSON.parse(json)]));
+}
+
+/** The pinned course as the app reads it. */
+export function pinnedContent() {
+  const files = pinnedFiles();
+  return namedContent(new Set(files.keys()), async (name) => files.get(name));
+}
+
+/** The pinned entries of a content file, or `null` if it has none. */
+export function pinnedJson(json: unknown): unknown {
+  const file = json as Record<string, unknown>;
+  if (typeof file['id'] === 'string') return isPinned(file['id']) ? withPinnedOrder(file) : null;
+  const key = ['cards', 'items', 'concepts', 'questions', 'sources'].find((each) => Array.isArray(file[each]));
+  if (key === undefined) return file;
+  const entries = (file[key] as { id?: string }[]).filter(({ id }) => id === undefined || isPinned(id));
+  return entries.length > 0 ? { ...file, [key]: entries } : null;
+}
+
+/** A track or a module whose lists name only pinned modules, concepts and sections. */
+function withPinnedOrder<Value extends object>(value: Value): Value {
+  const entries = Object.entries(value).map(([key, part]) => {
+    if (key === 'path') return [key, withPinnedOrder(part)];
+    return [key, ['modules', 'conceptOrder', 'sections', 'deeper'].includes(key) ? part.filter(isPinned) : part];
+  });
+  return Object.fromEntries(entries);
+}
+
+const pinned = <Value extends { id: string }>(things: readonly Located<Value>[]) =>
+  things.filter(({ value }) => isPinned(value.id));
+
+function pinnedModule({ module, ...parts }: CourseModule): CourseModule {
+  return {
+    module: { ...module, value: withPinnedOrder(module.value) },
+    sections: pinned(parts.sections),
+    deeper: pinned(parts.deeper),
+    cards: pinned(parts.cards),
+    items: pinned(parts.items),
+    extraItems: pinned(parts.extraItems),
+    deeperItems: pinned(parts.deeperItems),
+  };
+}
