@@ -2,13 +2,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { pureLayers } from './tools/import-rules/import-rules.ts';
+import { optionalParts, pureLayers } from './tools/import-rules/import-rules.ts';
 
 // The name of a test file says what kind it is, as docs/testing.md explains.
 const isolated = ['tests/**/*.isolated.test.{ts,tsx}'];
 const slow = ['tests/**/*.slow.test.{ts,tsx}', 'tests/long/**/*.test.{ts,tsx}'];
 const release = ['tests/**/*.release.test.{ts,tsx}'];
 const guides = ['tests/docs/how-to.release.test.ts'];
+const addedModule = ['tests/docs/added-module.release.test.ts'];
 const site = ['tests/site/**/*.test.ts'];
 const pure = [`tests/{${pureLayers.join(',')},authoring}/**/*.test.{ts,tsx}`];
 
@@ -41,6 +42,23 @@ const withPage = filesWith(/^\/\/ @vitest-environment /m);
 /** These files repeat a sample of their proofs for a submission, and all of them for a release. */
 const withSampledProofs = filesWith(/^import .*\bsampleUntilRelease\b.*'#tests\//m);
 
+/** How the paths of the optional features' tests begin. Most of them mirror the features' paths in `src`. */
+const optionalFeatures = [
+  ...Object.values(optionalParts).flatMap(({ paths }) =>
+    paths.map((path) => path.replace(/^src/, 'tests').replace(/\.ts$/, '.')),
+  ),
+  'tests/device/services/cards/import',
+  'tests/view/screens/cards/import',
+  'tests/released/design-',
+];
+const tooling = /^tests\/(architecture|build|docs|support|tools|authoring\/[^/]+)\//;
+const groupOf = (file: string) =>
+  tooling.test(file) || optionalFeatures.some((start) => file.startsWith(start)) ? 'rest' : 'core';
+
+/** `npm test` asks for the core, and `npm run test:long` for the rest. Without a group, no file is left out. */
+const group = process.env['TEST_GROUP'];
+const otherGroup = group ? testFiles.map(({ file }) => file).filter((file) => groupOf(file) !== group) : [];
+
 const HALF_AN_HOUR_MS = 1_800_000;
 const everyTest = 'tests/support/every-test.ts';
 
@@ -48,7 +66,7 @@ const everyTest = 'tests/support/every-test.ts';
 const sharing = (name: string, include: string[], exclude: string[]) => ({
   name,
   include,
-  exclude: [...isolated, ...slow, ...release, ...site, ...exclude],
+  exclude: [...isolated, ...slow, ...release, ...site, ...otherGroup, ...exclude],
   isolate: false,
   setupFiles: ['tests/support/clean-slate.ts', everyTest],
   provide: { isPure: name.startsWith('pure') },
@@ -76,20 +94,21 @@ export default defineConfig({
       { extends: true, test: sharing('page', withPage, []) },
       { extends: true, test: sharing('pure-sweeps', pureSweeps, withPage) },
       { extends: true, test: sharing('sweeps', sweeps, withPage) },
-      { extends: true, test: { name: 'isolated', include: isolated, setupFiles: everyTest } },
+      { extends: true, test: { name: 'isolated', include: isolated, exclude: otherGroup, setupFiles: everyTest } },
       { extends: true, test: { ...sharing('long', slow, []), exclude: release, testTimeout: HALF_AN_HOUR_MS } },
       {
         extends: true,
         test: {
           name: 'release',
           include: [...release, ...withSampledProofs],
-          exclude: guides,
+          exclude: [...guides, ...addedModule],
           env: { ALL_PROOFS: '1' },
           setupFiles: everyTest,
           testTimeout: HALF_AN_HOUR_MS,
         },
       },
       { extends: true, test: { name: 'guides', include: guides, testTimeout: HALF_AN_HOUR_MS } },
+      { extends: true, test: { name: 'added-module', include: addedModule, testTimeout: HALF_AN_HOUR_MS } },
       {
         extends: true,
         // Measures what a learner is sent, which is built first where it is missing or stale.

@@ -64,3 +64,8 @@ jobs:
       - run: HOME=/root ${{ matrix.command }}
         env:
           WHOLE_SWEEPS: ${{ inputs.whole-sweeps && '1' || '' }}
+      # Knip and the tests of the optional features and the tooling also run on both Node versions.
+      - run: HOME=/root npm run test:long -- unused tooling
+        if: ${{ !cancelled() && matrix.command == 'npm test' }}
+        env:
+          WHOLE_SWEEPS: ${{ inputs.whole-sweeps && '1' || '' }}

@@ -33,3 +33,6 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm test
+      # Knip and the tests of the optional features and the tooling can depend on the system too.
+      - run: npm run test:long -- unused tooling
+        if: ${{ !cancelled() }}

@@ -28,7 +28,10 @@ const readers: readonly (readonly [module: string, reads: readonly string[]])[] 
   ['tests/build/content-plugin.test.ts', NOTHING],
   ['tests/build/run-steps.test.ts', ['tests/e2e/support/release-tags.ts']],
   ['tests/build/serve.test.ts', NOTHING],
-  ['tests/build/set-up.test.ts', ['build/commands/', 'README.md', 'CONTRIBUTING.md', 'docs/hosting.md']],
+  [
+    'tests/build/set-up.test.ts',
+    ['build/commands/', 'tests/support/', 'README.md', 'CONTRIBUTING.md', 'docs/hosting.md'],
+  ],
   ['tests/build/workflows.test.ts', ['.github/', '.ci/']],
   ['tests/content/figures/figure-eight.test.ts', COURSE],
   ['tests/simulation/design/outage-set-ups.test.ts', COURSE],

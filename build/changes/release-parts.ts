@@ -49,6 +49,12 @@ const parts: readonly ReleasePart[] = [
     covers: /^(docs\/(how-to\/|writing-content)|authoring\/|src\/(content|simulation|study\/(assessment|drills))\/)/,
   },
   {
+    name: 'an added module',
+    tests: /^tests\/docs\/added-module\./,
+    covers:
+      /^(examples\/module\/|authoring\/lint\/|docs\/how-to\/add-a-module\.|build\/(compiled-content|content-from-disk)\.|tests\/(support\/(pinned-|course-index\.|every-test\.)|authoring\/(brief|course-on-disk)\.))/,
+  },
+  {
     name: 'other courses',
     tests: /^tests\/long\/(another-course|released-courses)\./,
     covers: /^(authoring|build|examples|src\/content|src\/view\/screens\/(lesson|puzzles|outages))\//,

@@ -28,7 +28,7 @@ export async function runChangedSteps(stages, wanted) {
     return 1;
   }
   if (plan === undefined) {
-    console.log('Nothing has changed since the last commit on main.\n0 passed, 0 failed');
+    console.log('Nothing has changed since the last commit on main.\nSteps: 0 passed, 0 failed');
     return 0;
   }
   console.log(descriptionOf(plan));
@@ -54,7 +54,7 @@ export function descriptionOf({ unaffected, postponed, filesOf, releaseParts }) 
   const quoted = (names) => names.map((name) => `"${name}"`).join(', ');
   const lines = Object.entries(filesOf).map(([name, files]) => `Files that "${name}" checks: ${files.length}.`);
   if (unaffected.length > 0) lines.push(`The changes can't affect ${quoted(unaffected)}.`);
-  const left = ['all steps of "npm run test:long"'];
+  const left = ['the rest of "npm run test:long"'];
   if (postponed.length > 0) left.unshift(quoted(postponed));
   if (filesOf.lint !== undefined) left.unshift('the lint of the other files');
   lines.push(`Left to the full run: ${left.join('; ')}.`);

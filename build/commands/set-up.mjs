@@ -39,7 +39,7 @@ export function run(command, args, env) {
 export const runLocal = (name, args, env) => run(localProgram(name), args, env);
 
 /** The range is Vite's. Outside it, npm leaves out Vite's native code without an error, and the build then fails. */
-function requireNode() {
+export function requireNode() {
   const [major, minor] = process.versions.node.split('.').map(Number);
   if (major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19)) return;
   console.error(
@@ -63,8 +63,10 @@ export function markAsInstalled() {
   writeFileSync(mark, installation());
 }
 
+export const hasPackages = () => existsSync(mark) && readFileSync(mark, 'utf8') === installation();
+
 function requirePackages() {
-  if (existsSync(mark) && readFileSync(mark, 'utf8') === installation()) return;
+  if (hasPackages()) return;
   console.log('Installing packages…');
   // The build needs its tools here, whatever NODE_ENV or the npm command that has called us says.
   const status = run('npm', ['ci', '--include=dev', '--no-global', '--no-dry-run', '--no-audit', '--no-fund']);

@@ -1,7 +1,6 @@
 // The steps of `npm test`, `npm run test:long` and `npm run test:release`, in stages and lanes as `run-steps.mjs`
 // describes them.
-import { ensureChromium, ensureHeadlessChromium, ensurePhoneFont } from '../../tests/support/chromium.mjs';
-import { ensureEngine } from '../../tests/support/engines.mjs';
+import { install } from './install.mjs';
 import { localProgram } from './set-up.mjs';
 
 /** @typedef {readonly import('./run-steps.mjs').Stage[]} Stages */
@@ -23,28 +22,28 @@ function sourceTests(files) {
   return [...vitest(...quickTests, ...sweeps), ...files];
 }
 
+/** `vitest.config.ts` says which files belong to each group. */
+const sourceGroup = (name, group) => ({ name, env: { TEST_GROUP: group }, command: sourceTests });
+
 /** Playwright empties its output folder when it starts, so steps that may run side by side each need their own. */
-function playwright(folder, choice) {
-  ensurePhoneFont();
+async function playwright(folder, choice) {
+  await install('font');
   const output = `node_modules/.cache/playwright/${choice.join('').replaceAll(/\W+/g, '-')}`;
   return local('playwright', 'test', '-c', `tests/${folder}/playwright.config.ts`, '--output', output, ...choice);
 }
 
 async function inHeadlessChromium(folder, choice) {
-  await ensureHeadlessChromium();
-  return playwright(folder, choice);
+  return (await install('headless-chromium')) ? playwright(folder, choice) : 'FAILED';
 }
 
 /** For tests of which some start the whole browser themselves, such as the killed browsers and the screen reader. */
 async function withWholeChromium(folder, choice) {
-  const command = await inHeadlessChromium(folder, choice);
-  await ensureChromium();
-  return command;
+  return (await install('chromium')) ? inHeadlessChromium(folder, choice) : 'FAILED';
 }
 
 /** If an engine cannot be installed, its step fails in CI, but a developer may go on without it. */
-function inEngine(engine, ...choice) {
-  if (ensureEngine(engine)) return playwright('engines', ['--project', engine, ...choice]);
+async function inEngine(engine, ...choice) {
+  if (await install(engine)) return playwright('engines', ['--project', engine, ...choice]);
   return process.env.CI ? 'FAILED' : 'skipped';
 }
 
@@ -69,33 +68,43 @@ const tagged = (name, tag, needs, inChromium = inHeadlessChromium) => ({
   command: () => inChromium('e2e', ['--grep', tag]),
 });
 
+const codeChecks = [
+  { name: 'format', command: () => local('oxfmt', '--check', '.') },
+  { name: 'types', command: () => local('tsc', '-p', 'tsconfig.json') },
+  { name: 'types of the pure folders', command: () => local('tsc', '-p', 'src/tsconfig.pure.json') },
+  {
+    name: 'types of the service worker',
+    command: () => local('tsc', '-p', 'src/device/service-worker/tsconfig.json'),
+  },
+  { name: 'lint', command: (files = []) => local('oxlint', '--type-aware', '--deny-warnings', ...files) },
+];
+const siteChecks = [
+  { name: 'content', command: () => script('build/check-content.ts') },
+  { name: 'build', command: () => local('vite', 'build', '--logLevel', 'warn') },
+  { name: 'what is shipped', command: () => vitest('site') },
+];
+const unusedCode = { name: 'unused code', command: () => local('knip', '--cache') };
+const learningLoop = {
+  name: 'end to end: the learning loop',
+  command: () => inHeadlessChromium('e2e', forSubmission('loop')),
+};
+
 /**
- * What a change must pass at once.
+ * What `npm test` runs: the course and the core of the app.
  * @type {Stages}
  */
 export const quickStages = [
-  [
-    [
-      { name: 'format', command: () => local('oxfmt', '--check', '.') },
-      { name: 'types', command: () => local('tsc', '-p', 'tsconfig.json') },
-      { name: 'types of the pure folders', command: () => local('tsc', '-p', 'src/tsconfig.pure.json') },
-      {
-        name: 'types of the service worker',
-        command: () => local('tsc', '-p', 'src/device/service-worker/tsconfig.json'),
-      },
-      { name: 'lint', command: (files = []) => local('oxlint', '--type-aware', '--deny-warnings', ...files) },
-    ],
-    [{ name: 'unused code', command: () => local('knip', '--cache') }],
-    [
-      { name: 'content', command: () => script('build/check-content.ts') },
-      { name: 'build', command: () => local('vite', 'build', '--logLevel', 'warn') },
-      { name: 'what is shipped', command: () => vitest('site') },
-    ],
-  ],
-  [
-    [{ name: 'source', command: sourceTests }],
-    [{ name: 'end to end: the learning loop', command: () => inHeadlessChromium('e2e', forSubmission('loop')) }],
-  ],
+  [codeChecks, siteChecks],
+  [[sourceGroup('source', 'core')], [learningLoop]],
+];
+
+/**
+ * What `npm test -- changed` chooses from, which includes the optional features and the tooling.
+ * @type {Stages}
+ */
+export const changedStages = [
+  [codeChecks, [unusedCode], siteChecks],
+  [[{ name: 'source', command: sourceTests }], [learningLoop]],
 ];
 
 /**
@@ -112,8 +121,11 @@ export const longStages = [
       },
     ],
     [
+      unusedCode,
       // Counts only the entries in `knip.json` that end with `!`, so it also finds code that nothing but a test uses.
       { name: 'code that only tests use', command: () => local('knip', '--cache', '--production') },
+      // The name contains "source", so that `npm test -- source` runs both groups.
+      sourceGroup('source of the optional features and tooling', 'rest'),
       { name: 'long searches', command: () => vitest('long', ...sweeps) },
       { name: 'one journey in webkit', needs: [thisSite], command: () => inEngine('webkit', '--grep', '@submission') },
       {
@@ -135,6 +147,7 @@ export const releaseStages = [
     [
       { name: 'slow proofs', command: () => vitest('release') },
       { name: 'samples of the guides', command: () => vitest('guides') },
+      { name: 'an added module', command: () => vitest('added-module') },
       tagged('other courses', '@other-courses', [thisSite]),
       tagged('the largest import', '@largest-import', [thisSite]),
       tagged('other installs', '@other-installs', [otherSites]),

@@ -8,7 +8,7 @@ import { changedFiles } from '#build/changes/changed-files.ts';
 import { planOfWorkTree, type TestPlan } from '#build/changes/test-plan.ts';
 import { descriptionOf, plannedStages } from '#build/commands/changed-steps.mjs';
 import { chosenSteps } from '#build/commands/run-steps.mjs';
-import { quickStages, releaseStages } from '#build/commands/steps.mjs';
+import { changedStages, releaseStages } from '#build/commands/steps.mjs';
 
 const READS = "import { readFileSync } from 'node:fs';";
 const project = {
@@ -68,7 +68,7 @@ function planAfter(...changed: string[]): TestPlan {
   return planOfWorkTree(root)!;
 }
 
-const stepsOf = (plan: TestPlan) => plannedStages(quickStages, plan).flat(2);
+const stepsOf = (plan: TestPlan) => plannedStages(changedStages, plan).flat(2);
 const namesOf = (plan: TestPlan) => stepsOf(plan).map(({ name }) => name);
 const namesOfRelease = chosenSteps(releaseStages, []).map(({ name }) => name);
 
@@ -160,6 +160,8 @@ test.each([
   ['content/course/new.json', ['whole walks', 'whole walks in webkit']],
   ['src/view/screens/today/today.module.css', ['whole walks']],
   ['tests/long/keys.ts', ['the screen reader']],
+  ['examples/module/module.json', ['an added module', 'other courses']],
+  ['tests/support/pinned-course.ts', ['an added module']],
   ['docs/how-to/add-a-drill.md', ['samples of the guides']],
 ])('a change of %s names the parts of a release that it affects', (file, parts) => {
   expect(planAfter(file).releaseParts).toEqual(parts);
@@ -190,7 +192,7 @@ test('the parts of a release are named in a command that runs them', () => {
 
 test('a plan names only steps that exist', () => {
   const { unaffected, postponed, filesOf } = planAfter('README.md');
-  const names = quickStages.flat(2).map(({ name }) => name);
+  const names = changedStages.flat(2).map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining([...unaffected, ...postponed, ...Object.keys(filesOf)]));
   expect(namesOfRelease).toEqual(expect.arrayContaining([...planAfter('package.json').releaseParts]));
 });

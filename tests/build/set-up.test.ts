@@ -61,6 +61,19 @@ test.each([
   expect(setUp(cwd, process.versions.node).hasInstalled).toBe(isRepeated);
 });
 
+test.each([0, 1])('the tests log npm’s output, and print it only after a failure: exit code %i', (code) => {
+  const cwd = newProject();
+  for (const folder of ['build/commands', 'tests/support']) cpSync(folder, join(cwd, folder), { recursive: true });
+  writeFileSync(join(cwd, 'npm'), `#!/bin/sh\necho Fetching >&2\nexit ${code}\n`);
+  writeFileSync(join(cwd, 'npm.cmd'), `@echo Fetching\r\n@exit /b ${code}\r\n`);
+  const script = "import('./build/commands/install.mjs').then(({ setUpTests }) => setUpTests())";
+  const env = { ...process.env, PATH: cwd + delimiter + process.env['PATH'] };
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['-e', script], { cwd, env, encoding: 'utf8' });
+  expect(status).toBe(code);
+  expect((stdout + stderr).includes('Fetching')).toBe(code !== 0);
+  expect(readFileSync(join(cwd, '.cache/test-logs/install.log'), 'utf8')).toContain('Fetching');
+});
+
 test('the package declares the versions that Vite and Rolldown declare', () => {
   const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8'));
   const { engines } = JSON.parse(readFileSync('package.json', 'utf8'));

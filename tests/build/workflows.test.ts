@@ -10,10 +10,12 @@ const jobs = Array.from(workflow.matchAll(/^ +node: '?(.+?)'?\n +command: (.+)$/
 }));
 const commands = [...new Set(jobs.map(({ command }) => command))];
 
+const afterQuickTests = 'npm run test:long -- unused tooling';
+
 function stepsOf(command: string): readonly TestStep[] {
-  if (command === 'npm test') return chosenSteps(quickStages, []);
-  expect(command).toMatch(/^npm run test:long --( '[^']+')+$/);
-  const words = Array.from(command.matchAll(/'([^']+)'/g), ([, word = '']) => word);
+  if (command === 'npm test') return [...chosenSteps(quickStages, []), ...stepsOf(afterQuickTests)];
+  expect(command).toMatch(/^npm run test:long --( '[^']+'| \w+)+$/);
+  const words = Array.from(command.matchAll(/(?<= -- .*)('[^']+'|\w+)/g), ([word]) => word.replaceAll("'", ''));
   return chosenSteps([...longStages, ...releaseStages], words);
 }
 
@@ -30,6 +32,13 @@ test('the quick tests run on the oldest Node that the package allows, and on the
   expect(workflow).toContain('image: node:${{ matrix.node }}-bookworm');
   const versions = jobs.filter(({ command }) => command === 'npm test').map(({ node }) => node);
   expect(versions).toEqual([/\d+\.\d+/.exec(engines.node)?.[0], 'current']);
+});
+
+test('every system and Node version also runs Knip and the tests of the optional features and the tooling', () => {
+  expect(namesOf(stepsOf(afterQuickTests))).toEqual(['source of the optional features and tooling', 'unused code']);
+  const step = `${afterQuickTests}\n        if: \${{ !cancelled()`;
+  expect(workflow).toContain(`${step} && matrix.command == 'npm test' }}`);
+  expect(readFileSync('.github/workflows/tests.yml', 'utf8')).toContain(`${step} }}`);
 });
 
 test('the weekly workflow runs the tests of a release', () => {

@@ -1,10 +1,15 @@
-/** Tells the runner how long each browser test has taken, with its set-up. */
-import type { Reporter, TestCase, TestResult } from '@playwright/test/reporter';
-import { noteFileTime } from '#build/commands/file-times.mjs';
+/** Tells the runner how each browser test has ended, and how long it has taken with its set-up. */
+import type { FullConfig, Reporter, Suite, TestCase, TestResult } from '@playwright/test/reporter';
+import { notePlan, noteResult } from '#build/commands/test-results.mjs';
 
 // oxlint-disable-next-line no-default-export -- Playwright asks for one
 export default class PlaywrightTimes implements Reporter {
-  onTestEnd({ location }: TestCase, { duration }: TestResult): void {
-    noteFileTime(location.file, duration);
+  onBegin(_config: FullConfig, suite: Suite): void {
+    notePlan({ total: suite.allTests().length, unit: 'tests' });
+  }
+
+  onTestEnd(test: TestCase, { duration }: TestResult): void {
+    const [failed, skipped] = [Number(!test.ok()), Number(test.outcome() === 'skipped')];
+    noteResult({ file: test.location.file, ms: duration, passed: 1 - failed - skipped, failed, skipped });
   }
 }
