@@ -47,6 +47,7 @@ const readers: readonly (readonly [module: string, reads: readonly string[]])[] 
   ['tests/support/built-site.ts', NOTHING],
   ['tests/support/chromium.mjs', NOTHING],
   ['tests/support/engines.mjs', NOTHING],
+  ['tests/support/pinned-course.ts', [...COURSE, 'tests/support/pinned-ids.txt']],
   ['tests/support/programs.mjs', NOTHING],
   ['tests/support/protocol-runs.ts', ['tests/golden/']],
   ['tests/support/public-questions.ts', ['tests/view/screens/search/questions/']],

@@ -2,6 +2,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { responseTo } from '#tests/support/responses.ts';
 import { optionsOfAsk } from '#tests/support/step-options.ts';
+import { isPinned } from '#tests/support/pinned-course.ts';
+import { moduleContent, trackFront } from '../support/course.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { openItem } from '../support/check-taker.ts';
 import { fixDraws } from '../support/fixed-draw.ts';
@@ -185,8 +187,13 @@ for (const [name, size] of Object.entries({ laptop: LAPTOP, tablet: TABLET }))
     await page.setViewportSize(size);
     await open(page, 'learn/');
     const links = page.locator('main ol').getByRole('link').and(page.locator('[href*="/5."]'));
-    await expect(links).toHaveCount(27);
-    for (const link of await links.all()) await expect(link).toBeInViewport({ ratio: 0.99 });
+    const { modules } = trackFront().track.path;
+    const sections = modules.flatMap((id) => moduleContent(id).sections);
+    await expect(links).toHaveCount(sections.length + modules.length);
+    // A course with more sections than ours may have to scroll.
+    const mustFit = sections.every(({ id }) => isPinned(id));
+    for (const link of await links.all())
+      await (mustFit ? expect(link).toBeInViewport({ ratio: 0.99 }) : expect(link).toBeVisible());
   });
 
 test('a module’s card on the first screen opens the module', async ({ page }) => {

@@ -1,6 +1,4 @@
 /** The runs that a course draws without a board, and what must hold for the drawing of any run. */
-import { join } from 'node:path';
-import { readContent } from '#authoring/parse/read-content.ts';
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
 import { withSimulatedRuns } from '#authoring/parse/simulated-runs.ts';
 import type { Run } from '#content/figures/figure.ts';
@@ -11,6 +9,7 @@ import type { StoryLayout } from '#figures/timeline/lay-out-story.ts';
 import { playbackOf } from '#figures/timeline/playback.ts';
 import { storyOfRun } from '#figures/timeline/story-of-run.ts';
 import { runOfRecord } from '#figures/transcript/run-of-record.ts';
+import { pinnedCourse, pinnedJson } from '#tests/support/pinned-course.ts';
 
 export interface NamedRun {
   readonly name: string;
@@ -18,10 +17,10 @@ export interface NamedRun {
 }
 
 export const fixedRuns = (): readonly NamedRun[] =>
-  readContent(join(import.meta.dirname, '../../../..')).flatMap(({ path, text }) => {
+  [...pinnedCourse().writtenFiles].flatMap(([path, json]) => {
     const named = (run: Run, index: number): NamedRun => ({ name: `${path.split('/').at(-1)} ${index + 1}`, run });
-    if (path.includes('/records/')) return [runOfRecord(JSON.parse(text)) ?? []].flat().map(named);
-    const filled = withSimulatedRuns(JSON.parse(text), runSimulation);
+    if (path.includes('/records/')) return [runOfRecord(json as never) ?? []].flat().map(named);
+    const filled = withSimulatedRuns(pinnedJson(json), runSimulation);
     if (!filled.ok) throw new Error(`A simulation in ${path} fails.`);
     return runsIn(filled.value).map(named);
   });

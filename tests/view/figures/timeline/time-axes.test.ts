@@ -1,7 +1,6 @@
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readContent } from '#authoring/parse/read-content.ts';
 import type { Run } from '#content/figures/figure.ts';
+import { pinnedCourse, pinnedJson } from '#tests/support/pinned-course.ts';
 import { fixedRuns } from './fixed-runs.ts';
 
 const runs = fixedRuns();
@@ -27,9 +26,9 @@ function questionsIn(json: unknown): readonly { id?: string; prompt: string; run
 
 test('a question that names a time anywhere has a time axis, or shows the clocks of its nodes', () => {
   const namesTime = /\b(at|time) \d|\bfrom \d+ to \d|\d (ms|seconds?|units)\b/i;
-  const timed = readContent(join(import.meta.dirname, '../../../..'))
-    .filter(({ path }) => /\/(check|sections)\//.test(path))
-    .flatMap(({ text }) => questionsIn(JSON.parse(text)))
+  const timed = [...pinnedCourse().writtenFiles]
+    .filter(([path]) => /\/(check|sections)\//.test(path))
+    .flatMap(([, json]) => questionsIn(pinnedJson(json)))
     .filter(
       (question) => namesTime.test(JSON.stringify(question)) && question.run.simulation?.protocol !== NOT_TO_SCALE,
     );
