@@ -122,7 +122,8 @@ async function thirdDay(context: BrowserContext, page: Page, missedCard: string)
   await atStep(page, 2);
   await turnPage(page);
   await atStep(page, 3);
-  const { id: step, screen } = moduleContent('5.1').sections[1]!.steps[2]!;
+  const { id: step, screen } = moduleContent('5.1').sections.find(({ id }) => nextSection.endsWith(`/${id}/`))!
+    .steps[2]!;
   await expect
     .poll(async () => (await stored(page)).events)
     .toContainEqual(

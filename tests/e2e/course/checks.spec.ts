@@ -5,7 +5,7 @@ import { plainText } from '#content/text/markup.ts';
 import { stepNamed } from '#content/lessons/step-answers.ts';
 import { expect, installed, morningAfter, open, test } from '../support/app-test.ts';
 import { answerItem, canBeMissed, itemsLeft, putTogether } from '../support/check-taker.ts';
-import { moduleContent, trackFront } from '../support/course.ts';
+import { conceptPages, courseModules, moduleContent, trackFront } from '../support/course.ts';
 import { fixDraws } from '../support/fixed-draw.ts';
 import { expectAnnounced, expectFocusOn } from '../support/heard.ts';
 import { openCard, sectionIsOpen } from '../support/learner.ts';
@@ -91,8 +91,8 @@ test('a senior tests out of two modules, skips a section, takes a note, finishes
   await tap(page, 'Skip section');
   await page.locator('[data-summary] summary', { hasText: 'Go deeper' }).tap();
   await page.getByRole('textbox', { name: /Your answer/ }).fill('Our price cache lives for a minute.');
-  await tap(page, /^Next: /);
-  await expect(page).toHaveURL(/leaders-and-their-followers\/$/);
+  await tap(page, 'Next section');
+  await expect(page).toHaveURL(new RegExp(`/${moduleContent('5.3').sections[1]!.id}/$`));
   await tap(page, /^Go to step 2/);
   await tap(page, 'Bookmark this step');
   await expect(page.getByRole('textbox', { name: 'Your note' })).toBeFocused();
@@ -103,12 +103,19 @@ test('a senior tests out of two modules, skips a section, takes a note, finishes
   await open(page, 'search/?q=ingrid');
   await expect(page.getByText('Ask Ingrid about this')).toBeVisible();
 
+  for (const { id, items } of courseModules()) {
+    if (items === 0 || ['5.1', '5.2', '5.3'].includes(id)) continue;
+    await open(page, `check/${id}/`);
+    await takeCheck(page, id);
+  }
   await open(page, 'check/5.3/');
   await takeCheck(page, '5.3', 1, true);
   await expect(
     page.getByRole('main').getByText('You’ve passed every check, so the sections are optional for you.'),
   ).toBeInViewport();
-  await expect(page.getByRole('list', { name: 'Key concepts' }).getByRole('link')).toHaveCount(10);
+  await expect(page.getByRole('list', { name: 'Key concepts' }).getByRole('link')).toHaveCount(
+    conceptPages().concepts.filter(({ isKey }) => isKey).length,
+  );
   const { hook, quote, leadsTo } = trackFront().track;
   const offers = heading(page, 'New to you').locator('..');
   const added = await offers.getByText('Added since you finished').count();

@@ -10,6 +10,7 @@ import type {
   ProvenRound,
   PuzzlePages,
   TrackFront,
+  TrackIndex,
 } from '#content/compiled.ts';
 import { thisVersion } from './builds.ts';
 
@@ -25,6 +26,9 @@ export function shipped<Content>(name: string, path = 'content', site = thisVers
 
 export const deck = (): Deck => shipped('cards');
 export const trackFront = (): TrackFront => shipped('front');
+/** The modules that a learner can take, in order. */
+export const courseModules = (): TrackIndex['modules'] =>
+  shipped<TrackIndex>('track').modules.filter(({ status }) => status === 'complete');
 export const checkBank = (module: string): CheckBank => shipped(`check-${module}`);
 export const deeperBank = (module: string): CheckBank =>
   shipped<{ bank: CheckBank }>(`deeper-${module}`, 'content/optional').bank;

@@ -7,15 +7,13 @@ import { root } from '#tests/support/built-site.ts';
 import { plainText } from '#content/text/markup.ts';
 import { expect, morningAfter, open, test } from '../support/app-test.ts';
 import { answerItem, canBeMissed, itemsLeft, putTogether } from '../support/check-taker.ts';
-import { conceptPages, moduleContent } from '../support/course.ts';
+import { conceptPages, courseModules, moduleContent } from '../support/course.ts';
 import { fixDraws } from '../support/fixed-draw.ts';
 import { answerHook, sectionIsOpen, savedEnding } from '../support/learner.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, contextOptions: { reducedMotion: 'reduce' } });
 
 const MAIN = `main .${cssNames(root, false)('go', join(root, 'src/view/ui/controls/button.module.css'))}`;
-const PAGES_A_DAY = 8;
-const MOST_DAYS = 10;
 const MONTH_DAYS = 30;
 const CLOSING = '/learn/5.3/six-questions-for-a-checkout/';
 const MOST_PRESSES_ON_A_PAGE = 150;
@@ -97,13 +95,17 @@ async function passCheck(page: Page, module: string, mistakes: number): Promise<
 const passAMinute = async (page: Page): Promise<void> =>
   page.clock.setFixedTime((await page.evaluate(() => Date.now())) + 60_000);
 
-/** Goes on from Today for so many pages, unless the app calls it a day before. */
-async function studyForADay(page: Page, met: Met, pages: number): Promise<void> {
-  for (let count = 0; count < pages; count++) {
+/** Goes on from Today until the main button ends the day, which has at most a review and one step of the course. */
+async function studyForADay(page: Page, met: Met): Promise<void> {
+  const tasks: string[] = [];
+  for (;;) {
     await passAMinute(page);
     await goOn(page);
     const [, kind, module = ''] = pathOf(page).split('/');
     if (kind === '') return expect(page.getByRole('heading', { name: 'Done for today' })).toBeVisible();
+    const task = kind === 'review' ? 'review' : 'course';
+    expect(tasks, `the main button leads past the plan, to ${pathOf(page)}`).not.toContain(task);
+    tasks.push(task);
     met.pages.push(pathOf(page));
     if (kind === 'learn') await playSection(page, met);
     else if (kind === 'review') await pressToTheEnding(page);
@@ -123,47 +125,46 @@ async function firstDay(page: Page): Promise<Met> {
     page.getByRole('group', { name: 'Installing' }).getByRole('button', { name: 'Install' }),
   ).toBeInViewport();
   await answerHook(page, true);
-  await studyForADay(page, met, 2);
+  await studyForADay(page, met);
   return met;
 }
 
-const pagesOf = (module: string): readonly string[] => [
-  ...moduleContent(module).sections.map(({ id }) => `/learn/${module}/${id}/`),
-  `/check/${module}/`,
-];
+const coursePages = (): readonly string[] =>
+  courseModules().flatMap(({ id: module, sections, items }) =>
+    sections.map(({ id }) => `/learn/${module}/${id}/`).concat(items > 0 ? `/check/${module}/` : []),
+  );
 
-test('on the first day, the main button leads past the offer to install, two sections and a puzzle', async ({
+test('on the first day, the main button leads past the offer to install, through one section and back to Today', async ({
   page,
 }) => {
   const met = await firstDay(page);
-  expect(met.pages).toEqual(pagesOf('5.1').slice(0, 2));
+  expect(met.pages).toEqual(coursePages().slice(0, 1));
   expect(met.puzzles).not.toEqual([]);
-  await open(page, '');
-  await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', pagesOf('5.1')[2]!);
+  await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', coursePages()[1]!);
   await expect(mainButton(page)).toHaveCount(0);
 });
 
 test(
-  'the main button leads through the whole course and a month after it, to nothing twice and to nothing optional',
+  'the main button ends each day of the course and of the month after it, and leads to nothing twice or optional',
   { tag: ['@walk', '@release'] },
   async ({ page }) => {
     test.slow();
     const met = await firstDay(page);
+    const pages = [...coursePages(), CLOSING];
     for (let day = 1, daysAfter = 0; daysAfter < MONTH_DAYS; day++) {
       if (met.pages.includes(CLOSING)) daysAfter++;
-      expect(day - daysAfter).toBeLessThan(MOST_DAYS);
+      expect(day - daysAfter).toBeLessThan(pages.length);
       await page.clock.setFixedTime(morningAfter(day));
       await open(page, '');
       await page.locator('[data-visitor=returning]').waitFor();
       if (await page.getByRole('heading', { name: 'Nothing is due' }).isVisible())
         await expect(mainButton(page)).toHaveCount(0);
-      else await studyForADay(page, met, PAGES_A_DAY);
+      else await studyForADay(page, met);
     }
-    const modules = ['5.1', '5.2', '5.3'];
     expect(met.pages).toContain('/review/');
-    expect(met.pages.filter((path) => path !== '/review/')).toEqual([...modules.flatMap(pagesOf), CLOSING]);
-    const withPuzzle = modules
-      .map(moduleContent)
+    expect(met.pages.filter((path) => path !== '/review/')).toEqual(pages);
+    const withPuzzle = courseModules()
+      .map(({ id }) => moduleContent(id))
       .flatMap(({ sections, practice }) =>
         sections.filter(({ id }) => practice.some(({ kind, section }) => kind === 'puzzle' && section === id)),
       );
@@ -174,7 +175,8 @@ test(
       handedOver,
     ]);
     const sentences = conceptPages().concepts.flatMap(({ summary }) => Object.values(summary ?? {}).map(plainText));
-    expect([sentences.length, met.concepts.toSorted()]).toEqual([30, sentences.toSorted()]);
+    expect(sentences).not.toEqual([]);
+    expect(met.concepts.toSorted()).toEqual(sentences.toSorted());
 
     await open(page, 'you/finished/');
     await expect(mainButton(page)).toHaveText('Done');

@@ -36,6 +36,7 @@ let services: FakeServices;
 const dayNow = async (): Promise<Day> => (await valueOf(readToday(services, modules))).dayAt(services.clock.now())!;
 const mainButton = (): Element | null => document.querySelector(`[data-foot] .${buttonStyles.go}`);
 const mainPath = (): string | null | undefined => mainButton()?.getAttribute('href');
+const aheadPath = () => mainButton()?.previousElementSibling?.getAttribute('href');
 const text = (): string => document.body.textContent;
 const holds = (check: () => void): Promise<void> => waitFor(check, { interval: 5, onTimeout: (error) => error });
 
@@ -149,11 +150,16 @@ async function expectEndingToAgree(place: Place): Promise<string> {
   const { plan, rows, isDone } = await dayNow();
   for (const module of rows.passed) expect(mainPath()).not.toContain(`/check/${module}/`);
   const successor = places[places.indexOf(place) + 1];
-  if (!isAgain) expect(mainPath()).toContain(pathOfStep(plan.step!));
+  const isAhead = !isAgain && plan.open.every(({ kind }) => kind !== 'course');
+  if (isAhead) {
+    expect(mainPath()).toBe(isDone ? '/' : taskWords(plan.open[0]!, rows).path);
+    expect(aheadPath()).toContain(pathOfStep(plan.step!));
+  } else if (!isAgain) expect(mainPath()).toContain(pathOfStep(plan.step!));
   else if (successor?.module !== place.module && !rows.passed.has(place.module))
     expect(mainPath()).toContain(`/check/${place.module}/`);
   else if (successor) expect(mainPath()).toBe(`/learn/${successor.module}/${successor.section}/`);
-  screen.getByRole('link', { name: isDone ? 'Done for today' : 'Stop here' });
+  const quiet = isAhead ? /^(Stop here|Play the puzzle)$/ : 'Stop here';
+  screen.getByRole('link', { name: isDone ? 'Done for today' : quiet });
   return isAgain ? 'again' : 'first';
 }
 
@@ -210,11 +216,20 @@ test('a pass and the last section of its module both lead to the next module, an
   const ofModule = places.filter(({ module }) => module === '5.2');
   const path = `/learn/5.3/${modules[2]!.sections[0]!.id}/`;
   await show(checkScreen, { module: '5.2' }, `#${await takeCheck('5.2', 10)}`);
-  await holds(() => expect(mainPath()).toBe(path));
+  await holds(() => expect([aheadPath(), mainPath()]).toEqual([path, '/']));
   await finish(ofModule.at(-1)!);
   expect(mainPath()).toBe(path);
   const { known } = (await dayNow()).rows;
   expect(ofModule.filter(({ section }) => !known.has(section))).toEqual([]);
+});
+
+test('the day’s section leads to the review if that is open, and otherwise ends the day', async () => {
+  services = fakeServices(content);
+  await finish(places[0]!);
+  expect([aheadPath(), mainButton()?.textContent]).toEqual([`/learn/5.1/${places[1]!.section}/`, 'Done for today']);
+  services.pass({ days: 1 });
+  await finish(places[1]!);
+  expect([aheadPath(), mainPath()]).toEqual([`/learn/5.1/${places[2]!.section}/`, '/review/']);
 });
 
 test('after the course, a module can be read again in order', async () => {

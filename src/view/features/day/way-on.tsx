@@ -1,4 +1,4 @@
-/** Where the endings lead. Those inside the course go on through it, and all others only to what the day still asks for. */
+/** Where the endings lead. The main button follows the day's plan, and endings inside the course also offer its next step. */
 import type { VNode } from 'preact';
 import type { Day } from '#planner/day.ts';
 import { minutesForStep } from '#planner/tasks.ts';
@@ -13,9 +13,12 @@ export interface WayOn extends Way {
   readonly minutes?: number;
   /** Set if it leads to a step of the course. */
   readonly step?: CourseStep;
+  /** The next step of the course, if today's plan doesn't include it. It's offered beside the main button. */
+  readonly ahead?: WayOn;
 }
 
 const DONE: WayOn = { label: 'Done', path: '/' };
+const DONE_FOR_TODAY: Way = { label: 'Done for today', path: '/' };
 
 /** The same way as Today's main button. */
 export function wayThroughDay(day: Day | null): WayOn {
@@ -24,9 +27,15 @@ export function wayThroughDay(day: Day | null): WayOn {
   return task.kind === 'course' ? wayTo(task.step, day) : { ...taskWords(task, day.rows), minutes: task.minutes };
 }
 
-/** The course is self-paced, so it goes on even when the day is done. */
-export const wayThroughCourse = (day: Day | null): WayOn =>
-  day?.plan.step ? wayTo(day.plan.step, day) : wayThroughDay(day);
+/** Leads through the course for as long as the plan does. The course is self-paced, so its next step stays on offer. */
+export function wayThroughCourse(day: Day | null): WayOn {
+  if (!day?.plan.step) return wayThroughDay(day);
+  const ahead = wayTo(day.plan.step, day);
+  if (day.isDone) return { ...DONE_FOR_TODAY, ahead };
+  const { open } = day.plan;
+  const isOnlyReviewLeft = open.length === 1 && open[0]?.kind === 'review';
+  return isOnlyReviewLeft ? { ...wayThroughDay(day), ahead } : ahead;
+}
 
 /** Whoever reads a section again, or one that a pass covers, reads on in order. */
 export function wayAfterSection(day: Day, section: string, wasRead: boolean): WayOn {
@@ -51,9 +60,15 @@ export function StopButton({
   readonly day: Day | null | undefined;
   readonly way?: Way | undefined;
 }): VNode | null {
-  if (way === DONE) return null;
-  return <FootAction href={href('/')}>{day?.isDone ? 'Done for today' : 'Stop here'}</FootAction>;
+  if (way?.path === DONE.path) return null;
+  return <FootAction href={href('/')}>{day?.isDone ? DONE_FOR_TODAY.label : 'Stop here'}</FootAction>;
 }
+
+/** A section's title is too long for a button that shares its row. */
+export const shortLabel = ({ label, step }: WayOn): string => (step?.kind === 'section' ? 'Next section' : label);
+
+export const AheadButton = ({ way: { ahead } }: { readonly way: WayOn }): VNode | null =>
+  ahead ? <Button href={href(ahead.path)}>{shortLabel(ahead)}</Button> : null;
 
 interface WayOnProps {
   readonly way: WayOn;
@@ -77,6 +92,7 @@ export const WayOnButton = ({ way: { label, path, step, minutes }, onClick }: Wa
 
 export const WayOnFoot = ({ day, ...props }: WayOnProps & { readonly day: Day }): VNode => (
   <StudyFoot secondary={<StopButton day={day} way={props.way} />} isCentred={props.way === DONE}>
+    <AheadButton way={props.way} />
     <WayOnButton {...props} />
   </StudyFoot>
 );

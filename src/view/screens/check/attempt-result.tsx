@@ -12,7 +12,7 @@ import styles from './check-screen.module.css';
 import { resultWords, testedOutWords } from './result-words.ts';
 import { readingListOf, ResultWays, type ResultProps } from './result-ways.tsx';
 
-/** The result of an attempt: the score, each missed idea, and two ways on. */
+/** The result of an attempt: the score, each missed idea, and the ways on. */
 export function AttemptResult(props: ResultProps): VNode {
   const { unread, model, attempt } = props;
   const heading = useRef<HTMLHeadingElement>(null);

@@ -6,9 +6,9 @@ import type { Day } from '#planner/day.ts';
 import type { CheckRow } from '#progress/projections/rows.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { StudyFoot } from '#ui/layout/study-foot.tsx';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { useDay } from '#features/day/use-day.ts';
-import { StopButton, wayThroughCourse } from '#features/day/way-on.tsx';
+import { StopButton, wayThroughCourse, type WayOn } from '#features/day/way-on.tsx';
 import type { CheckModel } from './check-model.ts';
 import { retryWords } from './result-words.ts';
 
@@ -26,19 +26,32 @@ interface ResultWay {
   readonly hint?: string;
 }
 
-/** The two ways on from a result. They are the same after its misses have been retried, except for that retry. */
+/** The ways on from a result. They are the same after its misses have been retried, except for that retry. */
 export function ResultWays({
   isRetried = false,
   ...props
 }: ResultProps & { readonly isRetried?: boolean }): VNode | null {
   const day = useDay();
   const isPass = props.attempt.result?.passed;
-  if (isPass && day === undefined) return null;
-  const onward = isPass ? waysAfterPass(day ?? null, props.unread.length > 0) : [];
-  const [main, other] = [...onward, ...waysToImprove(props, isRetried)];
-  const hint = main?.hint ?? other?.hint;
+  // The result is shown before it's saved, and until then the plan still asks for this check.
+  const isSaving = day && !day.rows.passed.has(props.attempt.module) && props.model.state.value.error === null;
+  if (isPass && (day === undefined || isSaving)) return null;
+  const onward = isPass ? wayAfterPass(day ?? null) : undefined;
+  const [main, other, third] = [
+    ...(onward ? waysOnward(onward, props.unread.length > 0) : []),
+    ...waysToImprove(props, isRetried),
+  ];
+  // A phone has room for three actions.
+  const quiet = onward?.ahead && third;
+  const secondary = quiet ? (
+    <FootAction href={quiet.href} onClick={quiet.onClick}>
+      {quiet.label}
+    </FootAction>
+  ) : (
+    <StopButton day={day} />
+  );
   return (
-    <StudyFoot canScroll secondary={<StopButton day={day} />} hint={hint}>
+    <StudyFoot canScroll secondary={secondary} hint={main?.hint ?? other?.hint ?? quiet?.hint}>
       {[other, main].map(
         (way) =>
           way && (
@@ -61,10 +74,12 @@ export function readingListOf({ attempt, unread, model }: ResultProps): ReadingL
   );
 }
 
+const wayAfterPass = (day: Day | null): WayOn =>
+  day?.rows.isCoursePassed ? { label: 'See where you stand', path: '/you/finished/' } : wayThroughCourse(day);
+
 /** Somebody who has passed without reading may want to do the same with the next module. */
-function waysAfterPass(day: Day | null, hasTestedOut: boolean): readonly ResultWay[] {
-  if (day?.rows.isCoursePassed) return [{ label: 'See where you stand', href: href('/you/finished/') }];
-  const { label, path, step } = wayThroughCourse(day);
+function waysOnward({ label, path, step, ahead }: WayOn, hasTestedOut: boolean): readonly ResultWay[] {
+  if (ahead) return [{ label, href: href(path) }, ...waysOnward(ahead, hasTestedOut)];
   if (step?.kind !== 'section') return [{ label, href: href(path) }];
   const { id, items } = step.module;
   const check = { label: `Take check ${id}`, href: href(`/check/${id}/`) };

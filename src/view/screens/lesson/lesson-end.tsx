@@ -2,10 +2,10 @@ import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { StudyFoot } from '#ui/layout/study-foot.tsx';
+import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
 import { useDay } from '#features/day/use-day.ts';
-import { StopButton, wayAfterSection, type WayOn } from '#features/day/way-on.tsx';
+import { AheadButton, shortLabel, StopButton, wayAfterSection, type WayOn } from '#features/day/way-on.tsx';
 import { EndOffers, puzzleOf, type EndProps } from './end-offers.tsx';
 import { EndingCards, HandedOver } from './handed-over.tsx';
 import css from './lesson-end.module.css';
@@ -44,7 +44,7 @@ function SkippedNotice({ onUndo }: { readonly onUndo: () => void }): VNode {
   );
 }
 
-/** Leads on once the log says that the section is done. */
+/** Offers nothing until the log says that the section is done, because every button's place depends on the plan. */
 function LessonWays(props: EndProps) {
   const { section, model } = props;
   const puzzle = puzzleOf(props);
@@ -54,11 +54,15 @@ function LessonWays(props: EndProps) {
   const wasRead = readBefore.includes(section.id);
   const unsaved = error !== null || loaded === null ? wayWithoutLog(props) : undefined;
   const way = day ? wayAfterSection(day, section.id, wasRead) : unsaved;
+  const play = puzzle && {
+    href: href(`/puzzles/${puzzle.id}/?from=lesson${wasRead ? '&again' : ''}`),
+    children: 'Play the puzzle',
+  };
+  // A phone has room for three actions.
+  const secondary = play && way?.ahead ? <FootAction {...play} /> : <StopButton day={day} way={way} />;
   return (
-    <StudyFoot secondary={<StopButton day={day} way={way} />}>
-      {puzzle && (
-        <Button href={href(`/puzzles/${puzzle.id}/?from=lesson${wasRead ? '&again' : ''}`)}>Play the puzzle</Button>
-      )}
+    <StudyFoot secondary={way && secondary}>
+      {way && (play && !way.ahead ? <Button {...play} /> : <AheadButton way={way} />)}
       <Button variant="go" href={way ? href(way.path) : undefined} isOff={!way}>
         {way ? labelOf(way, puzzle !== undefined) : 'Continue'}
       </Button>
@@ -66,10 +70,8 @@ function LessonWays(props: EndProps) {
   );
 }
 
-function labelOf({ label, step }: WayOn, isBesidePuzzle: boolean): string {
-  if (step?.kind !== 'section') return label;
-  return isBesidePuzzle ? 'Next section' : `Next: ${label}`;
-}
+const labelOf = (way: WayOn, isBesidePuzzle: boolean): string =>
+  way.step?.kind === 'section' && !isBesidePuzzle ? `Next: ${way.label}` : shortLabel(way);
 
 /** The learner can read on although nothing is saved. */
 function wayWithoutLog({ content: { summary }, section }: LessonData): WayOn {

@@ -107,7 +107,7 @@ function Stage({ data, model, sources }: StageProps) {
   useNewStage(`${round.id} ${attempt?.isSolved} ${isRepairing}`, Boolean(rows && attempt));
   const { repair } = data.puzzle;
   const { navigation } = useServices();
-  const day = useDay() ?? null;
+  const day = useDay();
   const way = () => wayAfterPuzzle(model, day, data.puzzles, navigation.address().query);
   if (isRepairing && repair) return <RepairRound model={model} repair={repair} way={way()} />;
   if (gameError !== null) return <p>Couldn’t load this puzzle: {gameError}.</p>;

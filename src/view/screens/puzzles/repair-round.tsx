@@ -5,7 +5,7 @@ import { Prose } from '#figures/prose.tsx';
 import { OptionList } from '#ui/answers/option-list.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
-import { StopButton } from '#features/day/way-on.tsx';
+import { LastFoot } from './last-foot.tsx';
 import type { PuzzleWay } from './way-on.ts';
 import type { PuzzleModel } from './puzzle-model.ts';
 import styles from './puzzle-screen.module.css';
@@ -55,27 +55,18 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
     const rebuild = hasCheaper ? 'Find a cheaper fix' : 'Change your fix';
     const change = kit ? rebuild : 'Try another fix';
     const retry = (): void => setAttacked(null);
-    const secondary = (
-      <>
-        {isSolved && way.day && <StopButton day={way.day} />}
-        {isSolved && <FootAction onClick={retry}>{change}</FootAction>}
-        {!isSolved && way.isCourse && <FootAction href={way.href}>{way.label}</FootAction>}
-      </>
-    );
     return (
       <>
         <RepairResult repair={repair} choice={attacked} on={on} telling={tellingOf(model.puzzle, repair)} />
-        <StudyFoot secondary={secondary}>
-          {isSolved ? (
-            <Button variant="go" href={way.href}>
-              {way.label}
-            </Button>
-          ) : (
+        {isSolved ? (
+          <LastFoot way={way} more={<FootAction onClick={retry}>{change}</FootAction>} />
+        ) : (
+          <StudyFoot secondary={way.isCourse && <FootAction href={way.href}>{way.label}</FootAction>}>
             <Button variant="go" onClick={retry}>
               {change}
             </Button>
-          )}
-        </StudyFoot>
+          </StudyFoot>
+        )}
       </>
     );
   }

@@ -1,7 +1,7 @@
 import type { PuzzleSummary } from '#content/compiled.ts';
 import type { Day } from '#planner/day.ts';
 import { href } from '#services/device/navigation-service.ts';
-import { wayAfterSection } from '#features/day/way-on.tsx';
+import { wayAfterSection, type WayOn } from '#features/day/way-on.tsx';
 import { nextPuzzle } from './next-puzzle.ts';
 import type { PuzzleModel } from './puzzle-model.ts';
 
@@ -10,7 +10,10 @@ export interface PuzzleWay {
   readonly href: string;
   /** The course is offered after every round, and anything else only after the last. */
   readonly isCourse: boolean;
-  readonly day: Day | null;
+  /** Takes over the main button after the last round, if today's plan has no more of the course. */
+  readonly planned?: WayOn;
+  /** `undefined` while the log loads. */
+  readonly day: Day | null | undefined;
 }
 
 /**
@@ -19,7 +22,7 @@ export interface PuzzleWay {
  */
 export function wayAfterPuzzle(
   model: PuzzleModel,
-  day: Day | null,
+  day: PuzzleWay['day'],
   puzzles: readonly PuzzleSummary[],
   query: string,
 ): PuzzleWay {
@@ -27,7 +30,9 @@ export function wayAfterPuzzle(
   const { rows, standing } = state.value;
   const params = new URLSearchParams(query);
   const way = day && params.get('from') === 'lesson' ? wayAfterSection(day, puzzle.section, params.has('again')) : null;
-  if (way?.step) return { label: 'Continue the course', href: href(way.path), isCourse: true, day };
+  const course = { label: 'Continue the course', isCourse: true, day };
+  if (way?.ahead) return { ...course, href: href(way.ahead.path), planned: way };
+  if (way?.step) return { ...course, href: href(way.path) };
   const taught = puzzles.filter(({ section }) => standing.known.has(section));
   const next = nextPuzzle(taught, rows ?? [], puzzle.id);
   if (next) return { label: `Next: ${next.title}`, href: href(`/puzzles/${next.id}/`), isCourse: false, day };

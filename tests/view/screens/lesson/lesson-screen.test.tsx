@@ -212,7 +212,8 @@ test('a deeper section ends with its own questions, and the card of a missed one
   press('Submit');
   expect(screen.getByText('Correct.')).toBeTruthy();
   press('Next');
-  await screen.findByRole('link', { name: 'Next: Two harbours' });
+  const next = await screen.findByRole('link', { name: 'Next section' });
+  expect(next.getAttribute('href')).toBe('/learn/9.1/two-harbours/');
   const grades = async () =>
     (await valueOf(services.progress.events())).flatMap((event) =>
       'grade' in event ? [`${event.card} ${event.grade}`] : [],

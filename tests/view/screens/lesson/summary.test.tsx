@@ -60,8 +60,8 @@ test('the cards lead to one ending, with the whole idea, its offers and the way 
   const { textContent } = screen.getByRole('article');
   expect(textContent).toMatch(/crosses the sound.*Retry what you missed.*Go deeper.*Undo.*The Harbour Book/s);
   expect(textContent).not.toMatch(/\d of|\bright\b|recalled/);
-  expect(pathOf(/^Play the puzzle/)).toBe('/puzzles/both-ways-at-once/?from=lesson');
   await waitFor(() => expect(pathOf('Take check 9.1')).toBe('/check/9.1/'));
+  expect(pathOf(/^Play the puzzle/)).toBe('/puzzles/both-ways-at-once/?from=lesson');
   expect(unfold('Go deeper').textContent).toMatch(/Read as one page.*At work.*Who waits in your harbour\?/s);
   await press('Share');
   expect((await screen.findByRole('dialog')).textContent).toContain('/learn/9.1/two-harbours/summary/');

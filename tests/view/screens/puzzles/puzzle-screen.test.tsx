@@ -848,6 +848,16 @@ describe('whoever has read the puzzle’s section', () => {
     expect(await pathOf(/^Continue the course/)).toBe('/learn/9.2/later/');
   });
 
+  test('ends the day with the main button if they came from the lesson, and can still go on', async () => {
+    openWith({ ...fixturePuzzle, rounds: [first] });
+    await read();
+    history.replaceState(null, '', '?from=lesson');
+    await play();
+    await solve();
+    expect(await pathOf(/^Take check/)).toBe(`/check/${module}/`);
+    expect(document.querySelector('[data-primary]')?.textContent).toBe('Done for today');
+  });
+
   test('is told by a quiet button after the last round that the day is done', async () => {
     openWith({ ...fixturePuzzle, rounds: [first] });
     await read();
