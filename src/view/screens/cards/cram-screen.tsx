@@ -28,6 +28,7 @@ import { useFocus } from '#ui/layout/focus.ts';
 import styles from './cards-screen.module.css';
 import { CramOutlook, CramRest, OptionalOffer } from './cram-batches.tsx';
 import { type CramModel, createCramModel } from './cram-model.ts';
+import type { CramRound } from './kept-rounds.ts';
 
 export const cramScreen: Screen<TrackIndex> = {
   isFocused: true,
@@ -73,7 +74,7 @@ function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
       )}
       {round && isResting && <CramRest cram={round.cram} model={model} />}
       {round && card && !isResting && <OpenCard key={`${card.id} ${round.cram.answered}`} card={card} model={model} />}
-      {round && !card && <CramOver cram={round.cram} backTo={origin.path} model={model} />}
+      {round && !card && <CramOver round={round} backTo={origin.path} model={model} />}
     </StudyFrame>
   );
 }
@@ -125,12 +126,18 @@ function OpenCard({ card, model }: { readonly card: StudyCard; readonly model: C
 const MOST_NODES = 400;
 
 interface CramOverProps {
-  readonly cram: Cram;
+  readonly round: CramRound;
   readonly model: CramModel;
   readonly backTo: string;
 }
 
-function CramOver({ cram: { size, missed }, model, backTo }: CramOverProps) {
+function CramOver({ round, model, backTo }: CramOverProps) {
+  const { size, missed } = round.cram;
+  const known = `${size - missed.length} of ${counted(size, 'card')}`;
+  // A round with a fixed list of cards may be repeating an earlier round's misses, so it can't speak of a first try.
+  const score = round.followsFilter
+    ? `You knew ${known} on the first try`
+    : `In this round, you knew ${known} straight away`;
   const heading = useFocus<HTMLHeadingElement>();
   const nodes = Array.from({ length: Math.min(size, MOST_NODES) }, (_, index) => ({ isLit: !missed.includes(index) }));
   return (
@@ -140,7 +147,7 @@ function CramOver({ cram: { size, missed }, model, backTo }: CramOverProps) {
       ) : (
         <div class={styles.ending}>
           <Milestone ring={{ nodes, centre: { seal: true } }} title="All done" headingRef={heading}>
-            You knew {size - missed.length} of {counted(size, 'card')} on the first try
+            {score}
             {missed.length > 0 &&
               `, and ${missed.length === size ? 'each of them' : 'the rest'} twice in a row afterwards`}
             . Your schedule hasn’t changed.
