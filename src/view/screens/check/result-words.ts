@@ -10,7 +10,7 @@ export function resultWords(answers: readonly JudgedAnswer[], isPassed: boolean)
   if (isPassed && missed.length === 0) return perfectWords(answers);
   if (isPassed) return 'Well done, you passed! Your reviews will bring back what you missed.';
   const lacking = PASS_RIGHT - (answers.length - missed.length);
-  if (lacking > 0) return `You needed ${lacking === 1 ? 'one' : lacking} more to pass.`;
+  if (lacking > 0) return `You needed ${lacking === 1 ? 'one' : lacking} more to pass.${sureWords(missed)}`;
   return `When you took this check, you also needed a correct answer for each objective. In a new attempt, any ${PASS_RIGHT} correct answers will do.`;
 }
 
@@ -20,6 +20,11 @@ export const retryWords = (missed: number): string => (missed === 1 ? 'Retry thi
 export function testedOutWords(module: string, unread: readonly { readonly cards: number }[]): string {
   const cards = unread.reduce((sum, section) => sum + section.cards, 0);
   return `Module ${module} counts as done, so you can skip ${unread.length === 1 ? 'its last unread section' : `its ${unread.length} unread sections`}. Your reviews will offer ${counted(cards, 'more card')}, up to your new-card limit.`;
+}
+
+function sureWords(missed: readonly JudgedAnswer[]): string {
+  const sure = missed.filter(({ confidence }) => confidence === 'sure').length;
+  return sure > 0 ? ` You were sure of ${sure === 1 ? 'one wrong answer' : `${sure} wrong answers`}.` : '';
 }
 
 function perfectWords(answers: readonly JudgedAnswer[]): string {

@@ -10,8 +10,9 @@ test('a perfect check is praised, whether or not the learner was sure', () => {
   expect(resultWords([hit(), hit('guess')], true)).toMatch(/^Well done! .* even the one you weren’t sure of\.$/);
 });
 
-test('a failed check says how many right answers it lacks', () => {
-  expect(resultWords([miss(), hit()], false)).toBe('You needed 7 more to pass.');
+test('a failed check says how many right answers it lacks, and how many mistakes the learner was sure of', () => {
+  expect(resultWords([miss('guess'), hit()], false)).toBe('You needed 7 more to pass.');
+  expect(resultWords([miss(), miss(), miss('guess'), hit()], false)).toMatch(/ You were sure of 2 wrong answers\.$/);
 });
 
 test('a pass says what comes back, without a reproach', () => {
