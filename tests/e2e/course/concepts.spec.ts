@@ -93,14 +93,14 @@ test('released addresses open what is now folded or has moved', async ({ page })
   await expect(title(page)).toHaveText('Test your design');
 });
 
-test('after the last check, the main button leads once to the closing section, which ends with the table', async ({
+test('after the last check, the record offers the closing section once, and that ends with the table', async ({
   page,
   site,
 }) => {
   await restoreFinished(page, site.url, passedAll);
   await open(page, 'you/finished/');
-  await expect(mainButton(page)).toContainText('Questions for a checkout');
-  await mainButton(page).tap();
+  await expect(page.locator('[data-foot] [data-primary]')).toHaveText('Done for today');
+  await page.locator('[data-foot] a[href$="/six-questions-for-a-checkout/"]').tap();
   await expect(question(page)).toContainText('What if this call fails?');
   await page.getByRole('button', { name: 'Skip section' }).click();
   await expect(page.getByRole('rowheader', { name: /\?$/ })).toHaveCount(conceptPages().questions.length);

@@ -65,7 +65,10 @@ export function StopButton({
 }
 
 /** A section's title is too long for a button that shares its row. */
-export const shortLabel = ({ label, step }: WayOn): string => (step?.kind === 'section' ? 'Next section' : label);
+export function shortLabel({ label, step }: WayOn): string {
+  if (step?.kind !== 'section') return label;
+  return step.section.isClosing ? 'Final section' : 'Next section';
+}
 
 export const AheadButton = ({ way: { ahead } }: { readonly way: WayOn }): VNode | null =>
   ahead ? <Button href={href(ahead.path)}>{shortLabel(ahead)}</Button> : null;
