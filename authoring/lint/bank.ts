@@ -3,7 +3,6 @@ import { situationsOf } from '#assessment/twins.ts';
 import { counted } from '#base/counted.ts';
 import { checkFolderOf, itemsOf, sectionsOf, type CourseModule } from '../course.ts';
 import { type ContentIssue, issueAt, issueIf, withRemedy } from '../issue.ts';
-import type { Item } from '#content/questions/item.ts';
 import { blocksOf, predictionOf } from '#content/lessons/minutes.ts';
 import { wholeQuestion } from '#content/questions/question-words.ts';
 import { meaningfulWords } from '../meaningful-words.ts';

@@ -3,6 +3,7 @@
  */
 import type { BrowserContext, Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
+import { nameOfQuestion } from '#content/questions/question-words.ts';
 import { expect, firstMorning, installed, morningAfter, open, started, test } from './support/app-test.ts';
 import { thisVersion } from './support/builds.ts';
 import { takeCheckMissingOne } from './support/check-taker.ts';
@@ -99,10 +100,12 @@ async function cardsOffered(page: Page): Promise<number> {
 
 async function check(page: Page): Promise<string> {
   await open(page, 'check/5.1/');
-  const { card, idea } = await takeCheckMissingOne(page, '5.1');
+  const missed = await takeCheckMissingOne(page, '5.1');
   await expect(page.getByRole('heading', { name: 'Passed: 9 of 10' })).toBeFocused();
-  await expect(page.getByRole('list', { name: 'What to remember' }).getByRole('link')).toContainText(`${idea}.`);
-  return card;
+  await expect(page.getByRole('list', { name: 'What to remember' }).getByRole('link')).toContainText(
+    nameOfQuestion(missed),
+  );
+  return missed.card;
 }
 
 async function thirdDay(context: BrowserContext, page: Page, missedCard: string): Promise<void> {

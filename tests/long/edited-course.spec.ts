@@ -65,11 +65,13 @@ function ourCourseWithAdditions(): string {
   ];
   const asked = { prompt: 'What should a full queue do?', options };
   const item = { kind: 'single', id: 'added-item', concept, card: card.id, teaches: paragraph, ...asked };
-  write('modules/5.1/check/added.json', { module, items: [item] });
+  write('modules/5.1/check/added-by-this-test.json', { module, items: [item] });
   const question = { id: 'added-question', text: 'What if it is overloaded?', why: 'Every queue has a limit.' };
   write('questions.json', { questions: [...read('questions.json').questions, question] });
   const name = 'Backpressure and Load Shedding';
-  write('concepts/added.json', { concepts: [{ id: concept, name, isKey: true, module, meaning: 'Slowing senders' }] });
+  write('concepts/added-by-this-test.json', {
+    concepts: [{ id: concept, name, isKey: true, module, meaning: 'Slowing senders' }],
+  });
   return folder;
 }
 

@@ -350,7 +350,7 @@ for (const release of [LAST_RELEASE, DECKS_RELEASE, DAY_LIST_RELEASE])
       for (const page of [laptop, phone]) {
         await open(page, 'you/');
         const modules = page.getByRole('list', { name: 'Modules' }).getByRole('link');
-        await expect(modules).toContainText([/7 of 7.*passed/i, /1 of 9.*1 skipped/]);
+        await expect(modules).toContainText([/\b(\d+) of \1\b.*passed/i, /1 of \d+.*1 skipped/]);
       }
     },
   );

@@ -30,28 +30,31 @@ export function pinnedCourse(course = parsedCourse(root)): Course {
   };
 }
 
+/** Budgets for words, sheets and screens only hold without additions, because a browser test uses the whole course. */
+export const hasAdditions = (course = parsedCourse(root)): boolean => !isDeepStrictEqual(pinnedCourse(course), course);
+
 /** The compiled files by name. If nothing has been added, they come from the build's cache. */
 export function pinnedFiles(): ReadonlyMap<string, unknown> {
-  const whole = parsedCourse(root);
-  const course = pinnedCourse(whole);
-  if (!isDeepStrictEqual(course, whole)) return compile(course);
+  const course = parsedCourse(root);
+  if (hasAdditions(course)) return compile(pinnedCourse(course));
   return new Map(compiledContent(root).files.map(({ name, json }) => [name, JSON.parse(json)]));
 }
 
 /** The pinned course as the app reads it. */
-export function pinnedContent() {
+export function pinnedContent(): ContentService {
   const files = pinnedFiles();
   return namedContent(new Set(files.keys()), async (name) => files.get(name));
 }
 
-/** The pinned entries of a content file, or `null` if it has none. */
+/** The pinned entries of a content file, or `null` if all of them were added. */
 export function pinnedJson(json: unknown): unknown {
   const file = json as Record<string, unknown>;
   if (typeof file['id'] === 'string') return isPinned(file['id']) ? withPinnedOrder(file) : null;
   const key = ['cards', 'items', 'concepts', 'questions', 'sources'].find((each) => Array.isArray(file[each]));
   if (key === undefined) return file;
-  const entries = (file[key] as { id?: string }[]).filter(({ id }) => id === undefined || isPinned(id));
-  return entries.length > 0 ? { ...file, [key]: entries } : null;
+  const all = file[key] as { id?: string }[];
+  const entries = all.filter(({ id }) => id === undefined || isPinned(id));
+  return entries.length === 0 && all.length > 0 ? null : { ...file, [key]: entries };
 }
 
 /** A track or a module whose lists name only pinned modules, concepts and sections. */

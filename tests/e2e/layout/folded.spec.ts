@@ -1,4 +1,5 @@
 /** Settings and Flashcards stay lean on a phone, and a card's figure comes without a network. */
+import { hasAdditions } from '#tests/support/pinned-course.ts';
 import { expect, installed, open, test } from '../support/app-test.ts';
 import { deck } from '../support/course.ts';
 import { openCard } from '../support/learner.ts';
@@ -17,6 +18,7 @@ test('Settings has at most 150 words while its folds are closed', async ({ page,
 });
 
 test('the first screen of all cards has one row of filters and at least four whole cards', async ({ page }) => {
+  test.skip(hasAdditions(), 'This budget is for the course without added content.');
   await open(page, 'cards/?all');
   const cards = page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
   await expect(cards.nth(3)).toBeInViewport({ ratio: 1 });

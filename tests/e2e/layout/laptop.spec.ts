@@ -2,8 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { responseTo } from '#tests/support/responses.ts';
 import { optionsOfAsk } from '#tests/support/step-options.ts';
-import { isPinned } from '#tests/support/pinned-course.ts';
-import { moduleContent, trackFront } from '../support/course.ts';
+import { hasAdditions } from '#tests/support/pinned-course.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { openItem } from '../support/check-taker.ts';
 import { fixDraws } from '../support/fixed-draw.ts';
@@ -51,7 +50,7 @@ test('a section takes only the keyboard, and its button never moves', async ({ p
     await readAnswer(page);
     await enter('Got it');
   }
-  await enter(/^Next/);
+  await enter('Done for today');
   await expect(page).not.toHaveURL(/slow-or-dead/);
   expect(places.size).toBe(1);
 });
@@ -184,16 +183,12 @@ test('the slash opens the search unless the page has its own field', async ({ pa
 
 for (const [name, size] of Object.entries({ laptop: LAPTOP, tablet: TABLET }))
   test(`Learn shows every section and check at once on a ${name}`, async ({ page }) => {
+    test.skip(hasAdditions(), 'This budget is for the course without added content.');
     await page.setViewportSize(size);
     await open(page, 'learn/');
     const links = page.locator('main ol').getByRole('link').and(page.locator('[href*="/5."]'));
-    const { modules } = trackFront().track.path;
-    const sections = modules.flatMap((id) => moduleContent(id).sections);
-    await expect(links).toHaveCount(sections.length + modules.length);
-    // A course with more sections than ours may have to scroll.
-    const mustFit = sections.every(({ id }) => isPinned(id));
-    for (const link of await links.all())
-      await (mustFit ? expect(link).toBeInViewport({ ratio: 0.99 }) : expect(link).toBeVisible());
+    await expect(links).toHaveCount(27);
+    for (const link of await links.all()) await expect(link).toBeInViewport({ ratio: 0.99 });
   });
 
 test('a module’s card on the first screen opens the module', async ({ page }) => {

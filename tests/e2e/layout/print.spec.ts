@@ -7,8 +7,9 @@ import { restoreBackup } from '#tests/support/browser.ts';
 import { root } from '#tests/support/built-site.ts';
 import { now, readCourse, studiedFor } from '#tools/screenshots/studied-weeks.ts';
 import { passedAll } from '#tools/screenshots/tab-scenes.ts';
+import { hasAdditions } from '#tests/support/pinned-course.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { moduleContent, trackFront } from '../support/course.ts';
+import { moduleContent } from '../support/course.ts';
 
 /** Prints the page, and returns the text that was on paper. */
 async function printed(page: Page): Promise<string> {
@@ -92,6 +93,7 @@ test('a printed section names a recorded run, but leaves its commands to the pag
 test('the ten cards and the table of questions take at most three sheets, even with the largest text', async ({
   page,
 }) => {
+  test.skip(hasAdditions(), 'This budget is for the course without added content.');
   await open(page, 'concepts/');
   await page.evaluate(() => Object.assign(document.documentElement.dataset, { text: 'larger' }));
   const text = await printed(page);
@@ -114,10 +116,11 @@ for (const { attempts, listed } of [
     page,
     site,
   }) => {
+    test.skip(hasAdditions(), 'This budget is for the course without added content.');
     const { backup } = await studiedFor(await readCourse(root), async (learner, course) => {
       await passedAll(learner, course);
-      // The learner has failed once and passed each module so far.
-      for (let seed = trackFront().track.path.modules.length + 1; seed < attempts; seed++)
+      // The learner has failed once and passed three times so far.
+      for (let seed = 4; seed < attempts; seed++)
         await learner.takeCheck(course.bank, { items: drawCheck(course.bank, seed), answered: 10, missed: [1, 4, 8] });
     });
     await page.clock.setFixedTime(now.at + 60 * 86_400_000);
@@ -129,9 +132,7 @@ for (const { attempts, listed } of [
     await page.emulateMedia({ media: 'print' });
     await expect(page.getByText(/^This record is self-assessed/)).toBeVisible();
     await expect(page.getByRole('link', { name: /of 10, .* 2026/ })).toHaveCount(listed);
-    await expect(page.getByRole('link', { name: /of 10, passed ·/ })).toHaveCount(
-      trackFront().track.path.modules.length,
-    );
+    await expect(page.getByRole('link', { name: /of 10, passed ·/ })).toHaveCount(3);
     for (const format of ['A4', 'Letter'])
       expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
   });

@@ -1,5 +1,6 @@
 /** The tabs are short, and yet everything stays close and keeps its address. */
 import type { Page } from '@playwright/test';
+import { hasAdditions } from '#tests/support/pinned-course.ts';
 import { expect, morningAfter, open, test } from '../support/app-test.ts';
 import { conceptPages, moduleContent } from '../support/course.ts';
 import { readSection } from '../support/learner.ts';
@@ -28,6 +29,7 @@ const budgets = [
 ];
 
 test('with folds closed, each tab stays within its words, on a phone and on a laptop', async ({ page, site }) => {
+  test.skip(hasAdditions(), 'This budget is for the course without added content.');
   await storeStudiedWeeks(page, site.url);
   for (const { path, most, onLaptop = most, ready } of budgets) {
     await open(page, path);
