@@ -1,6 +1,6 @@
 /** The tabs are short, and yet everything stays close and keeps its address. */
 import type { Page } from '@playwright/test';
-import { hasAdditions } from '#tests/support/pinned-course.ts';
+import { hasAdditions, isPinned } from '#tests/support/pinned-course.ts';
 import { expect, morningAfter, open, test } from '../support/app-test.ts';
 import { conceptPages, moduleContent } from '../support/course.ts';
 import { readSection } from '../support/learner.ts';
@@ -64,7 +64,8 @@ test('what the course has besides its lessons is one tap away from a tab', async
     await expect(page.getByRole('list', { name: 'Key concepts' }).getByText(name, { exact: true })).toBeVisible();
   await open(page, 'practise/');
   await page.getByRole('link', { name: /^Questions to ask/ }).tap();
-  await expect(page.locator('#table summary')).toHaveCount(conceptPages().questions.length);
+  for (const { text } of conceptPages().questions.filter(({ id }) => isPinned(id)))
+    await expect(page.locator('#table summary', { hasText: text })).toBeVisible();
 });
 
 test('an address unfolds what it points at, and a citation shows its folded source', async ({ page }) => {

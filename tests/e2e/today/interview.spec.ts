@@ -1,7 +1,7 @@
 /** Somebody has an interview tomorrow, and prepares for it on a small phone without a network. */
 import type { Page } from '@playwright/test';
 import { expect, installed, morningAfter, open, test } from '../support/app-test.ts';
-import { deck } from '../support/course.ts';
+import { deck, moduleContent } from '../support/course.ts';
 import { focusedSide, gradeCard, openReview, showAnswer } from '../support/learner.ts';
 import { overflow } from '../support/overflow.ts';
 import { button } from '../support/own-cards.ts';
@@ -70,7 +70,9 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
     await expect(page.getByText(`the remaining ${core} cards of 5.1`)).toBeVisible();
     await page.getByLabel('Ready by').fill('2026-03-03');
     await expect(page.getByText('Deadline: 3 March')).toBeVisible();
-    await expect(page.getByText('fit your daily limit')).toContainText('7 sections and 1 check left');
+    await expect(page.getByText('fit your daily limit')).toContainText(
+      `${moduleContent('5.1').sections.length} sections and 1 check left`,
+    );
     await page.getByRole('link', { name: 'See or cram the remaining cards' }).tap();
     await expect(page.getByRole('heading', { name: `${core} cards` })).toBeVisible();
   });
