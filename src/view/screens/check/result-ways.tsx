@@ -64,15 +64,11 @@ export function ResultWays({
   );
 }
 
-export function readingListOf({ attempt, unread, model }: ResultProps): ReadingList {
-  const { bank, attempts } = model.state.value;
-  return readingListAfter(
-    attempt,
-    bank,
-    unread,
-    attempts?.some(({ result }) => result?.passed),
-  );
-}
+export const readingListOf = ({ attempt, unread, model }: ResultProps): ReadingList =>
+  readingListAfter(attempt, model.state.value.bank, unread, hasPassedModule(model));
+
+const hasPassedModule = ({ state }: CheckModel): boolean =>
+  state.value.attempts?.some(({ result }) => result?.passed) ?? false;
 
 const wayAfterPass = (day: Day | null): WayOn =>
   day?.rows.isCoursePassed ? { label: 'See where you stand', path: '/you/finished/' } : wayThroughCourse(day);
@@ -92,7 +88,8 @@ function waysToImprove(props: ResultProps, isRetried: boolean): readonly ResultW
   const { toRead, toSkip } = readingListOf(props);
   const retries = isRetried ? 0 : model.missedItems(attempt).length;
   const ways: ResultWay[] = [];
-  if (toRead[0] && (toSkip.length > 0 || (isRetried && !attempt.result?.passed))) {
+  // Retrying can't teach a section that the learner has never read.
+  if (toRead[0] && !attempt.result?.passed && (isRetried || !hasPassedModule(model))) {
     const skips = `The reading list skips the ${counted(toSkip.length, 'section')} you got right.`;
     ways.push({
       label: `Read ${counted(toRead.length, 'section')}`,

@@ -276,8 +276,17 @@ test('a failed retake says that the earlier pass still counts', async () => {
   screen.getByText(/Your earlier pass still counts/);
 });
 
-test('a learner who has not passed can take another check, with new items', async () => {
+test('after a low score, the main button opens an unread section, and retrying comes second', async () => {
   await open();
+  await takeAll(9);
+  await screen.findByRole('link', { name: 'Retry these 9' });
+  expect(document.querySelector('[data-foot] [data-primary]')?.getAttribute('href')).toBe('/learn/9.1/two-harbours/');
+});
+
+test('a learner who has read the module but not passed can take another check, with new items', async () => {
+  services = fakeServices(onlyKind('single'));
+  await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  await show();
   await takeAll(5);
   expect(await screen.findByRole('heading', { name: 'Not passed yet: 5 of 10' })).toBeTruthy();
   const misses = within(screen.getByRole('list', { name: 'What to remember' })).getAllByRole('link');
