@@ -205,6 +205,8 @@ test('a lesson that was opened from a review leads back to the card as the learn
   const lesson = (await screen.findByRole<HTMLAnchorElement>('link', { name: 'See the lesson' })).href;
   const review = history.state;
   follow('See the lesson');
+  // On a busy machine, compiling the lesson's code takes longer than a query waits.
+  await vi.dynamicImportSettled();
   await screen.findByRole('button', { name: 'Back to the review' });
   // A footnote that the learner taps in the lesson adds an entry to the history, but the way back must still work.
   history.pushState(null, '', '#source-harbour-1999');
