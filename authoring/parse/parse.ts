@@ -10,7 +10,7 @@ import type { Section } from '#content/lessons/section.ts';
 import type { Module, Track } from '#content/track.ts';
 import { itemsOf, sectionsOf, type Course, type CourseModule } from '../course.ts';
 import { certainIssues, type FileGap } from '../gaps.ts';
-import { type ContentIssue, type Located, issueAt, issueIf } from '../issue.ts';
+import { type ContentIssue, type Located, issueAt, issueIf, withRemedy } from '../issue.ts';
 import { isExtraIn } from '../main-steps.ts';
 import { formats } from './file-formats.ts';
 import type { ContentFile } from './parse-json.ts';
@@ -37,10 +37,17 @@ export function parse(
   const unknownDrills = course.drills.flatMap((drill) =>
     issueIf(!titles.has(drill.value.id), drill, 'id', `src/study/drills/catalog.ts has no family ${drill.value.id}`),
   );
-  const wrongIds = certainIssues(() => [...unknownDrills, ...duplicateIssues(course)], 'value', reader.gaps);
+  const duplicates = duplicatesIn(course);
+  const wrongIds = certainIssues(
+    () => [...unknownDrills, ...duplicates.flatMap(duplicateIssues)],
+    'value',
+    reader.gaps,
+  );
   const issues = [...reader.issues, ...wrongIds];
   if (issues.length === 0) return ok(course);
-  const gaps = [...reader.gaps, ...wrongIds.map(({ file, path }): FileGap => ({ file, path, lost: 'text' }))];
+  // Files are read in alphabetical order, so the first use of an id may be the one that has to change.
+  const doubtfulIds = [...wrongIds, ...duplicates.map(({ first }) => issueAt(first, 'id', ''))];
+  const gaps = [...reader.gaps, ...doubtfulIds.map(({ file, path }): FileGap => ({ file, path, lost: 'text' }))];
   return { ...failed(issues), draft: { course, gaps } };
 }
 
@@ -121,11 +128,14 @@ function gathered(module: Located<Module>, { sections, cards, items }: ModulePar
   };
 }
 
+type Named = Located<{ readonly id: string }>;
+type Duplicate = Readonly<Record<'first' | 'second', Named>>;
+
 /**
  * Within a track, no two things may have the same id, even if they are of different kinds. Only the ids of recorded
  * runs and of sources are separate.
  */
-function duplicateIssues(course: Course): ContentIssue[] {
+function duplicatesIn(course: Course): readonly Duplicate[] {
   const named = [
     ...course.modules.flatMap((each) => [...sectionsOf(each), ...each.cards, ...itemsOf(each)]),
     ...course.concepts,
@@ -140,17 +150,20 @@ function duplicateIssues(course: Course): ContentIssue[] {
   );
 }
 
-function repeated(things: readonly Located<{ readonly id: string }>[]): ContentIssue[] {
-  const first = new Map<string, Located<unknown>>();
+function repeated(things: readonly Named[]): readonly Duplicate[] {
+  const seen = new Map<string, Named>();
   return things.flatMap((thing) => {
-    const other = first.get(thing.value.id);
-    if (other === undefined) {
-      first.set(thing.value.id, thing);
-      return [];
-    }
-    const where = [other.file, other.path].filter(Boolean).join(': ');
-    return [issueAt(thing, 'id', `the id ${thing.value.id} is already taken by ${where}`)];
+    const first = seen.get(thing.value.id);
+    if (first === undefined) seen.set(thing.value.id, thing);
+    return first === undefined ? [] : [{ first, second: thing }];
   });
+}
+
+function duplicateIssues({ first, second }: Duplicate): readonly ContentIssue[] {
+  const where = [first.file, first.path].filter(Boolean).join(': ');
+  return withRemedy('Give a different id to whichever you added last, because a released id can’t change.', [
+    issueAt(second, 'id', `the id ${second.value.id} is also used by ${where}`),
+  ]);
 }
 
 const rank = (ids: readonly string[], id: string): number => (ids.includes(id) ? ids.indexOf(id) : ids.length);

@@ -4,7 +4,8 @@ import { issuesOf } from '#authoring/build-content.ts';
 import { issueLine } from '#authoring/issue.ts';
 import { parse } from '#authoring/parse/parse.ts';
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
-import { filesOf, item, paths, type Fixture } from './fixture.ts';
+import { nextLedger } from '#authoring/release/releases.ts';
+import { courseOf, filesOf, item, paths, type Fixture } from './fixture.ts';
 import { askIn, stepIn, stepsFixture } from './steps-fixture.ts';
 
 function check(plant: (fixture: Fixture) => unknown, faults: readonly string[], unreadable?: string): void {
@@ -124,6 +125,17 @@ test('a simulation that fails and a repeated id hide nothing', () => {
       set(item(fixture, 'numeric'), { id: item(fixture, 'single').id });
       stepIn(fixture, 'how-many').why = undefined;
     },
-    ['there is no protocol pigeons', 'is already taken', 'add a “why”'],
+    ['there is no protocol pigeons', 'is also used', 'add a “why”'],
+  );
+});
+
+test('a new card that takes the id of a later, released one isn’t told to raise its revision', () => {
+  check(
+    (fixture) => {
+      const released = set(fixture.cards[1], { rev: '1.2' }) as Fixture['cards'][number];
+      fixture.released = nextLedger(courseOf(fixture));
+      fixture.cards.unshift({ ...released, rev: undefined });
+    },
+    ['is also used'],
   );
 });

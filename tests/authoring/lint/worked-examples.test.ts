@@ -110,9 +110,7 @@ test('the rules for wording and links also hold for examples', () => {
 
 test('the id of an example is unique and does not name a position', () => {
   const named = parsed({ ...soundExample(), id: 'crossing' });
-  expect(named.ok ? [] : named.error.map(issueLine)).toEqual([
-    expect.stringMatching(/the id crossing is already taken/),
-  ]);
+  expect(named.ok ? [] : named.error.map(issueLine)).toEqual([expect.stringMatching(/the id crossing is also used/)]);
   expect(issuesAfter((example) => void (example.id = 'question-1'))).toEqual([
     `${first}.id: the id question-1 names a position; it should describe the content`,
   ]);

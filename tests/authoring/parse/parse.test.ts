@@ -77,7 +77,7 @@ test('a value that fits no member of a union is reported with what each member e
 
 test('a duplicate id is reported with the place that already uses it, even if that is something of another kind', () => {
   expect(errorsAfter((fixture) => Object.assign(fixture.cards[1] ?? {}, { id: 'two-harbours' }))).toEqual([
-    `${paths.cards}: cards[1].id: the id two-harbours is already taken by ${paths.section}`,
+    `${paths.cards}: cards[1].id: the id two-harbours is also used by ${paths.section}. Give a different id to whichever you added last, because a released id can’t change.`,
   ]);
 });
 

@@ -58,7 +58,7 @@ test.each<[RegExp, object]>([
   [/twin: a twin has either right or decidedBy/, { right: undefined }],
   [/twin\.whys: it needs a reason for each of/, { whys: { ahead: 'The quay is free today.' } }],
   [/twin\.options: exactly one option must be right, not 0/, { right: 'no-such-option' }],
-  [/twin\.id: the id two-harbours is already taken/, { id: 'two-harbours' }],
+  [/twin\.id: the id two-harbours is also used/, { id: 'two-harbours' }],
 ])('a twin is refused with %s', (reason, twin) => {
   const fixture = soundFixture();
   addTwin(fixture, twin);
