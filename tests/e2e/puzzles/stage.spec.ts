@@ -73,6 +73,15 @@ for (const [width, height] of [
       await expect.poll(async () => (await reachOf(part)).isInView).toBe(true);
   });
 
+test('with the largest text, four facts about one machine leave room for the timeline', async ({ page }) => {
+  await openPuzzle(page, 'puzzles/one-pod-twice/');
+  await useLargestText(page);
+  // The strip's letters only grow once the timeline has measured its room again.
+  await expect(page.getByRole('group', { name: 'Now' })).toHaveCSS('font-size', /^15/);
+  expect((await page.getByRole('group', { name: 'The run so far' }).boundingBox())!.height).toBeGreaterThan(110);
+  expect((await reachOf(page.locator('[data-caption]'))).isInView).toBe(true);
+});
+
 async function expectMovesBesideBoard(page: Page): Promise<void> {
   await tabTo(page, moves(page).getByRole('button').first());
   await expect(moves(page)).toBeInViewport({ ratio: 1 });
