@@ -85,7 +85,9 @@ test.afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 test('no page, script or file name has a word about distributed systems', otherCourses, () => {
   const places = shipped().flatMap((file) => {
-    const text = `${file}\n${/\.(png|wasm|woff2)$/.test(file) ? '' : textOf(file)}`;
+    const content = /\.(png|wasm|woff2)$/.test(file) ? '' : textOf(file);
+    // The libraries' licences say how software may be distributed.
+    const text = `${file}\n${file === 'licences.txt' ? content.replaceAll(/distributed/gi, '') : content}`;
     return [...text.matchAll(subjectWords)].map(
       ({ 0: word, index }) => `${file}: “${word}” in …${text.slice(Math.max(0, index - 50), index + 50)}…`,
     );
@@ -102,12 +104,13 @@ test('it has its own name and version, and neither the pictures nor the lab of t
 });
 
 test(
-  'every link leads to a page, and every page starts without an error or an empty heading',
+  'every link leads somewhere, and every page starts without an error or an empty heading',
   otherCourses,
   async ({ page }) => {
     const errors: string[] = [];
     page.on('pageerror', ({ message }) => errors.push(`${page.url()}: ${message}`));
     const paths = shipped().flatMap((file) => /^(.*)index\.html$/.exec(file)?.[1] ?? []);
+    const targets = new Set([...paths, ...shipped()]);
     for (const path of paths) {
       await open(page, path);
       await expect(page.locator('main h1'), path).not.toHaveText(/Page not found|Not on this device/);
@@ -115,7 +118,7 @@ test(
         .locator('a[href^="/"]')
         .evaluateAll((all: HTMLAnchorElement[]) => all.map((link) => link.pathname));
       expect(
-        links.filter((link) => !paths.includes(link.slice(1))),
+        links.filter((link) => !targets.has(link.slice(1))),
         `dead links on /${path}`,
       ).toEqual([]);
       await expect.poll(() => emptyHeadings(page), `empty headings on /${path}`).toEqual([]);
