@@ -1,9 +1,9 @@
 /** The file from which a check, or the end of a deeper section, draws its questions. */
-import type { CheckBank, FamilySummary } from '#content/compiled.ts';
+import type { CheckBank, Deck, FamilySummary } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
 import { majorOf } from '#content/revision.ts';
 import { laidOut } from '#content/questions/question-layout.ts';
-import { allCards, type Course, type CourseModule } from '../course.ts';
+import { allCards, type Course, type CourseModule, itemsOf } from '../course.ts';
 import type { Located } from '../issue.ts';
 import { keyConceptOf, keyConceptsInOrder } from '../key-concepts.ts';
 import { cardSections, type Paragraph } from '../paragraphs.ts';
@@ -73,3 +73,10 @@ export const familySummaries = (
       ...(extraStep !== undefined && { extraStep }),
     };
   });
+
+export function buildQuestionLinks({ modules }: Course): Deck['questionLinks'] {
+  const links = modules.flatMap((module) =>
+    itemsOf(module).map(({ value }) => [value.id, { module: module.module.value.id, card: value.card }] as const),
+  );
+  return Object.fromEntries(links);
+}

@@ -18,7 +18,7 @@ import type {
   WhatIfs,
 } from '#content/compiled.ts';
 import { cardFigures, withoutFigure } from './card-figures.ts';
-import { bankOf, familySummaries, keyConceptsOf } from './check-bank.ts';
+import { bankOf, buildQuestionLinks, familySummaries, keyConceptsOf } from './check-bank.ts';
 import { allCards, allItems, allSections, type Course, type CourseModule } from '../course.ts';
 import { designLinks, designPages } from './design-pages.ts';
 import { drawingsOf } from './drawings.ts';
@@ -264,6 +264,7 @@ function deckOf(course: Course, paragraphs: Paragraphs, sectionOf: SectionOf): D
     lookAlikes: lookAlikePairs(course),
     sources: citedBy(cards, course),
     tombstones: course.tombstones.filter((each) => each.value.kind === 'card').map((each) => each.value),
+    questionLinks: buildQuestionLinks(course),
     drills: familySummaries(course, paragraphs),
     designs: designLinks(course),
     incidents: outageSummaries(course),

@@ -267,6 +267,8 @@ export interface Deck {
   readonly sources: readonly Source[];
   /** The cards that were removed. Their history is kept. */
   readonly tombstones: readonly Tombstone[];
+  /** The module and card of each written question, by its ID, so that the planner doesn't need the question banks. */
+  readonly questionLinks: Readonly<Record<string, { readonly module: string; readonly card: string }>>;
   readonly drills: readonly FamilySummary[];
   readonly designs: readonly DesignLink[];
   readonly incidents: readonly OutageSummary[];

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import { parseDrillId } from '#assessment/drill-head.ts';
 import { headOf, startAttempt } from '#assessment/check-attempt.ts';
-import { loadCardDrills } from '#screens/review/load-card-drills.ts';
+import { loadNewQuestion } from '#screens/review/load-questions.ts';
 import { readReview } from '#tests/support/read-review.ts';
 import { now, readCourse } from '#tools/screenshots/studied-weeks.ts';
 import { root } from '#tests/support/built-site.ts';
+import { createDailyLearner } from '#tests/support/daily-learner.ts';
+import { pinnedContent } from '#tests/support/pinned-course.ts';
 import { createLearner } from '#tests/support/learner.ts';
 
 const { content, module } = await readCourse(root);
@@ -31,7 +33,8 @@ test.each([1, 2])(
     const met: number[] = [];
     for (let day = 0; day < 10; day++) {
       learner.goTo(10 - day);
-      met.push((await loadCardDrills(services, await readReview(services))).length);
+      const questions = await loadNewQuestion(services, await readReview(services));
+      met.push(questions.filter(({ kind }) => kind === 'drill').length);
       await learner.review();
       const section = module.sections[day / days];
       if (section) await learner.read(module, section.id);
@@ -39,3 +42,17 @@ test.each([1, 2])(
     expect(Math.max(...met)).toBeGreaterThan(0);
   },
 );
+
+test('a learner who never misses still gets drills and quiz questions in the two months after the course', async () => {
+  const learner = await createDailyLearner(pinnedContent());
+  const services = { ...learner.services, newSeed: () => 1 };
+  const asked: { day: number; kind: string }[] = [];
+  for (let day = 0; day < 90; day++) {
+    for (const { kind } of await loadNewQuestion(services, await readReview(services))) asked.push({ day, kind });
+    await learner.finishDay(undefined, 10);
+    learner.wait(1);
+  }
+  const getKindsFrom = (firstDay: number) => asked.filter(({ day }) => day >= firstDay).map(({ kind }) => kind);
+  expect(getKindsFrom(30)).toContain('drill');
+  expect(getKindsFrom(60)).toContain('quiz');
+});

@@ -72,12 +72,18 @@ export function createLearner(content: ContentService, now: Instant) {
       time = { ...now, at: now.at - daysAgo * DAY_MS };
     },
 
-    /** Answers all cards of the day's queue. */
+    /** Answers all cards of the day's queue, and the missed questions in their places. */
     review: async (given?: Grade) => {
       const collection = valueOf(await readCollection(services));
-      for (const { card } of queueOf(collection).entries) {
+      const { entries, due } = queueOf(collection);
+      for (const { card } of entries) {
         const found = collection.cards.get(card);
-        if (found) await grade(card, majorOf(found), 'review', given ?? usualGrade());
+        if (!found) continue;
+        const chosen = given ?? usualGrade();
+        for (const { item, module } of due.missed.filter((miss) => miss.card === card)) {
+          await append({ kind: 'questionAnswered', item, module, card, isRight: chosen !== 'again' });
+        }
+        await grade(card, majorOf(found), 'review', chosen);
       }
     },
 
@@ -128,6 +134,7 @@ export function createLearner(content: ContentService, now: Instant) {
           dueDay: graded.dueDay,
           memoryBefore: graded.memoryBefore,
           retention: graded.retention,
+          isCardOnly: true,
         };
         const about = { item: item.id, objective: item.objective, card: item.card, major };
         await append({

@@ -64,10 +64,15 @@ const finished =
 export async function answerUntil(page: Page, words: string | RegExp): Promise<void> {
   const done = page.getByText(words);
   const decline = page.getByRole('button', { name: 'Show the card instead' });
+  const skipQuiz = page.getByRole('button', { name: 'Skip', exact: true });
   const show = page.getByRole('button', { name: 'Show answer' });
   for (;;) {
-    await done.or(show).or(decline).first().waitFor();
+    await done.or(show).or(decline).or(skipQuiz).first().waitFor();
     if (await done.isVisible()) return;
+    if (await skipQuiz.isVisible()) {
+      await skipQuiz.click();
+      continue;
+    }
     if (await decline.isVisible()) await decline.click();
     await show.click();
     await page.waitForTimeout(SHORTEST_READING_MS);
@@ -89,6 +94,30 @@ export const knewDrilledCards: NonNullable<Scene['study']> = async (learner, { b
   for (const card of bank.drills.map(({ cards }) => cards[0])) {
     await learner.append({ kind: 'cardReset', card });
     await learner.grade(card, bank.cardMajors[card] ?? 1, 'review', 'good');
+  }
+};
+
+/** Yesterday, the learner missed a question in a check. */
+const missedYesterday: NonNullable<Scene['study']> = async (learner, course) => {
+  learner.goTo(1);
+  await learner.takeCheck(course.bank, { items: await beginningWith('single', course), answered: 1, missed: [0] });
+};
+
+/** The learner has passed the check, and the only due card is one that has a question and that they've known twice. */
+const isReadyForQuiz: NonNullable<Scene['study']> = async (learner, { bank, content }) => {
+  const { cards } = await content.deck();
+  const known = cards.find(({ id, paragraph }) =>
+    bank.items.some((item) => item.card === id && item.teaches === paragraph),
+  );
+  if (!known) throw new Error('No card has a question on its own step.');
+  await learner.append(
+    { kind: 'checkFinished', attempt: 'passed', module: bank.module.id, right: 9, of: 10, passed: true },
+    ...cards.filter((card) => card !== known).map(({ id }) => ({ kind: 'cardSuspended', card: id }) as const),
+    { kind: 'cardReset', card: known.id },
+  );
+  for (const daysAgo of [60, 59]) {
+    learner.goTo(daysAgo);
+    await learner.grade(known.id, majorOf(known), 'review', 'good');
   }
 };
 
@@ -135,6 +164,14 @@ export const practiceScenes: readonly Scene[] = [
     study: knewDrilledCards,
     act: (page) => answerUntil(page, standsIn),
     shows: standsIn,
+  },
+  { name: 'review-missed', path: 'review/', study: missedYesterday, shows: 'A question you missed' },
+  {
+    name: 'review-quiz',
+    path: 'review/',
+    study: isReadyForQuiz,
+    act: (page) => answerUntil(page, 'an optional question'),
+    shows: 'an optional question',
   },
   { name: 'review-front', path: 'review/', study: asUsual, shows: 'Show answer' },
   {

@@ -56,6 +56,7 @@ const outcome = {
   dueDay: studyDay,
   memoryBefore: shortText,
   retention: z.number().check(z.minimum(0.5), z.maximum(0.99)),
+  isCardOnly: z.exactOptional(z.boolean()),
 };
 const confidence = z.enum(['guess', 'think', 'sure']);
 const puzzleTry = {

@@ -1,4 +1,5 @@
 /** Decides for which card of a review a drill is asked, so that knowing its wording by heart is not enough. */
+import { hashText } from '#base/random.ts';
 import type { FamilySummary } from '#content/compiled.ts';
 import type { ItemHead } from '#content/questions/item.ts';
 import { drillHead, levels } from '#assessment/drill-head.ts';
@@ -20,7 +21,16 @@ export function chooseCardDrill(
 ): ItemHead | undefined {
   for (const { card, daysKnown } of due) {
     const family = families.find(({ cards }) => cards.includes(card));
-    if (family && daysKnown % 2 === 1) return { ...drillHead(family, levels[(daysKnown - 1) / 2] ?? 3, seed), card };
+    if (!family || !isDrillsTurn(card, daysKnown)) continue;
+    const level = levels[Math.floor((daysKnown - 1) / 2)] ?? 3;
+    return { ...drillHead(family, level, seed), card };
   }
   return undefined;
 }
+
+/**
+ * About half the cards start one review later. Without misses, all cards reach the same count together, so they would
+ * otherwise all skip their drills for the same months.
+ */
+const isDrillsTurn = (card: string, daysKnown: number): boolean =>
+  daysKnown > 0 && (daysKnown + hashText(card)) % 2 === 1;

@@ -1,8 +1,9 @@
 /** Gathers the cards that are due, including those whose missed questions come back. */
-import type { CardRow, MissedQuestion } from '#progress/projections/rows.ts';
+import type { MissedQuestion } from '#progress/projections/rows.ts';
 import { type ReviewCard, isBuried, isDueBy, isDueOn } from '#scheduling/next-day.ts';
 import type { StudyDay } from '#scheduling/study-day.ts';
-import { type Collection, courseRowsOf, isCurrent, ownRowsOf } from './collection.ts';
+import { type Collection, isCurrent, ownRowsOf } from './collection.ts';
+import { getDueMisses } from './missed-questions.ts';
 import { dueOwnCards, importedDueDays } from './own-cards.ts';
 import { lastReviewDay } from './rhythm.ts';
 
@@ -26,7 +27,7 @@ export function dueCards(
   collection: Collection,
   dueBy: StudyDay,
   mostOwn: number,
-  missed = missedQuestions(collection, dueBy),
+  missed = getDueMisses(collection, dueBy),
 ): DueCards {
   const { today } = collection;
   const { due, busyTexts } = dueOwnCards(ownRowsOf(collection), importedDueDays(collection), today, mostOwn);
@@ -44,42 +45,22 @@ export const countOfDue = ({ course, own }: DueCards): number => course.length +
 
 /** Ignores the daily limit, and so goes through a whole imported backlog. The way to the first card doesn't call it. */
 export const countDueCards = (collection: Collection, dueBy = dueByOf(collection)): number =>
-  countOfDue(dueCards(collection, dueBy, Infinity, missedQuestions(collection)));
+  countOfDue(dueCards(collection, dueBy, Infinity, getDueMisses(collection, dueByOf(collection))));
 
 /**
- * A missed question's card is due even if a later grade on the day of the miss has moved it. It counts as the longest
- * overdue, so that a full review doesn't leave it out.
+ * A missed question's card is due whatever its schedule says, and even if it has none. It counts as the longest overdue,
+ * so that a full review doesn't leave it out.
  */
 export function dueCourseCards(collection: Collection, missed: readonly MissedQuestion[]): readonly ReviewCard[] {
-  return courseRowsOf(collection)
-    .map((row) => (missed.some(({ card }) => card === row.card) ? { ...row, dueDay: 0 } : row))
-    .filter((row) => isCurrent(collection, row) && isDueOn(row, collection.today));
-}
-
-/** The questions from earlier days that the review asks in place of their cards. */
-export function missedQuestions(collection: Collection, dueBy = dueByOf(collection)): readonly MissedQuestion[] {
-  const { studyRows, rows, cards, today } = collection;
-  return returningQuestions(studyRows.practice?.missed ?? [], rows, today).filter(
-    ({ card, day }) => day < dueBy && cards.has(card),
-  );
-}
-
-/**
- * The questions that were missed before today, and whose cards have not been known at the first try on a later day. A review
- * only logs the card's grade, so Again counts as another miss, and `day` is that of the latest.
- */
-export function returningQuestions(
-  missed: readonly MissedQuestion[],
-  rows: ReadonlyMap<string, CardRow>,
-  today: StudyDay,
-): readonly MissedQuestion[] {
-  return missed.flatMap((question) => {
-    const row = rows.get(question.card);
-    if (!row || row.isSuspended || isBuried(row.buriedUntil, today) || row.knownDay > question.day) return [];
-    const day = Math.max(question.day, row.lastDay ?? Infinity);
-    return day < today ? { ...question, day } : [];
+  const { deck, rows, today } = collection;
+  return deck.cards.flatMap(({ id }) => {
+    const row = rows.get(id);
+    if (missed.some(({ card }) => card === id)) return { ...unstartedCard, ...row, card: id, dueDay: 0 };
+    return row && isCurrent(collection, row) && isDueOn(row, today) ? row : [];
   });
 }
+
+const unstartedCard = { memory: null, lastDay: null, buriedUntil: null, isSureAndWrong: false, isSuspended: false };
 
 /** Again promises that a card returns soon, even if the learner leaves the review in between. */
 export function cardsToRetry(collection: Collection): readonly string[] {

@@ -3,11 +3,13 @@
  * none, it studies more: as in Anki, they then get the day's minutes and number of new cards for themselves. The grades
  * are ordinary ones, so Today counts them afterwards.
  */
+import type { MissedQuestion } from '#progress/projections/rows.ts';
 import { slotsIn } from '#scheduling/review-time.ts';
 import type { QueuedCard } from '#scheduling/session.ts';
 import { type Collection, memoized, ownRowsOf, postponedRowsOf } from './collection.ts';
 import { cardsToRetry, dueCourseCards } from './due-cards.ts';
 import { fillSlots } from './limit.ts';
+import { getOpenMisses } from './missed-questions.ts';
 import { ownCardsToStart } from './new-cards.ts';
 import { mixedGroups, withRetries } from './order.ts';
 import { dueOwnCards, importedDueDays, newOwnCards } from './own-cards.ts';
@@ -51,11 +53,18 @@ export function isNewToday(collection: Collection, card: string): boolean {
 }
 
 /** The collection as if only these cards had schedules, so that whatever counts due cards can count a part of them. */
-export const narrowedTo = (collection: Collection, ids: ReadonlySet<string>): Collection => ({
-  ...collection,
-  rows: new Map([...collection.rows].filter(([id]) => ids.has(id))),
-  ownCards: collection.ownCards.filter((id) => ids.has(id)),
-});
+export function narrowedTo(collection: Collection, ids: ReadonlySet<string>): Collection {
+  const { studyRows } = collection;
+  const missed = getOpenMisses(collection).filter(({ card }) => ids.has(card));
+  const isKept = ({ item }: MissedQuestion): boolean => missed.some((miss) => miss.item === item);
+  const practice = studyRows.practice && { ...studyRows.practice, missed: studyRows.practice.missed.filter(isKept) };
+  return {
+    ...collection,
+    rows: new Map([...collection.rows].filter(([id]) => ids.has(id))),
+    ownCards: collection.ownCards.filter((id) => ids.has(id)),
+    studyRows: { ...studyRows, practice },
+  };
+}
 
 /** What every filter chooses from. Finding it takes several passes over all cards, which a keystroke in the search shouldn't repeat. */
 const candidatesOf = memoized((collection) => ({

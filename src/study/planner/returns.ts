@@ -7,7 +7,7 @@ import { type Collection, isCurrent } from './collection.ts';
 import { nextReviewDay, reviewDayOf } from './rhythm.ts';
 import { askedOn, dueOn } from '#scheduling/next-day.ts';
 import { describeDue, type StudyDay } from '#scheduling/study-day.ts';
-import { returningQuestions } from './due-cards.ts';
+import { getOpenMisses } from './missed-questions.ts';
 import { importedDueDays } from './own-cards.ts';
 import { isAsked, openReview } from './plan.ts';
 
@@ -42,11 +42,11 @@ export function nextDueDay(collection: Collection): StudyDay {
  * `null` if the card is new or put away.
  */
 export function returnDay(collection: Collection, row: CardRow, from: StudyDay = collection.today): StudyDay | null {
-  const { settings, studyRows, rows, today } = collection;
+  const { settings, today } = collection;
   const scheduled = dueOn(row, today);
   if (scheduled === null || row.isSuspended) return null;
-  const ofCard = studyRows.practice?.missed.filter(({ card }) => card === row.card) ?? [];
-  const dueDay = Math.min(scheduled, ...returningQuestions(ofCard, rows, today + 1).map(({ day }) => day + 1));
+  const misses = getOpenMisses(collection).filter(({ card }) => card === row.card);
+  const dueDay = Math.min(scheduled, ...misses.map(({ day }) => day + 1));
   return reviewDayOf(settings, dueDay, Math.max(from, askedOn({ ...row, dueDay }, today) ?? from));
 }
 

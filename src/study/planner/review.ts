@@ -72,7 +72,7 @@ function gather(collection: Collection, isExtra: boolean): Gathered {
   const time = isExtra ? timeOfDay(collection) : timeLeft(collection);
   const due = dueCards(collection, isExtra ? collection.today : dueByOf(collection), time.slots);
   const fresh = isExtra || isRestDay(collection, due) ? [] : newCards(collection, due, time.slots);
-  return { time, due, fresh };
+  return { time, due, fresh: fresh.filter((id) => due.missed.every(({ card }) => card !== id)) };
 }
 
 /** Cuts the learner's own cards down to their share of the time, and then all cards down to the time itself. */

@@ -87,10 +87,3 @@ export function removeCard(session: Session, card: string): Session {
   if (waiting.length === session.waiting.length) return session;
   return { ...session, waiting, past: { step: { kind: 'removed', card }, session } };
 }
-
-/**
- * The session exactly as it was before the last step. `session.past.step` tells the caller what else has to be undone.
- */
-export function undoStep(session: Session): Session {
-  return session.past?.session ?? session;
-}

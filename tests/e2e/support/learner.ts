@@ -157,13 +157,16 @@ export async function gradeCard(page: Page, grade: GradeName): Promise<void> {
   const gradesBefore = await storedGrades(page);
   expect(await receiverOfClick(gradeButton(page, grade)), 'the button that the click has reached').toContain(grade);
   await expect(counter(page), 'the app has accepted the grade').not.toHaveText(before);
-  // After the last card, the counter disappears at once, and only the summary shows that the grade is saved.
+  // After the last card, the counter disappears at once, and only the summary or a quiz question shows that the grade is saved.
   const summary = page.locator(':focus', { hasText: /^You (knew|practised)/ });
+  const skipQuiz = page.getByRole('button', { name: 'Skip', exact: true });
   await expect(
     counter(page)
       .filter({ hasText: /^\d+ of/ })
-      .or(summary),
+      .or(summary)
+      .or(skipQuiz),
   ).toBeVisible();
+  if (await skipQuiz.isVisible()) await skipQuiz.click();
   expect(await storedGrades(page), 'the grade is in the log').toBeGreaterThan(gradesBefore);
   await declineDrill(page);
   await expect(focusedSide(page).or(summary)).toBeVisible();

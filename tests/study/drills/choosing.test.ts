@@ -46,11 +46,12 @@ test('the level rises after two right answers in a row, and falls after a miss',
   expect(answers.map(({ level }) => level).join('')).toBe('111223333221');
 });
 
-test('every second review of a known card is a drill, which gets harder', () => {
-  const asked = [0, 1, 2, 3, 4, 5, 6, 7].map(
-    (daysKnown) => chooseCardDrill([{ card: 'a2', daysKnown }], families, 9)?.id ?? 'card',
-  );
-  expect(asked).toEqual(['card', 'a/1/9', 'card', 'a/2/9', 'card', 'a/3/9', 'card', 'a/3/9']);
+test.each([
+  ['a2', ['card', 'a/1/9', 'card', 'a/2/9', 'card', 'a/3/9', 'card', 'a/3/9']],
+  ['a1', ['card', 'card', 'a/1/9', 'card', 'a/2/9', 'card', 'a/3/9', 'card']],
+])('every second review of the known card %s is a drill, which gets harder', (card, expected) => {
+  const asked = expected.map((_, daysKnown) => chooseCardDrill([{ card, daysKnown }], families, 9)?.id ?? 'card');
+  expect(asked).toEqual(expected);
 });
 
 test('the one drill of a review stands in for the first card that can have one', () => {

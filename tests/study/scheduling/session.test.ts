@@ -9,7 +9,6 @@ import {
   firstGrades,
   sessionCounts,
   startSession,
-  undoStep,
 } from '#scheduling/session.ts';
 
 const sessionOf = (cards: string): Session => startSession([...cards].map((card) => ({ card, isNew: false })));
@@ -58,10 +57,9 @@ test('the counter moves on with every answer, and counts retries apart from its 
   expect(sessionCounts(gradeCurrent(retry, 'again'))).toEqual({ at: 2, of: 2, retry: 2 });
 });
 
-test('only the first grade of a card counts, and neither an undone grade nor a removed card does', () => {
+test('only the first grade of a card counts, and a removed card doesn’t', () => {
   const missed = gradeCurrent(removeCard(sessionOf('ab'), 'a'), 'again');
   expect([...firstGrades(gradeCurrent(missed, 'good'))]).toEqual([['b', 'again']]);
-  expect(firstGrades(undoStep(missed)).size).toBe(0);
 });
 
 test('when the session is finished, the counter stays at the last answer and no card is shown', () => {
@@ -81,25 +79,6 @@ test('the session knows which step an undo would take back', () => {
   expect(gradeCurrent(sessionOf('ab'), 'good').past?.step).toEqual({ kind: 'graded', card: 'a', grade: 'good' });
   expect(removeCard(sessionOf('ab'), 'b').past?.step).toEqual({ kind: 'removed', card: 'b' });
   expect(sessionOf('ab').past).toBeNull();
-});
-
-test('each undo restores the session exactly as it was before the step', () => {
-  fc.assert(
-    fc.property(fc.array(step, { maxLength: 30 }), (steps) => {
-      const start = sessionOf('abcdef');
-      const visited: Session[] = [start];
-      for (const move of steps) {
-        const next = take(visited.at(-1) ?? start, move);
-        if (next !== visited.at(-1)) visited.push(next);
-      }
-      let session = visited.at(-1) ?? start;
-      for (const earlier of visited.slice(0, -1).reverse()) {
-        session = undoStep(session);
-        expect(session).toBe(earlier);
-      }
-      expect(undoStep(session)).toBe(start);
-    }),
-  );
 });
 
 test('no card is in a session twice, and a card leaves only when it is graded or removed', () => {

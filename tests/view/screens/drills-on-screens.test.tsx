@@ -9,7 +9,7 @@ import { drillScreen } from '#screens/practise/drill-screen.tsx';
 import { mixedScreen } from '#screens/practise/mixed-screen.tsx';
 import { createLessonModel } from '#screens/lesson/lesson-model.ts';
 import { SectionQuestions } from '#screens/lesson/section-questions.tsx';
-import { loadCardDrills, loadMissed } from '#screens/review/load-card-drills.ts';
+import { loadNewQuestion, loadMissedQuestions } from '#screens/review/load-questions.ts';
 import { reviewScreen } from '#screens/review/review-screen.tsx';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { addTwin, soundFamily } from '#tests/authoring/fixture.ts';
@@ -118,6 +118,33 @@ test('the next review asks the missed questions themselves, and two about one ca
   await waitFor(async () => expect(await grades()).toEqual(['again', 'good']));
 });
 
+test.each([
+  ['before', false],
+  ['after', true],
+])(
+  'Card options suspends a missed question’s card %s the answer, and Undo returns to the question',
+  async (_when, isAnswered) => {
+    const { id, card } = (await services.content.check('9.1'))!.items[0]!;
+    await grade(services, card, 'again');
+    await append(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
+    services.pass({ days: 1 });
+    await renderScreen(reviewScreen, {}, services);
+    fireEvent.click(await screen.findByRole('radio', { name: /Engines astern/ }));
+    if (isAnswered) {
+      await press('Submit');
+      await expect.poll(grades).toEqual(['again', 'again']);
+    }
+    await press('Card options');
+    await press('Suspend');
+    const notice = (await screen.findByText(/^Card suspended/, { ignore: '[aria-live] *, [aria-live]' }))
+      .parentElement!;
+    expect((await valueOf(services.progress.row('card', card)))?.isSuspended).toBe(true);
+    fireEvent.click(notice.querySelector('button')!);
+    await screen.findByRole('button', { name: isAnswered ? 'Next' : 'Submit' });
+    expect(notice.isConnected).toBe(false);
+  },
+);
+
 test('a missed twin returns as itself, so the same mistake is wrong again, and it shows the deciding fact', async () => {
   services = { ...fakeServices(fixtureContent((fixture) => void addTwin(fixture))), newSeed: () => SEED };
   const [, missed] = ((await services.content.check('9.1'))?.items ?? []).filter((item) => item.twin);
@@ -165,10 +192,12 @@ test('Mixed five offers a drill after a miss, and has drills among its questions
   await expect.poll(grades).toEqual(['again']);
 });
 
-/** The learner knew three cards four days ago, and now reviews the first of them. */
+/** The learner has known three cards often enough for a drill, and now reviews the first of them. */
 async function reviewUntilDrill() {
+  await grade(services, 'reply-is-lost', 'good');
+  services.pass({ days: 1 });
   for (const card of family.cards) await grade(services, card, 'good');
-  services.pass({ days: 4 });
+  services.pass({ days: 30 });
   await renderScreen(reviewScreen, {}, services);
   await press('Show answer');
   await vi.dynamicImportSettled();
@@ -179,7 +208,7 @@ async function reviewUntilDrill() {
 test('in a review, a drill grades its card as soon as it is answered, and undoing that brings the card itself', async () => {
   await reviewUntilDrill();
   await answerDrill(1, true);
-  await expect.poll(async () => (await grades()).slice(3)).toEqual(['easy', 'good']);
+  await expect.poll(async () => (await grades()).slice(4)).toEqual(['easy', 'good']);
   // The counter stays with the drill as long as its explanation is open.
   expect(screen.getByText('2 of 3')).toBeTruthy();
   const outcome = await screen.findByText(/^That counts as Good, so the card comes back in/);
@@ -196,7 +225,7 @@ test('in a review, a drill grades its card as soon as it is answered, and undoin
 test('missed drills all return, and their review gets no further one', async () => {
   for (const card of family.cards) await grade(services, card, 'good');
   services.pass({ days: 4 });
-  expect(await loadCardDrills(services, await readReview(services))).toHaveLength(1);
+  expect(await loadNewQuestion(services, await readReview(services))).toHaveLength(1);
   const [card] = family.cards;
   await append(services, cardGraded(await valueOf(previewGrades(services, card, 1)), 'again', 'recall', 0));
   for (const seed of [1, 2])
@@ -209,9 +238,9 @@ test('missed drills all return, and their review gets no further one', async () 
     });
   services.pass({ days: 1 });
   const queue = await readReview(services);
-  expect((await loadMissed(services, queue)).flatMap(({ items }) => items)).toHaveLength(2);
-  expect(await loadCardDrills(services, queue)).toEqual([]);
-  expect(await loadCardDrills(services, { ...queue, missed: [] })).toHaveLength(1);
+  expect(await loadMissedQuestions(services, queue)).toHaveLength(2);
+  expect(await loadNewQuestion(services, queue)).toEqual([]);
+  expect(await loadNewQuestion(services, { ...queue, missed: [] })).toHaveLength(1);
 });
 
 test('after a missed drill, the card itself comes back in the same review', async () => {
@@ -222,7 +251,7 @@ test('after a missed drill, the card itself comes back in the same review', asyn
   await press(/^Good/);
   await screen.findByText('3 of 3 · retry 1');
   expect(screen.getByRole('group', { name: 'Card' })).toBeTruthy();
-  expect((await grades()).slice(3)).toEqual(['easy', 'again', 'good']);
+  expect((await grades()).slice(4)).toEqual(['easy', 'again', 'good']);
 });
 
 test('the learner can ask for the card instead of its drill', async () => {

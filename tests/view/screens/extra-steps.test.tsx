@@ -10,7 +10,7 @@ import { createConceptModel } from '#screens/concepts/concept-model.ts';
 import { learnScreen } from '#screens/learn/learn-screen.tsx';
 import { moduleScreen } from '#screens/module/module-screen.tsx';
 import { createMixedModel } from '#screens/practise/mixed-model.ts';
-import { loadCardDrills } from '#screens/review/load-card-drills.ts';
+import { loadNewQuestion } from '#screens/review/load-questions.ts';
 import { readCollection } from '#services/study/read-collection.ts';
 import { readToday } from '#services/study/read-day.ts';
 import { filterCards, noFilter } from '#services/cards/card-filter.ts';
@@ -115,7 +115,7 @@ test('no review has the drill of an extra step before it is played', async () =>
   const drills = async (): Promise<number> => {
     const queue = await readReview(services);
     const entries = ['water-is-between', 'ferry-needs-two'].map((card) => ({ ...queue.entries[0]!, card }));
-    const inReview = await loadCardDrills(services, { ...queue, entries });
+    const inReview = await loadNewQuestion(services, { ...queue, entries });
     return inReview.length;
   };
   expect(await drills()).toBe(0);

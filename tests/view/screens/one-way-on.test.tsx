@@ -97,7 +97,7 @@ async function review(actions: readonly CardAction[], mostCards?: number): Promi
   for (let turn = 0; model.card.value; turn++) {
     await model.retry();
     const action = actions[turn] ?? 'good';
-    if (model.state.value.drill) model.closeDrill();
+    model.skipQuestion();
     model.show();
     services.pass({ ms: 5000 });
     await (action === 'good' || action === 'again' ? model.grade(action) : model[action]());

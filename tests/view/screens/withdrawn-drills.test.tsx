@@ -15,7 +15,7 @@ import { SectionQuestions } from '#screens/lesson/section-questions.tsx';
 import { createDrillModel } from '#screens/practise/drill-model.ts';
 import { createMixedModel } from '#screens/practise/mixed-model.ts';
 import { mixedScreen } from '#screens/practise/mixed-screen.tsx';
-import { loadCardDrills } from '#screens/review/load-card-drills.ts';
+import { loadNewQuestion } from '#screens/review/load-questions.ts';
 import { loadQuestion } from '#services/study/load-question.ts';
 import { soundFamily } from '#tests/authoring/fixture.ts';
 import { approvesKeyInMemory } from '#tests/study/drills/key-in-memory.ts';
@@ -110,8 +110,8 @@ test('the page of a family asks another drill, and resumes it after a reload', a
 test('a review asks another drill', async () => {
   for (const card of family.cards) await grade(services, card, 'good');
   services.pass({ days: 4 });
-  const [drill] = await loadCardDrills(services, await readReview(services));
-  expectSoundDrill(drill?.items[0]);
+  const [drill] = await loadNewQuestion(services, await readReview(services));
+  expectSoundDrill(drill?.item);
 });
 
 test('a miss at the end of a deeper section offers another drill', async () => {

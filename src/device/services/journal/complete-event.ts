@@ -87,5 +87,5 @@ function outcomeOfAnswer(
   const dueDay = row === undefined || row.isSuspended ? null : dueOn(row, today);
   const isDue = isIntroduced && dueDay !== null && dueDay <= today;
   const grade = checkOutcome({ isRight, confidence, isIntroduced, isDue });
-  return grade && { grade, dueDay: dueDays[grade], memoryBefore: memoryDigest(before), retention };
+  return grade && { grade, dueDay: dueDays[grade], memoryBefore: memoryDigest(before), retention, isCardOnly: true };
 }

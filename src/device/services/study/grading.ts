@@ -99,5 +99,6 @@ export function cardGraded(
     dueDay: preview.dueDays[grade],
     memoryBefore: memoryDigest(memoryOf(card, major, preview.row)),
     retention,
+    isCardOnly: true,
   };
 }

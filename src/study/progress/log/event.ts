@@ -33,6 +33,11 @@ export interface GradeOutcome {
   readonly memoryBefore: string;
   /** The retention that `dueDay` was computed with, 0 to 1. In a review, it is corrected for how the learner forgets. */
   readonly retention: number;
+  /**
+   * The grade says nothing about the card's missed questions, because their answers are logged separately. Versions up
+   * to 1.7.0 don't write this, and their grades also settle those questions.
+   */
+  readonly isCardOnly?: boolean;
 }
 
 /** How much of a round the player has to solve, from nothing to all of it. Only `alone` is still written, but old logs hold the others. */
@@ -157,7 +162,7 @@ export type EventBody =
       readonly of: number;
       readonly passed: boolean;
     }
-  /** An answer to a question of a check's bank, given outside a check. If it is wrong, the question comes back. */
+  /** An answer to a question of a check's bank, given outside a check. If it's wrong, the question comes back. */
   | {
       readonly kind: 'questionAnswered';
       readonly item: string;

@@ -2,6 +2,7 @@ import { PASS_RIGHT } from '#assessment/check-result.ts';
 import type { EventOf } from '#progress/log/event.ts';
 import { finishingAnswers } from './finishing-answers.ts';
 import { positionOf } from '#progress/log/log-position.ts';
+import { studyDayOf } from '#scheduling/study-day.ts';
 import type { Projection } from './projection.ts';
 import type { CheckRow, LoggedAnswer } from './rows.ts';
 
@@ -13,12 +14,13 @@ export const checkProjection: Projection<'check'> = {
   initial: (attempt) => ({ attempt, module: '', items: [], answers: [], startedAt: 0, result: null }),
   on: {
     checkStarted: (row, { module, items, at }) => ({ ...row, module, items, startedAt: at }),
-    checkAnswered: (row, { module, device, card, item, objective, response, isRight, score, confidence }) => {
+    checkAnswered: (row, event) => {
+      const { module, device, card, item, objective, response, isRight, score, confidence } = event;
       if (row.result?.passed) return row;
       const logged = [...(row.logged ?? []), { device, card, item, objective, response, isRight, score, confidence }];
       if (row.result !== null) return { ...row, logged };
       const first = logged.filter((answer) => answer === logged.find((other) => other.item === answer.item));
-      return withAnswers({ ...row, module, logged }, first);
+      return withAnswers({ ...row, module, logged, answeredDay: studyDayOf(event) }, first);
     },
     checkFinished: (row, finish) => {
       const { module, right, of, at } = finish;

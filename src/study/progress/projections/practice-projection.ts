@@ -3,8 +3,8 @@ import type { EventOf } from '#progress/log/event.ts';
 import type { Projection } from './projection.ts';
 import type { PracticeRow } from './rows.ts';
 
-/** Ten checks without one right answer. The limit keeps the row small, however long the log grows. */
-const MOST_MISSED = 100;
+/** More than the course has written questions. Drills have no such bound, so the row needs a limit of its own. */
+const MAX_MISSED = 500;
 /** The next level of a drill depends on this many answers. */
 const DRILL_ANSWERS_KEPT = 2;
 
@@ -27,5 +27,5 @@ function withAnswer(row: PracticeRow, event: EventOf<'checkAnswered' | 'question
   const { item, module, card, isRight } = event;
   const day = studyDayOf(event);
   const kept = row.missed.filter((missed) => missed.item !== item || (isRight && missed.day === day));
-  return { ...row, missed: isRight ? kept : [...kept, { item, module, card, day }].slice(-MOST_MISSED) };
+  return { ...row, missed: isRight ? kept : [...kept, { item, module, card, day }].slice(-MAX_MISSED) };
 }

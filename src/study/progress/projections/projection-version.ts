@@ -3,4 +3,4 @@
  * to the order of events or to the shape of a row, so that the rows are rebuilt from the log when the app next opens.
  * It has a file of its own, so that reading rows does not load the reducers.
  */
-export const projectionVersion = 18;
+export const projectionVersion = 19;

@@ -35,6 +35,8 @@ export interface UnscoredQuestionProps {
   readonly onMissed?: (elapsedMs: number) => void;
   /** The learner leaves for the step that teaches the answer. */
   readonly onLookUp?: () => void;
+  /** Offers to leave the question unanswered. */
+  readonly onSkip?: (() => void) | undefined;
   readonly onNext: () => void;
   readonly onBack?: () => void;
 }
@@ -80,10 +82,12 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
         onBack={props.onBack}
         hint={hint && <span id={hintId}>{hint}</span>}
         secondary={
-          given && (
+          given ? (
             <FootAction href={href(pathOfParagraph(item.teaches, props.module))} onClick={props.onLookUp}>
               See the lesson
             </FootAction>
+          ) : (
+            props.onSkip && <FootAction onClick={props.onSkip}>Skip</FootAction>
           )
         }
       >

@@ -46,7 +46,7 @@ export function MissedOffer({ onLeave, ...props }: CardActionsProps & { readonly
   const { suspend, edit, dialog } = useCardActions(props);
   const actions = (
     <>
-      <Button onClick={edit}>Edit</Button>
+      <Button onClick={() => void edit()}>Edit</Button>
       <Button onClick={() => void suspend()}>Suspend</Button>
     </>
   );
@@ -71,8 +71,7 @@ export function MissedOffer({ onLeave, ...props }: CardActionsProps & { readonly
   );
 }
 
-interface CardActions extends Readonly<Record<'bury' | 'suspend', () => Promise<void>>> {
-  readonly edit: () => void;
+interface CardActions extends Readonly<Record<'bury' | 'suspend' | 'edit', () => Promise<void>>> {
   /** Only a card of the course can be reported. */
   readonly report: (() => void) | null;
   readonly dialog: ComponentChildren;
@@ -92,9 +91,14 @@ function useCardActions({ card, model, onSetAside }: CardActionsProps): CardActi
       onSetAside(when ? `Postponed. It comes back ${when}.` : 'Postponed.');
     },
     suspend: async () => {
-      if (await model.suspend()) onSetAside('Suspended. You can unsuspend it in Flashcards.');
+      const what = model.state.value.question ? 'Card suspended, along with its questions.' : 'Suspended.';
+      if (await model.suspend()) onSetAside(`${what} You can unsuspend it in Flashcards.`);
     },
-    edit: () => open({ kind: 'edit', card, row: model.rowOf(card.id) }),
+    edit: async () => {
+      // While a question's explanation is open, the model only follows the next card's row.
+      const read = await services.progress.row('card', card.id);
+      open({ kind: 'edit', card, row: read.ok ? read.value : model.rowOf(card.id) });
+    },
     report: 'text' in card ? null : () => open({ kind: 'report', what: 'card', reported: card }),
     dialog,
   };

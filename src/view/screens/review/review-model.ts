@@ -17,10 +17,10 @@ import type { Services } from '#services/services.ts';
 import { prepareCards } from '#features/cards/prepare-cards.ts';
 import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { stateOf } from '#features/page/screen-model.ts';
+import { answerQuestion, closeQuestion, findPendingQuiz, skipQuestion } from './question-steps.ts';
 import { cardsLeftOf } from './review-size.ts';
 import {
   beginReview,
-  closeDrill,
   gradeCard,
   openCardOf,
   ownCardsRead,
@@ -40,12 +40,13 @@ import {
  */
 const FIRST_TEXTS = 2;
 
-/** If the drills cannot be loaded, the review simply asks the cards themselves. */
-const drillsFrom = (
-  loader: 'loadCardDrills' | 'loadCardQuestion' | 'loadMissed',
-  services: Services,
-  review: LoadedReview,
-) => import('./load-card-drills.ts').then((file) => file[loader](services, review)).catch(() => []);
+/** If the questions can't be loaded, the review simply asks the cards themselves. */
+const loadQuestions = (loader: 'loadMissedQuestions' | 'loadNewQuestion', services: Services, review: LoadedReview) =>
+  import('./load-questions.ts').then((file) => file[loader](services, review)).catch(() => []);
+
+/** The plan is too large to load before the first card. If it can't be loaded, the review counts as unfinished. */
+const isReviewFinished = (collection: Collection): Promise<boolean> =>
+  import('#planner/plan.ts').then(({ openReview }) => !openReview(collection)).catch(() => false);
 
 const readOwn = ({ progress }: Services, { entries, collection }: LoadedReview, count?: number) =>
   readOwnCards(
@@ -68,7 +69,7 @@ export function createReviewModel(services: Services) {
 
   /**
    * Reads the due days for the grade buttons of the open card. At the end of the session, reads all rows instead,
-   * because the last screen says when the next review is.
+   * because they decide whether a quiz question follows, and the last screen says when the next review is.
    */
   const readNext = async () => {
     const openCard = card.peek();
@@ -81,7 +82,9 @@ export function createReviewModel(services: Services) {
     const { review } = state.value;
     if (!read.ok || !review) return read;
     const collection = collectionOf(review.collection.deck, read.value, studyDayOf(clock.now()));
+    const isQuizNext = findPendingQuiz(state.value) && (await isReviewFinished(collection));
     set({ review: { ...review, collection }, isWriting: false });
+    if (isQuizNext) set({ question: findPendingQuiz(state.value) });
     return read;
   };
 
@@ -96,6 +99,8 @@ export function createReviewModel(services: Services) {
   const take = async (step: PendingStep | null) => {
     if (!step) return false;
     set(step.state);
+    // An answer to a quiz question has nothing to save.
+    if (!step.state.isWriting) return true;
     return writeQueue.write(step.events, (written) => {
       set(stepSaved(state.value, step, written));
       void writeQueue.add(readNext);
@@ -112,13 +117,11 @@ export function createReviewModel(services: Services) {
       return readNext();
     });
 
-  const prepareDrills = async (review: LoadedReview) => {
+  const prepareNewQuestion = async (review: LoadedReview) => {
     await writeQueue.add(readNext);
-    for (const loader of ['loadCardDrills', 'loadCardQuestion'] as const) {
-      const drills = await drillsFrom(loader, services, review);
-      // Another review may have begun in the meantime.
-      if (drills.length > 0 && state.value.review === review) set({ drills: [...state.value.drills, ...drills] });
-    }
+    const added = await loadQuestions('loadNewQuestion', services, review);
+    // Another review may have begun in the meantime, or this one may have ended.
+    if (added.length > 0 && state.value.review === review) set({ questions: [...state.value.questions, ...added] });
   };
 
   /** The filter of the list of cards, if the learner reviews only what it finds. */
@@ -141,16 +144,16 @@ export function createReviewModel(services: Services) {
       // A query that names no filter, such as a tracking parameter, gives the day's usual review.
       if (!review.filter) query = '';
       // Missed questions come first, so the review has to wait for them.
-      const drills = review.missed.length > 0 ? await drillsFrom('loadMissed', services, review) : [];
+      const questions = review.missed.length > 0 ? await loadQuestions('loadMissedQuestions', services, review) : [];
       const own = await readOwn(services, review, FIRST_TEXTS);
       if (!own.ok) return own;
       void prepareCards(own.value.values());
       // A formatted card is blank without its parser, but a plain card before it doesn't have to wait.
       const first = own.value.get(review.entries[0]?.card ?? '');
       if (first) await prepareCards([first]);
-      set(beginReview(state.value, { review, own: own.value, drills, mostCards }, pageAgeMs()));
+      set(beginReview(state.value, { review, own: own.value, questions, mostCards }, pageAgeMs()));
       const { waiting } = state.value.session;
-      if (waiting.length > 0) void prepareDrills(review);
+      if (waiting.length > 0) void prepareNewQuestion(review);
       if (waiting.some(({ card }) => isOwnCardId(card) && !own.value.has(card))) void refresh();
       return read;
     });
@@ -174,14 +177,22 @@ export function createReviewModel(services: Services) {
      * card stays and gets new due days, and a finished review makes way for today's.
      */
     catchUp: async () => {
-      const { review, drill, isWriting, mostCards } = state.value;
+      const { review, question, isWriting, mostCards } = state.value;
       if (!review || isWriting) return;
-      if (card.peek() || drill) await writeQueue.add(dropGradedElsewhere);
+      if (card.peek() || (question && question.kind !== 'quiz')) await writeQueue.add(dropGradedElsewhere);
       else if (review.collection.today !== studyDayOf(clock.now())) await load(mostCards);
     },
     show: () => set(showAnswer(state.value, pageAgeMs())),
     grade: async (grade: Grade) => void (await take(gradeCard(state.value, grade, pageAgeMs(), clock.now()))),
-    closeDrill: () => set(closeDrill(state.value, pageAgeMs())),
+    answer: async (isRight: boolean) =>
+      void (await take(answerQuestion(state.value, isRight, pageAgeMs(), clock.now()))),
+    skipQuestion: () => set(skipQuestion(state.value, pageAgeMs())),
+    closeQuestion: () => set(closeQuestion(state.value, pageAgeMs())),
+    /** Undo can't take back writing or editing a card, so it mustn't take back the step before that either. */
+    watchEdits: () =>
+      progress.subscribe((kinds) => {
+        if (kinds.has('wording') || kinds.has('ownCard')) set({ undos: [] });
+      }),
     undo: async () => void (await take(undoLastStep(state.value, pageAgeMs()))),
     /** Puts the open card away until the learner brings it back. */
     suspend: () => take(setCardAside(state.value, pageAgeMs())),

@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
 import type { Grade } from '#scheduling/memory.ts';
-import { firstGrades, sessionCounts, type Session } from '#scheduling/session.ts';
+import { firstGrades, sessionCounts } from '#scheduling/session.ts';
 import type { LoadedReview } from '#services/cards/read-filtered-review.ts';
 import { returnWords } from '#services/study/grading.ts';
 import { keepsBeingMissed } from '#services/cards/card-status.ts';
@@ -28,7 +28,7 @@ import { announceUndo, cardKeys } from '#features/cards/card-keys.ts';
 import type { CardActionsProps } from './card-menu.tsx';
 import { reviewBeads } from './review-beads.ts';
 import { createReviewModel, type ReviewModel } from './review-model.ts';
-import { shownSession } from './review-state.ts';
+import { shownSession, type Undo } from './review-state.ts';
 import styles from './review-screen.module.css';
 
 export const reviewScreen: Screen<TrackIndex> = {
@@ -47,7 +47,7 @@ const loadCardOrigin = async () => (await import('#features/cards/card-origin.ts
 
 const loadCardMenu = async () => (await import('./card-menu.tsx')).CardMenu;
 const loadMissedOffer = async () => (await import('./card-menu.tsx')).MissedOffer;
-const loadReviewDrill = async () => (await import('./review-drill.tsx')).ReviewDrill;
+const loadQuestionView = async () => (await import('./question-view.tsx')).QuestionView;
 const loadReviewOver = async () => (await import('./review-over.tsx')).ReviewOver;
 const loadSetAsideNotice = async () => (await import('./set-aside-notice.tsx')).SetAsideNotice;
 
@@ -73,18 +73,20 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
     else void (Number(fragment) > 0 ? model.loadPromised(Number(fragment)) : model.load());
   }, []);
   useEffect(() => onTimePassed(() => void model.catchUp()), []);
-  const { review, session, counts, error, isWriting, undos, drill, preview } = model.state.value;
-  const card = drill ? review?.collection.cards.get(drill.card) : model.card.value;
-  const isOpen = card !== undefined;
+  useLayoutEffect(model.watchEdits, []);
+  const { review, session, counts, error, isWriting, undos, question } = model.state.value;
+  const card = question ? review?.collection.cards.get(question.card) : model.card.value;
+  const isOpen = card !== undefined && question?.kind !== 'quiz';
   // We do not ask the learner to reload in the middle of a card.
-  const isUnfinished = isOpen || isWriting;
+  const isUnfinished = card !== undefined || isWriting;
   useEffect(() => (isUnfinished ? navigation.holdUpdates() : undefined), [isUnfinished]);
   useReviewKeys(model);
   // The notice remembers the step that it belongs to, so that it disappears with the next one.
-  const [notice, setNotice] = useState<{ readonly words: string; readonly session: Session } | null>(null);
+  const [notice, setNotice] = useState<{ readonly words: string; readonly undo: Undo } | null>(null);
   const showNotice = (words: string) => {
     announce(words);
-    setNotice({ words, session: model.state.value.session });
+    const lastUndo = model.state.value.undos.at(-1);
+    setNotice(lastUndo ? { words, undo: lastUndo } : null);
   };
   // The menu stays on the page after it has closed, because it may have opened the editor.
   const [menu, setMenu] = useState<'open' | 'closed' | null>(null);
@@ -95,7 +97,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
       hue={modules.find(({ id }) => id === card?.module)?.hue}
       header={
         <>
-          {!drill && <h1 class="hidden-text">Review</h1>}
+          {!question && <h1 class="hidden-text">Review</h1>}
           <PageHeader
             title={
               review && isOpen
@@ -114,14 +116,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
                     isOff={isWriting || undos.length === 0}
                     onClick={() => undo(model)}
                   />
-                  {isOpen && (
-                    <IconButton
-                      icon="more"
-                      label="Card options"
-                      isOff={Boolean(drill)}
-                      onClick={() => setMenu('open')}
-                    />
-                  )}
+                  {isOpen && <IconButton icon="more" label="Card options" onClick={() => setMenu('open')} />}
                 </>
               )
             }
@@ -136,15 +131,11 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
           Answer each card in your head, then rate how well you knew it. Your rating decides when the card comes back.
         </p>
       )}
-      {notice?.session === session && (
+      {notice && notice.undo === undos.at(-1) && (
         <Deferred load={loadSetAsideNotice} props={{ words: notice.words, onUndo: () => undo(model) }} />
       )}
-      {drill && (
-        <Deferred
-          key={drill.card}
-          load={loadReviewDrill}
-          props={{ drill, preview, onGrade: model.grade, onClose: model.closeDrill, onLookUp: pause }}
-        />
+      {question && (
+        <Deferred key={question.item.id} load={loadQuestionView} props={{ question, model, onLookUp: pause }} />
       )}
       {card && menu && (
         <Deferred
@@ -152,7 +143,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
           props={{ card, model, isOpen: menu === 'open', onClose: () => setMenu('closed'), onSetAside: showNotice }}
         />
       )}
-      {card && !drill && (
+      {card && !question && (
         <OpenCard key={`${card.id} ${session.answered}`} {...{ card, model }} onSetAside={showNotice} onLeave={pause} />
       )}
       {review && !isUnfinished && <Deferred load={loadReviewOver} props={{ model, review, modules }} />}
@@ -165,10 +156,12 @@ const wayBack = (review: LoadedReview | null): { readonly path: string; readonly
 
 /** The same keys as in Anki: Space shows the answer and then grades it Good, and U undoes. */
 function useReviewKeys(model: ReviewModel) {
-  const { isShown, drill, session } = model.state.value;
+  const { isShown, question, session } = model.state.value;
   const answer = (isKnown: boolean) => void model.grade(isKnown ? 'good' : 'again');
   useShortcuts({
-    ...(!drill && model.card.value && cardKeys({ isShown, isFirst: session.answered === 0, show: model.show, answer })),
+    ...(!question &&
+      model.card.value &&
+      cardKeys({ isShown, isFirst: session.answered === 0, show: model.show, answer })),
     u: () => undo(model),
     z: () => undo(model),
   });
@@ -176,7 +169,9 @@ function useReviewKeys(model: ReviewModel) {
 
 function undo(model: ReviewModel): void {
   const { undos, isWriting } = model.state.value;
-  if (undos.length > 0 && !isWriting) announceUndo();
+  const last = isWriting ? undefined : undos.at(-1);
+  if (last?.question) announce('Undone. This question is open again.');
+  else if (last) announceUndo();
   void model.undo();
 }
 
@@ -192,11 +187,12 @@ function Progress({ model, modules }: { readonly model: ReviewModel; readonly mo
 
 function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: () => void }) {
   const { card, model } = props;
-  const { isShown, preview, review, session } = model.state.value;
+  const { isShown, preview, review, session, questions, answers } = model.state.value;
   const row = model.rowOf(card.id);
   const concept = review?.collection.deck.concepts.find(({ id }) => id === card.concept);
   const isRestarted = preview?.row && preview.row.major > 0 && preview.row.major < majorOf(card);
   const { at, of, retry } = sessionCounts(session);
+  const hasOpenMiss = questions.some((each) => each.kind === 'missed' && each.card === card.id && !answers.has(each));
   return (
     <>
       {/* The name of the concept is often the answer. */}
@@ -209,6 +205,9 @@ function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: 
         />
         {isShown && isRestarted && 'revReason' in card && (
           <p class="quiet">This card has changed, so it starts over: {card.revReason}</p>
+        )}
+        {isShown && hasOpenMiss && (
+          <p class="quiet">However you rate this card, the question you missed comes back until you get it right.</p>
         )}
         {isShown && keepsBeingMissed(row) && <Deferred load={loadMissedOffer} props={{ ...props, onLeave }} />}
         <Deferred

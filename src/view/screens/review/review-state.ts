@@ -11,7 +11,6 @@ import {
   removeCard,
   sessionCounts,
   startSession,
-  undoStep,
   type Session,
 } from '#scheduling/session.ts';
 import type { Instant } from '#scheduling/study-day.ts';
@@ -21,10 +20,12 @@ import { cardGraded, previewAt, type GradePreview } from '#services/study/gradin
 import type { StorageError } from '#services/study/progress-service.ts';
 import { isDoubleTap } from '#features/cards/double-tap.ts';
 import { gradesUndone } from '#features/cards/grades-undone.ts';
-import type { CardDrill } from './card-drill.ts';
+import type { QuestionAnswer, ReviewQuestion } from './review-question.ts';
 
-/** The events that undo one step. */
-type Undo = readonly EventBody[];
+/** What the review showed before a step, and the events that take the step back. */
+export interface Undo extends Pick<ReviewState, 'session' | 'question' | 'skippedCards'> {
+  readonly events: readonly EventBody[];
+}
 
 export interface ReviewState {
   readonly review: LoadedReview | null;
@@ -38,13 +39,13 @@ export interface ReviewState {
   readonly session: Session;
   /** The due days on the grade buttons of the open card, or `null` until they are known. */
   readonly preview: GradePreview | null;
-  /** The drill that is shown in place of a card. It stays after its answer, when the session has already moved on. */
-  readonly drill: CardDrill | undefined;
+  /** The question on screen. It stays after its answer, when the session may already have moved on. */
+  readonly question: ReviewQuestion | undefined;
   /** Whether the answer of the open card is shown. */
   readonly isShown: boolean;
   /**
    * The numbers in the header. They change when an answer is saved, which is a little after the next card appears. After
-   * a drill, they also wait until its explanation is closed.
+   * a question, they also wait until its explanation is closed.
    */
   readonly counts: ReturnType<typeof sessionCounts>;
   /**
@@ -55,9 +56,12 @@ export interface ReviewState {
   readonly error: StorageError | null;
   /** How to undo each step of this review, oldest first. */
   readonly undos: readonly Undo[];
-  /** The drills that are ready to be shown in place of their cards. */
-  readonly drills: readonly CardDrill[];
-  readonly askedCards: ReadonlySet<string | undefined>;
+  /** All the questions that have been loaded for this review. */
+  readonly questions: readonly ReviewQuestion[];
+  /** An undo never removes one of these, so a question whose solution has been shown isn't asked again. */
+  readonly answers: ReadonlyMap<ReviewQuestion, QuestionAnswer>;
+  /** The cards whose questions the learner has skipped. */
+  readonly skippedCards: readonly string[];
   /** These two times are ages of the page. */
   readonly cardShownAtMs: number;
   readonly answerShownAtMs: number;
@@ -67,7 +71,8 @@ export interface ReviewState {
 export interface PendingStep {
   readonly state: ReviewState;
   readonly events: readonly EventBody[];
-  readonly undosAfter: (written: readonly LogEvent[]) => readonly Undo[];
+  /** A grade's undo, whose events are only known once the log has given the grade its ID. */
+  readonly gradeUndo?: Undo;
 }
 
 const noSession = startSession([]);
@@ -78,14 +83,15 @@ export const unloadedReview: ReviewState = {
   rowsAtStart: new Map(),
   session: noSession,
   preview: null,
-  drill: undefined,
+  question: undefined,
   isShown: false,
   counts: sessionCounts(noSession),
   isWriting: false,
   error: null,
   undos: [],
-  drills: [],
-  askedCards: new Set(),
+  questions: [],
+  answers: new Map(),
+  skippedCards: [],
   cardShownAtMs: 0,
   answerShownAtMs: 0,
 };
@@ -101,70 +107,85 @@ export const rowInReview = ({ preview, review }: ReviewState, card: string): Car
 
 export function beginReview(
   state: ReviewState,
-  loaded: Pick<ReviewState, 'own' | 'drills' | 'mostCards'> & { readonly review: LoadedReview },
+  loaded: Pick<ReviewState, 'own' | 'questions' | 'mostCards'> & { readonly review: LoadedReview },
   nowMs: number,
 ): ReviewState {
   const { entries, leftMs, collection } = loaded.review;
   const session = startSession(entries, leftMs);
   const counts = sessionCounts(session);
-  return askCard(
-    { ...state, ...loaded, rowsAtStart: collection.rows, session, counts, undos: [], askedCards: new Set() },
-    nowMs,
-  );
+  const begun = { ...state, ...loaded, rowsAtStart: collection.rows, session, counts };
+  return askCard({ ...begun, undos: [], answers: new Map(), skippedCards: [] }, nowMs);
 }
 
-/** Begins to ask the open card. Its drill takes its place, unless the card was asked before in this review. */
-function askCard(state: ReviewState, nowMs: number): ReviewState {
-  const id = currentCard(state.session)?.card;
-  const drill = state.askedCards.has(id) ? undefined : state.drills.find(({ card }) => card === id);
-  return { ...state, drill, askedCards: new Set(state.askedCards).add(id), cardShownAtMs: nowMs };
+/** Begins to ask the open card, or the next question in its place. */
+export const askCard = (state: ReviewState, nowMs: number): ReviewState => ({
+  ...state,
+  question: findNextQuestion(state),
+  cardShownAtMs: nowMs,
+});
+
+/** A retry always shows the card itself. */
+function findNextQuestion({ session, questions, answers, skippedCards }: ReviewState): ReviewQuestion | undefined {
+  const card = currentCard(session)?.card ?? '';
+  const next = questions.find((each) => each.card === card && each.kind !== 'quiz' && !answers.has(each));
+  return next && !skippedCards.includes(card) && !firstGrades(session).has(card) ? next : undefined;
 }
 
-/** The session as the screen shows it, which is one step behind while the explanation of a drill is open. */
-export const shownSession = ({ drill, session }: ReviewState): Session =>
-  drill && drill.card === session.past?.step.card ? session.past.session : session;
-
-export const closeDrill = (state: ReviewState, nowMs: number): ReviewState =>
-  askCard(state.isWriting ? state : { ...state, counts: sessionCounts(state.session) }, nowMs);
+/** The session as the screen shows it, which is one step behind while a question that has graded its card is open. */
+export const shownSession = ({ question, answers, session }: ReviewState): Session =>
+  question && answers.get(question)?.grading && session.past ? session.past.session : session;
 
 export const showAnswer = (state: ReviewState, nowMs: number): ReviewState =>
-  openCardOf(state) ? { ...state, isShown: true, answerShownAtMs: nowMs } : state;
+  openCardOf(state) && !state.question ? { ...state, isShown: true, answerShownAtMs: nowMs } : state;
 
 /** Returns `null` if the card cannot be graded yet, or if this is the second half of a double tap. */
 export function gradeCard(state: ReviewState, grade: Grade, nowMs: number, now: Instant): PendingStep | null {
-  const { session, preview, isShown, undos, drill } = state;
-  const isAnswered = drill ? drill.card === preview?.card : isShown && !isDoubleTap(state.answerShownAtMs, nowMs);
-  if (!preview || !isAnswered || state.isWriting || !openCardOf(state)) return null;
-  const graded = cardGraded(previewAt(preview, now), grade, 'review', Math.round(nowMs - state.cardShownAtMs));
-  const next = moveOn(state, gradeCurrent(session, grade, graded.elapsedMs));
-  return {
-    state: drill ? next : askCard(next, nowMs),
-    events: [graded],
-    undosAfter: (written) => [...undos, gradesUndone(written)],
-  };
+  const { preview, isShown, isWriting, answerShownAtMs } = state;
+  if (!preview || !isShown || isDoubleTap(answerShownAtMs, nowMs) || isWriting || !openCardOf(state)) return null;
+  const step = recordGrade(state, preview, grade, nowMs, now);
+  return { ...step, state: askCard(step.state, nowMs) };
 }
 
-/** Takes the open card out of the review until the given study day, or else until the learner brings it back. */
+/** Grades the open card, without asking the next one. Undoing the grade shows the card itself. */
+export function recordGrade(
+  state: ReviewState,
+  preview: GradePreview,
+  grade: Grade,
+  nowMs: number,
+  now: Instant,
+): PendingStep {
+  const graded = cardGraded(previewAt(preview, now), grade, 'review', Math.round(nowMs - state.cardShownAtMs));
+  const gradeUndo = { ...buildUndo(state), question: undefined };
+  const next = moveOn(state, gradeCurrent(state.session, grade, graded.elapsedMs));
+  return { state: { ...next, undos: [...state.undos, gradeUndo] }, events: [graded], gradeUndo };
+}
+
+/** Takes the card on screen, or the open question's card, out of the review until the given study day or indefinitely. */
 export function setCardAside(state: ReviewState, nowMs: number, until?: number): PendingStep | null {
-  const card = openCardOf(state)?.id;
+  const card = state.question?.card ?? openCardOf(state)?.id;
   if (card === undefined || state.isWriting) return null;
   const buriedUntil = rowInReview(state, card)?.buriedUntil ?? null;
   // `cardResumed` also ends an earlier burial of the card, so the undo has to bring that back.
-  const undo: EventBody[] = [{ kind: 'cardResumed', card }];
-  if (buriedUntil !== null) undo.push({ kind: 'cardBuried', card, until: buriedUntil });
+  const undoEvents: EventBody[] = [{ kind: 'cardResumed', card }];
+  if (buriedUntil !== null) undoEvents.push({ kind: 'cardBuried', card, until: buriedUntil });
+  const next = moveOn(state, removeCard(state.session, card));
   return {
-    state: askCard(moveOn(state, removeCard(state.session, card)), nowMs),
+    state: askCard({ ...next, undos: [...state.undos, buildUndo(state, undoEvents)] }, nowMs),
     events: [until === undefined ? { kind: 'cardSuspended', card } : { kind: 'cardBuried', card, until }],
-    undosAfter: () => [...state.undos, undo],
   };
+}
+
+export function buildUndo({ session, question, skippedCards }: ReviewState, events: readonly EventBody[] = []): Undo {
+  return { session, question, skippedCards, events };
 }
 
 /** Undoes the last step of this review, but never an answer from before it, for example in a lesson. */
 export function undoLastStep(state: ReviewState, nowMs: number): PendingStep | null {
-  const events = state.undos.at(-1);
-  if (!events || state.isWriting) return null;
-  const next = askCard(moveOn(state, undoStep(state.session)), nowMs);
-  return { state: next, events, undosAfter: () => state.undos.slice(0, -1) };
+  const undo = state.undos.at(-1);
+  if (!undo || state.isWriting) return null;
+  const { events, ...before } = undo;
+  const next = { ...moveOn(state, before.session), ...before, undos: state.undos.slice(0, -1), cardShownAtMs: nowMs };
+  return { state: next, events };
 }
 
 /** The last screen says when the next card is due, so after the last card the review goes on waiting for the log. */
@@ -174,7 +195,7 @@ export function stepSaved(state: ReviewState, step: PendingStep, written: readon
     ...state,
     isWriting: !currentCard(session),
     counts: sessionCounts(shownSession({ ...state, session })),
-    undos: step.undosAfter(written),
+    undos: state.undos.map((undo) => (undo === step.gradeUndo ? { ...undo, events: gradesUndone(written) } : undo)),
   };
 }
 
@@ -204,7 +225,7 @@ function withoutCards(state: ReviewState, gone: readonly string[]): ReviewState 
   const isOpenCardGone = gone.includes(currentCard(state.session)?.card ?? '');
   // Undoing a step would bring a removed card back.
   const next = { ...state, session, counts: sessionCounts(session), undos: [] };
-  return isOpenCardGone ? { ...next, isShown: false, preview: null } : next;
+  return isOpenCardGone ? { ...next, question: findNextQuestion(next), isShown: false, preview: null } : next;
 }
 
 function moveOn(state: ReviewState, session: Session): ReviewState {

@@ -5,7 +5,7 @@ import { cardsToStart } from '#planner/new-cards.ts';
 import { reviewOf } from '#planner/review.ts';
 import { moduleState } from '#progress/course/module-state.ts';
 import { nextStep } from '#progress/course/next-step.ts';
-import { loadMissed } from '#screens/review/load-card-drills.ts';
+import { loadMissedQuestions } from '#screens/review/load-questions.ts';
 import { readFilteredReview } from '#services/cards/read-filtered-review.ts';
 import type { ContentService } from '#services/content/content-service.ts';
 import { readCollection } from '#services/study/read-collection.ts';
@@ -74,7 +74,7 @@ test('a card that is removed is neither asked nor counted as due', async () => {
   expect(countDueCards(collection)).toBe(0);
 });
 
-test('a missed question whose card is removed doesn’t keep the review open', async () => {
+test('a missed question that’s removed along with its card doesn’t keep the review open', async () => {
   const learner = await reader();
   learner.goTo(1);
   await learner.review('easy');
@@ -115,24 +115,30 @@ test('new cards of a finished section join the reviews a few each day, until all
   expect(cardsToStart(await collectionOf(learner))).toEqual([]);
 });
 
-test.each<[string, (fixture: Fixture) => unknown, number]>([
-  [
-    'has another card by now comes back in place of the card that was missed',
-    ({ items }) => (items[0]!.card = 'reply-is-lost'),
-    1,
-  ],
-  ['was removed leaves its card to be asked', ({ items }) => items.shift(), 0],
-])('a missed question that %s', async (_, change, returning) => {
+const { id: missedItem, card: missedCard } = soundFixture().items[0]!;
+
+function relink(fixture: Fixture): void {
+  for (const item of fixture.items) item.card = 'water-is-between';
+}
+
+function retire(fixture: Fixture): void {
+  relink(fixture);
+  fixture.cards = fixture.cards.filter(({ id }) => id !== missedCard);
+}
+
+test.each<[string, (fixture: Fixture) => unknown, string, string[]]>([
+  ['has another card by now comes back in that card’s place', relink, 'water-is-between', [missedItem]],
+  ['has lost its card comes back in its new card’s place', retire, 'water-is-between', [missedItem]],
+  ['was removed leaves its card to be asked', ({ items }) => items.shift(), missedCard, []],
+])('a missed question that %s', async (_, change, firstCard, returning) => {
   const learner = await reader();
-  const { id: item, card } = soundFixture().items[0]!;
   learner.goTo(1);
-  await learner.grade(card, 1, 'review', 'again');
-  await learner.append({ kind: 'questionAnswered', item, module: '9.1', card, isRight: false });
+  await learner.grade(missedCard, 1, 'review', 'again');
+  await learner.append({ kind: 'questionAnswered', item: missedItem, module: '9.1', card: missedCard, isRight: false });
   learner.goTo(0);
   update(learner, change);
-  const collection = await collectionOf(learner);
-  expect(reviewOf(collection).entries[0]?.card).toBe(card);
-  expect(
-    (await loadMissed(learner.services, await readReview(learner.services))).filter((each) => each.card === card),
-  ).toHaveLength(returning);
+  const review = await readReview(learner.services);
+  expect(review.entries[0]?.card).toBe(firstCard);
+  const questions = await loadMissedQuestions(learner.services, review);
+  expect(questions).toMatchObject(returning.map((id) => ({ item: { id }, card: firstCard })));
 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
+import { answerQuestion, closeQuestion, skipQuestion } from '#screens/review/question-steps.ts';
 import {
   beginReview,
-  closeDrill,
   gradeCard,
   setCardAside,
   showAnswer,
@@ -26,7 +26,7 @@ const [first, second] = review.entries.map(({ card }) => card) as [string, strin
 const preview = await valueOf(previewGrades(services, first, 1));
 
 const begun = (change = {}) => ({
-  ...beginReview(unloadedReview, { review, own: new Map(), drills: [], ...change }, 0),
+  ...beginReview(unloadedReview, { review, own: new Map(), questions: [], ...change }, 0),
   preview,
 });
 const saved = (step: PendingStep | null) => stepSaved(step!.state, step!, []);
@@ -47,12 +47,12 @@ test('after the last card, the review goes on waiting for the next due day', () 
 });
 
 test('the counter stays with an answered drill until it is closed and its grade is saved, in either order', () => {
-  const drills = [first, second].map((card) => ({ card, items: [], kind: 'drill' as const }));
-  const step = gradeCard(begun({ drills }), 'good', 0, now)!;
+  const questions = [first, second].map((card) => ({ card, item: { id: card }, module: '9.1', kind: 'drill' }));
+  const step = answerQuestion(begun({ questions }), true, 0, now)!;
   expect([saved(step).counts.at, shownSession(saved(step)).waiting[0]?.card]).toEqual([1, first]);
-  expect(closeDrill(saved(step), 0)).toMatchObject({ counts: { at: 2 }, drill: { card: second } });
-  const closedEarly = closeDrill(step.state, 0);
+  expect(closeQuestion(saved(step), 0)).toMatchObject({ counts: { at: 2 }, question: { card: second } });
+  const closedEarly = closeQuestion(step.state, 0);
   expect(closedEarly.counts.at).toBe(1);
   expect(stepSaved(closedEarly, step, []).counts.at).toBe(2);
-  expect(closeDrill(begun({ drills }), 0).counts.at).toBe(1);
+  expect(skipQuestion(begun({ questions }), 0).counts.at).toBe(1);
 });

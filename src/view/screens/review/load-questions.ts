@@ -1,0 +1,84 @@
+/** Finds a review's questions. Each loader also loads the view, so that a question never waits for its code. */
+import { parseDrillId } from '#assessment/drill-head.ts';
+import { sectionOfItem } from '#assessment/mixed-draw.ts';
+import { chooseCardDrill } from '#drills/card-drills.ts';
+import { isCurrent } from '#planner/collection.ts';
+import { findQuizQuestion, isFirstSitting, isReadyForQuiz } from '#planner/quiz-question.ts';
+import { isTaught } from '#progress/course/played-steps.ts';
+import type { CardRow } from '#progress/projections/rows.ts';
+import type { LoadedReview } from '#services/cards/read-filtered-review.ts';
+import { loadDrills } from '#services/content/load-drills.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import type { Services } from '#services/services.ts';
+import { loadQuestion } from '#services/study/load-question.ts';
+import type { ReviewQuestion } from './review-question.ts';
+
+/** The questions that the learner missed on an earlier day, apart from any that aren't on this device. */
+export async function loadMissedQuestions(
+  { content }: Pick<Services, 'content'>,
+  { missed }: LoadedReview,
+): Promise<readonly ReviewQuestion[]> {
+  const loading = missed.map(async ({ item: id, module, card }): Promise<readonly ReviewQuestion[]> => {
+    const item = await loadQuestion(content, module, id);
+    return item ? [{ kind: 'missed', item, module, card }] : [];
+  });
+  const [questions] = await Promise.all([Promise.all(loading), import('./question-view.tsx')]);
+  return questions.flat();
+}
+
+/** A review adds at most one new question, which is loaded while its first card is open. */
+export async function loadNewQuestion(
+  services: Pick<Services, 'content' | 'newSeed'>,
+  review: LoadedReview,
+): Promise<readonly ReviewQuestion[]> {
+  const question = (await loadDrill(services, review)) ?? (await loadQuizQuestion(services, review));
+  if (!question) return [];
+  await import('./question-view.tsx');
+  return [question];
+}
+
+/** There's no new drill if a missed one returns. The families' code is only loaded if a drill needs it. */
+async function loadDrill(
+  { newSeed }: Pick<Services, 'newSeed'>,
+  review: LoadedReview,
+): Promise<ReviewQuestion | undefined> {
+  const { deck, studyRows } = review.collection;
+  if (review.missed.some(({ item }) => parseDrillId(item, deck.drills))) return undefined;
+  const families = deck.drills.filter((family) =>
+    isTaught({ ...family, section: sectionOfItem(family) }, studyRows.known, studyRows.played),
+  );
+  const head = chooseCardDrill(findReplaceableRows(review), families, newSeed());
+  const drillOf = head && (await loadDrills());
+  if (!drillOf) return undefined;
+  const module = parseDrillId(head.id, families)?.family.module ?? '';
+  return { kind: 'drill', item: drillOf(head, { isFresh: true }), module, card: head.card };
+}
+
+/**
+ * The first card is already open, and a missed question has its own card's place. A card that was revised or reworded may
+ * no longer ask what the learner knew, or what the drill asks.
+ */
+function findReplaceableRows({ entries, missed, collection }: LoadedReview): readonly CardRow[] {
+  return entries.slice(1).flatMap(({ card }) => {
+    const row = collection.rows.get(card);
+    const isFree = missed.every((miss) => miss.card !== card);
+    return isFree && row?.reworded === null && isCurrent(collection, row) ? row : [];
+  });
+}
+
+/** Takes the earliest card that has a question, because that card's answer is the least fresh when the review ends. */
+async function loadQuizQuestion(
+  { content }: Pick<Services, 'content'>,
+  { entries, missed, collection }: LoadedReview,
+): Promise<ReviewQuestion | undefined> {
+  const hasMissedQuestion = missed.some((miss) => entries.some(({ card }) => card === miss.card));
+  if (hasMissedQuestion || !isFirstSitting(collection)) return undefined;
+  for (const entry of entries) {
+    const card = collection.cards.get(entry.card);
+    if (!card || entry.isNew || !isReadyForQuiz(collection, card)) continue;
+    const bank = await content.check(card.module).catch(nullIfUnavailable);
+    const item = bank && findQuizQuestion(collection, card, bank);
+    if (item) return { kind: 'quiz', item, module: card.module, card: card.id };
+  }
+  return undefined;
+}

@@ -1,0 +1,67 @@
+import type { VNode } from 'preact';
+import { nextReviewDay } from '#planner/rhythm.ts';
+import { describeDue, studyDayOf } from '#scheduling/study-day.ts';
+import { useServices } from '#services/services.ts';
+import { returnWords } from '#services/study/grading.ts';
+import { UnscoredQuestion } from '#features/item/unscored-question.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import type { QuestionWork } from '#features/item/open-item.ts';
+import { canAnswer } from './question-steps.ts';
+import type { ReviewModel } from './review-model.ts';
+import type { QuestionAnswer, ReviewQuestion } from './review-question.ts';
+
+interface QuestionViewProps {
+  readonly question: ReviewQuestion;
+  readonly model: ReviewModel;
+  readonly onLookUp: () => void;
+}
+
+const kickers: Readonly<Record<ReviewQuestion['kind'], string>> = {
+  missed: 'A question you missed',
+  drill: 'A quiz question in place of a card you know',
+  quiz: 'Review finished · an optional question',
+};
+
+/** Keeps what the learner has entered, so that it's still there after a look at the lesson or an undo. */
+const savedWork = new WeakMap<ReviewQuestion, QuestionWork>();
+
+/** One of a review's questions. After the answer, its explanation stays until the learner goes on. */
+export function QuestionView({ question, model, onLookUp }: QuestionViewProps): VNode {
+  const { kind, item, module } = question;
+  const state = model.state.value;
+  const answer = state.answers.get(question);
+  const today = studyDayOf(useServices().clock.now());
+  const nextReview = state.review && describeDue(nextReviewDay(state.review.collection.settings, today + 1), today);
+  return (
+    <UnscoredQuestion
+      item={item}
+      module={module}
+      restored={savedWork.get(question)}
+      onWork={(work) => savedWork.set(question, work)}
+      onLookUp={onLookUp}
+      kicker={kickers[kind]}
+      comesBack={kind === 'missed' ? nextReview : null}
+      isWaiting={!canAnswer(state)}
+      hint={formatHint(question, answer)}
+      onRight={() => void model.answer(true)}
+      onMissed={() => void model.answer(false)}
+      onSkip={kind === 'quiz' ? model.skipQuestion : undefined}
+      onNext={model.closeQuestion}
+    >
+      {kind !== 'quiz' && !answer && (
+        <Button variant="quiet" onClick={model.skipQuestion}>
+          Show the card instead
+        </Button>
+      )}
+    </UnscoredQuestion>
+  );
+}
+
+function formatHint({ kind }: ReviewQuestion, answer: QuestionAnswer | undefined): string {
+  if (kind === 'quiz') return 'This isn’t scored, and doesn’t affect your cards.';
+  if (!answer) return 'Your answer rates this card.';
+  if (!answer.grading) return 'Another question you missed on this card comes next.';
+  const { grade, preview } = answer.grading;
+  if (grade === 'good') return `That counts as Good, so the card comes back ${returnWords(preview, 'good')}.`;
+  return `${answer.isRight ? 'The earlier miss' : 'That'} counts as Again, so the card itself comes back in this review.`;
+}

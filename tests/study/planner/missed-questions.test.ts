@@ -1,0 +1,106 @@
+import { beforeEach, expect, test } from 'vitest';
+import { countDueCards } from '#planner/due-cards.ts';
+import { narrowedTo } from '#planner/filtered-review.ts';
+import type { Grade } from '#scheduling/memory.ts';
+import { cardGraded, previewGrades } from '#services/study/grading.ts';
+import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
+import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { readReview } from '#tests/support/read-review.ts';
+import { valueOf } from '#tests/support/stores.ts';
+import { append, grade } from '#tests/support/studying.ts';
+
+const content = fixtureContent();
+const { id: item, card } = (await content.check('9.1'))!.items[0]!;
+let services: FakeServices;
+
+const miss = (change = {}) =>
+  append(services, { kind: 'questionAnswered', item, module: '9.1', card, isRight: false, ...change });
+const readMissed = async () => (await readReview(services)).missed.map((each) => each.item);
+
+/** Grades the card on another device that runs 1.7.0, and returns a function that syncs the grade. */
+async function gradeOnOldDevice(given: Grade, gradedCard = card) {
+  const { isCardOnly: _, ...body } = cardGraded(
+    await valueOf(previewGrades(services, gradedCard, 1)),
+    given,
+    'review',
+    0,
+  );
+  const now = services.clock.now();
+  const event = { id: `old-${now.at}-x`, device: 'old', seq: now.at, ...now, tick: now.at, ...body };
+  return () => valueOf(services.progress.merge([event]));
+}
+
+beforeEach(async () => {
+  services = fakeServices(content);
+  await grade(services, card, 'again');
+});
+
+test('recalling the card only puts its missed question off until the next day', async () => {
+  await miss();
+  services.pass({ days: 1 });
+  await grade(services, card, 'easy');
+  expect(await readMissed()).toEqual([]);
+  services.pass({ days: 1 });
+  expect(await readMissed()).toEqual([item]);
+});
+
+test.each<[string, Grade[], string[]]>([
+  ['Good settles a miss', ['good'], []],
+  ['Good on the retry after Again doesn’t settle a miss', ['again', 'good'], [item]],
+])('an earlier release’s %s, however late it arrives', async (_name, grades, left) => {
+  await miss();
+  services.pass({ days: 1 });
+  // This device comes first, and shows the card instead of the question.
+  await grade(services, card, 'hard');
+  const syncs = [];
+  for (const given of grades) {
+    services.pass({ ms: 60_000 });
+    syncs.push(await gradeOnOldDevice(given));
+  }
+  services.pass({ days: 1 });
+  await grade(services, card, 'again');
+  services.pass({ days: 1 });
+  expect(await readMissed()).toEqual([item]);
+  for (const sync of syncs) await sync();
+  await append(services, { kind: 'cardReset', card });
+  expect(await readMissed()).toEqual(left);
+});
+
+test('a miss that an earlier release settled through a card that’s now retired stays settled, until the next miss', async () => {
+  await miss({ card: 'retired' });
+  services.pass({ days: 1 });
+  expect(await readMissed()).toEqual([item]);
+  const sync = await gradeOnOldDevice('good', 'retired');
+  await sync();
+  services.pass({ days: 1 });
+  expect(await readMissed()).toEqual([]);
+  await miss();
+  services.pass({ days: 1 });
+  expect(await readMissed()).toEqual([item]);
+});
+
+test('a retired question stops once its card is recalled', async () => {
+  await miss({ item: 'retired' });
+  services.pass({ days: 1 });
+  await grade(services, card, 'easy');
+  services.pass({ days: 1 });
+  expect((await readReview(services)).entries).toEqual([]);
+});
+
+test('a miss under a clock that was a year ahead doesn’t wait for a year', async () => {
+  services.pass({ days: 365 });
+  await miss();
+  services.pass({ days: -364 });
+  expect(await readMissed()).toEqual([item]);
+});
+
+test('a question’s card is asked once although it’s also new, and only counts in its own deck', async () => {
+  services = fakeServices(content);
+  await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  await miss({ card: 'retired' });
+  services.pass({ days: 1 });
+  const { entries, collection } = await readReview(services);
+  expect(entries.filter((entry) => entry.card === card)).toHaveLength(1);
+  const countIn = (id: string) => countDueCards(narrowedTo(collection, new Set([id])));
+  expect([countIn(card), countIn('another-card')]).toEqual([1, 0]);
+});

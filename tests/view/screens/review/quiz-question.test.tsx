@@ -1,0 +1,162 @@
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
+import { expect, test, vi } from 'vitest';
+import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
+import type { EventBody } from '#progress/log/event.ts';
+import { studyDayOf } from '#scheduling/study-day.ts';
+import { loadNewQuestion } from '#screens/review/load-questions.ts';
+import { reviewScreen } from '#screens/review/review-screen.tsx';
+import { ContentUnavailable } from '#services/content/content-service.ts';
+import { cardGraded, previewGrades } from '#services/study/grading.ts';
+import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { withManyCards } from '#tests/support/many-cards.ts';
+import { readReview } from '#tests/support/read-review.ts';
+import { valueOf } from '#tests/support/stores.ts';
+import { append, grade } from '#tests/support/studying.ts';
+import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
+
+const cards = ['watch-1', 'watch-2', 'watch-3'];
+let services: FakeServices;
+
+/** Each of three due cards has the questions `a` and `b`, and one from another step. `watch-1-b` has a twin on `watch-2`. */
+async function study({ daysKnown = 3, passed = true } = {}) {
+  const content = fixtureContent(withManyCards(3));
+  const bank = (await fixtureContent().check('9.1'))!;
+  const single = bank.items.find(({ kind }) => kind === 'single')!;
+  const items = (await content.deck()).cards.flatMap(({ id, paragraph }) =>
+    ['other', 'a', 'b'].map((name) => ({
+      ...single,
+      id: `${id}-${name}`,
+      card: id,
+      teaches: name === 'other' ? 'other#step' : paragraph,
+    })),
+  );
+  const withTwin = items.map((item) =>
+    item.id === 'watch-1-b' ? { ...item, twin: { id: 'watch-2-b', answer: 'Other' } } : item,
+  );
+  const check = async () => ({ ...bank, items: withTwin });
+  services = fakeServices({ ...content, check });
+  await append(services, { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 8, of: 10, passed });
+  for (let day = 0; day < daysKnown; day++) {
+    for (const card of cards)
+      await append(services, {
+        ...cardGraded(await valueOf(previewGrades(services, card, 1)), 'good', 'review', 0),
+        dueDay: studyDayOf(services.clock.now()) + 1,
+      });
+    services.pass({ days: 1 });
+  }
+}
+
+const asked = async () => (await loadNewQuestion(services, await readReview(services))).map(({ item }) => item.id);
+const miss = (card: string): EventBody => ({
+  kind: 'questionAnswered',
+  item: `${card}-b`,
+  module: '9.1',
+  card,
+  isRight: false,
+});
+const leaveAttempt = (items: string[]): EventBody[] => [
+  { kind: 'checkStarted', attempt: 'two', module: '9.1', items: ['one', ...items] },
+  {
+    ...{ kind: 'checkAnswered', attempt: 'two', module: '9.1', item: 'one', objective: 'one', card: 'one', major: 1 },
+    ...{ isRight: true, score: 1, outcome: null, response: { kind: 'single', chosen: 'a' }, confidence: 'sure' },
+  },
+];
+
+test.each([
+  [0, []],
+  [1, []],
+  [2, ['watch-1-a']],
+  [3, ['watch-1-b']],
+  [4, ['watch-1-a']],
+])('after %d known days, the review ends with %j', async (daysKnown, ids) => {
+  await study({ daysKnown });
+  expect(await asked()).toEqual(ids);
+});
+
+test.each<[string, EventBody[], number, string[]]>([
+  ['a miss today holds back its card’s questions', [miss('watch-1')], 0, ['watch-2-b']],
+  ['a miss today holds back its twin', [miss('watch-2')], 0, ['watch-1-a']],
+  ['a review with a missed question gets no other', [miss('watch-3')], 1, []],
+  ['an attempt that was left today holds back its module', leaveAttempt([]), 0, []],
+  ['an older attempt doesn’t hold back its module', leaveAttempt([]), 1, ['watch-1-b']],
+  ['an older attempt holds back its questions', leaveAttempt(['watch-1-b']), 1, ['watch-1-a']],
+  ['an older attempt holds back their twins', leaveAttempt(['watch-2-b']), 1, ['watch-1-a']],
+])('%s', async (_title, events, daysLater, ids) => {
+  await study();
+  await append(services, ...events);
+  services.pass({ days: daysLater });
+  expect(await asked()).toEqual(ids);
+});
+
+test('only the day’s first sitting gets a question', async () => {
+  await study();
+  await grade(services, 'watch-3');
+  expect(await asked()).toEqual([]);
+});
+
+test('there is no question before a pass, or without the bank', async () => {
+  await study({ passed: false });
+  expect(await asked()).toEqual([]);
+  await study();
+  services = {
+    ...services,
+    content: { ...services.content, check: () => Promise.reject(new ContentUnavailable('check')) },
+  };
+  expect(await asked()).toEqual([]);
+});
+
+async function press(name: string | RegExp) {
+  const button = await screen.findByRole('button', { name });
+  await waitFor(() => expect(button.getAttribute('aria-disabled')).toBeNull());
+  services.pass({ ms: SHORTEST_READING_MS });
+  fireEvent.click(button);
+}
+
+const readLog = () => valueOf(services.progress.events());
+const findUndo = () => screen.getByRole('button', { name: 'Undo' });
+
+async function reviewCards(count = cards.length) {
+  await renderScreen(reviewScreen, {}, services);
+  for (let turn = 0; turn < count; turn++) {
+    await press('Show answer');
+    await vi.dynamicImportSettled();
+    await press(/^Good/);
+  }
+}
+
+test.each([/Engines ahead/, /Engines astern/])(
+  'the question follows the finished review, and the answer %s is neither stored nor undone',
+  async (name) => {
+    await study();
+    const { length } = await readLog();
+    await reviewCards();
+    const option = await screen.findByRole('radio', { name });
+    expect(document.activeElement).toBe(screen.getByRole('heading', { level: 1 }));
+    const log = await readLog();
+    expect(log.slice(length)).toMatchObject(cards.map((card) => ({ kind: 'cardGraded', card })));
+    fireEvent.click(option);
+    await press('Submit');
+    expect(findUndo().getAttribute('aria-disabled')).toBe('true');
+    await press('Next');
+    await screen.findByRole('heading', { name: 'You knew all 3' });
+    expect(await readLog()).toEqual(log);
+  },
+);
+
+test('the question can be skipped, and doesn’t return that day', async () => {
+  await study();
+  await reviewCards();
+  await press('Skip');
+  expect(await screen.findByRole('heading', { name: 'You knew all 3' })).toBe(document.activeElement);
+  cleanup();
+  await renderScreen(reviewScreen, {}, services);
+  await screen.findByRole('link', { name: /^Cram/ });
+});
+
+test('no question follows a part of the review', async () => {
+  await study();
+  services = { ...services, navigation: { ...services.navigation, address: () => ({ query: '', fragment: '2' }) } };
+  await reviewCards(2);
+  await screen.findByRole('heading', { name: 'You knew both' });
+});
