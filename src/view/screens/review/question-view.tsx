@@ -60,7 +60,7 @@ export function QuestionView({ question, model, onLookUp }: QuestionViewProps): 
 function formatHint({ kind }: ReviewQuestion, answer: QuestionAnswer | undefined): string {
   if (kind === 'quiz') return 'This isn’t scored, and doesn’t affect your cards.';
   if (!answer) return 'Your answer rates this card.';
-  if (!answer.grading) return 'Another question you missed on this card comes next.';
+  if (!answer.grading) return 'Another question you missed is next.';
   const { grade, preview } = answer.grading;
   if (grade === 'good') return `That counts as Good, so the card comes back ${returnWords(preview, 'good')}.`;
   return `${answer.isRight ? 'The earlier miss' : 'That'} counts as Again, so the card itself comes back in this review.`;
