@@ -13,6 +13,7 @@ import {
   extraStepsRelease,
   importsRelease,
   lastRelease,
+  levelsRelease,
   stepsRelease,
   thisVersion,
 } from '../e2e/support/builds.ts';
@@ -36,6 +37,7 @@ test.use({ viewport: { width: 360, height: 740 } });
 
 for (const release of [
   lastRelease,
+  levelsRelease,
   decksRelease,
   dayListRelease,
   conceptCardsRelease,

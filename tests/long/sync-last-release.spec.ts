@@ -14,6 +14,7 @@ import {
   IMPORTS_RELEASE,
   lacksHistory,
   LAST_RELEASE,
+  LEVELS_RELEASE,
   PICTURE_RELEASE,
   PLAIN_TEXT_RELEASE,
   siteOfCommit,
@@ -47,6 +48,7 @@ test.use({ serviceWorkers: 'block' });
 
 const releasesWithSteps = [
   LAST_RELEASE,
+  LEVELS_RELEASE,
   DECKS_RELEASE,
   DAY_LIST_RELEASE,
   CONCEPT_CARDS_RELEASE,
@@ -295,7 +297,8 @@ for (const release of releasesWithSteps)
       await open(phone, path);
       await expect(phone.getByText(/^From memory · 1 of/)).toBeVisible();
       await open(phone, `learn/5.1/${text.id}/`);
-      if (release === LAST_RELEASE) await expect(phone.locator(`[id="${text.steps[1]?.id}"]`)).toBeFocused();
+      const hasArticles = release === LAST_RELEASE || release === LEVELS_RELEASE;
+      if (hasArticles) await expect(phone.locator(`[id="${text.steps[1]?.id}"]`)).toBeFocused();
       else await atStep(phone, 2);
     },
   );
@@ -332,7 +335,7 @@ test(
   },
 );
 
-for (const release of [LAST_RELEASE, DECKS_RELEASE, DAY_LIST_RELEASE])
+for (const release of [LAST_RELEASE, LEVELS_RELEASE, DECKS_RELEASE, DAY_LIST_RELEASE])
   test(
     `${release} and this version agree on what is done and passed`,
     detailsFor(release),
@@ -355,34 +358,34 @@ for (const release of [LAST_RELEASE, DECKS_RELEASE, DAY_LIST_RELEASE])
     },
   );
 
-test('c0e35a39 and this version each keep the grade of a card that only the other has', async ({
-  page: laptop,
-  newDevice,
-  code,
-}) => {
-  const phone = await newDevice('c0e35a39');
-  for (const [page, words] of [
-    [laptop, 'four+fundamental+difficulties'],
-    [phone, 'It+stays+saved+commits'],
-  ] as const) {
-    await open(page, 'learn/5.1/two-machines-is-enough/');
-    await sectionIsOpen(page);
-    await button(page, 'Skip section').click();
-    await button(page, 'Undo and read it').waitFor();
-    await open(page, `review/?q=${words}`);
-    await gradeCard(page, 'Good');
-    await page.getByText('Done with these cards').waitFor();
-    await join(page, code);
-  }
-  await exchange(laptop, phone);
-  await exchange(phone, laptop);
-  const { events } = await stored(laptop);
-  for (const card of ['four-difficulties-named', 'lost-answer-keeps-commit'])
-    expect(JSON.stringify(events)).toContain(card);
-  expect((await stored(phone)).events).toEqual(events);
-  for (const page of [laptop, phone]) {
-    await expect(status(page)).not.toContainText('damaged');
-    await openReview(page);
-    await gradeCard(page, 'Good');
-  }
-});
+test(
+  'c0e35a39 and this version each keep the grade of a card that only the other has',
+  olderReleases,
+  async ({ page: laptop, newDevice, code }) => {
+    const phone = await newDevice(LEVELS_RELEASE);
+    for (const [page, words] of [
+      [laptop, 'four+fundamental+difficulties'],
+      [phone, 'It+stays+saved+commits'],
+    ] as const) {
+      await open(page, 'learn/5.1/two-machines-is-enough/');
+      await sectionIsOpen(page);
+      await button(page, 'Skip section').click();
+      await button(page, 'Undo and read it').waitFor();
+      await open(page, `review/?q=${words}`);
+      await gradeCard(page, 'Good');
+      await page.getByText('Done with these cards').waitFor();
+      await join(page, code);
+    }
+    await exchange(laptop, phone);
+    await exchange(phone, laptop);
+    const { events } = await stored(laptop);
+    for (const card of ['four-difficulties-named', 'lost-answer-keeps-commit'])
+      expect(JSON.stringify(events)).toContain(card);
+    expect((await stored(phone)).events).toEqual(events);
+    for (const page of [laptop, phone]) {
+      await expect(status(page)).not.toContainText('damaged');
+      await openReview(page);
+      await gradeCard(page, 'Good');
+    }
+  },
+);

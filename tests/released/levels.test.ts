@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { LogEvent } from '#progress/log/event.ts';
-import { conceptLevels } from '#progress/memory/concept-level.ts';
+import { conceptLevels, type ConceptLevels } from '#progress/memory/concept-level.ts';
 import { studyDayOf } from '#scheduling/study-day.ts';
 import { root } from '#tests/support/built-site.ts';
 import { createDailyLearner } from '#tests/support/daily-learner.ts';
@@ -9,18 +9,34 @@ import { readCourse } from '#tools/screenshots/studied-weeks.ts';
 import { linesOf, releases, sample } from './samples.ts';
 
 const { content } = await readCourse(root);
+const RELEASE_WITH_WEEKS = '9f7f3759';
 
-test.each(releases)(
+/** The levels on the day of the backup's last event. */
+async function loadLevels(release: string): Promise<ConceptLevels> {
+  const log = linesOf(sample(`backup-${release}.jsonl`))
+    .slice(1)
+    .map((line) => JSON.parse(line) as LogEvent);
+  const learner = await createDailyLearner(content);
+  await valueOf(learner.services.progress.merge(log));
+  learner.wait(studyDayOf(log.at(-1)!) - learner.today());
+  return conceptLevels((await learner.day()).collection!);
+}
+
+test.each(releases.filter((release) => release !== RELEASE_WITH_WEEKS))(
   'the few days of study in the backup of %s start concepts, but make none Strong',
   async (release) => {
-    const log = linesOf(sample(`backup-${release}.jsonl`))
-      .slice(1)
-      .map((line) => JSON.parse(line) as LogEvent);
-    const learner = await createDailyLearner(content);
-    await valueOf(learner.services.progress.merge(log));
-    learner.wait(studyDayOf(log.at(-1)!) - learner.today());
-    const levels = [...conceptLevels((await learner.day()).collection!).values()];
+    const levels = [...(await loadLevels(release)).values()];
     expect(levels).not.toEqual([]);
     expect(levels.filter(({ strength }) => strength !== 'learning' && strength !== 'familiar')).toEqual([]);
   },
 );
+
+test(`the three weeks of study in the backup of ${RELEASE_WITH_WEEKS} keep the levels that it showed`, async () => {
+  const levels = await loadLevels(RELEASE_WITH_WEEKS);
+  expect(Array.from(levels, ([concept, { strength }]) => `${concept} ${strength}`)).toEqual([
+    'cap-theorem learning',
+    'consensus learning',
+    'latency strong',
+    'partial-failure familiar',
+  ]);
+});

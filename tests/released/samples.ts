@@ -13,6 +13,7 @@ export const releases = [
   '5a639497',
   '7d2b3e56',
   'c0e35a39',
+  '9f7f3759',
 ] as const;
 
 /** A file that a released version has made. `README.md` says how. */

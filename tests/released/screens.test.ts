@@ -116,7 +116,7 @@ test('the backup of 37c2a1b7, which is half-way through a section, resumes at a 
   expect(blocks.map((id) => stepWithBlock(section, id))).toContain(section.steps[Number(resumed(section, [row]))]);
 });
 
-describe.each(['ac334263', '25a6339a', '46c97dbb', 'ca97bc10', '5a639497', '7d2b3e56', 'c0e35a39'])(
+describe.each(['ac334263', '25a6339a', '46c97dbb', 'ca97bc10', '5a639497', '7d2b3e56', 'c0e35a39', '9f7f3759'])(
   'of %s,',
   (release) => {
     const steps = linesOf(sample(`steps-${release}.txt`)).map((line) => {

@@ -6,7 +6,9 @@ import { join } from 'node:path';
 import { root } from './built-site.ts';
 
 /** The release that learners' devices run until they update. The bench compares with it. */
-export const LAST_RELEASE = 'c0e35a39';
+export const LAST_RELEASE = '9f7f3759';
+/** The first release with levels and articles. It has some cards that are now retired, and imports some headers as cards. */
+export const LEVELS_RELEASE = 'c0e35a39';
 /** The first release with decks. It can't name them, shows prose in pages, and misreads multiple-choice questions. */
 export const DECKS_RELEASE = '7d2b3e56';
 /** The first release whose day is a list of tasks. It has no decks, and keeps "Q:" and "A:" in cards from `<details>`. */
@@ -25,6 +27,7 @@ export const PICTURE_RELEASE = '37c2a1b7';
 export const PLAIN_TEXT_RELEASE = '3c1a735d';
 /** The releases before the last one whose real builds the tests of a release run. */
 export const OLDER_RELEASES = [
+  LEVELS_RELEASE,
   DECKS_RELEASE,
   DAY_LIST_RELEASE,
   CONCEPT_CARDS_RELEASE,

@@ -3,14 +3,23 @@ import { readFile } from 'node:fs/promises';
 import type { Browser, Page } from '@playwright/test';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { press } from '#tools/screenshots/scene.ts';
-import { DECKS_RELEASE, lacksHistory, LAST_RELEASE, STEPS_RELEASE } from '#tests/support/other-commits.ts';
+import {
+  DECKS_RELEASE,
+  lacksHistory,
+  LAST_RELEASE,
+  LEVELS_RELEASE,
+  STEPS_RELEASE,
+} from '#tests/support/other-commits.ts';
 import { expect, firstMorning, open, test } from '../support/app-test.ts';
-import { decksRelease, lastRelease, stepsRelease, thisVersion } from '../support/builds.ts';
+import { decksRelease, lastRelease, levelsRelease, stepsRelease, thisVersion } from '../support/builds.ts';
 import { serveReplaceable } from '../support/replaceable-site.ts';
 import { stored } from '../support/stored.ts';
 import { olderReleases } from '../support/release-tags.ts';
 
-test.skip(lacksHistory(LAST_RELEASE, DECKS_RELEASE, STEPS_RELEASE), 'The history has no earlier release to build.');
+test.skip(
+  lacksHistory(LAST_RELEASE, LEVELS_RELEASE, DECKS_RELEASE, STEPS_RELEASE),
+  'The history has no earlier release to build.',
+);
 test.use({ serviceWorkers: 'block' });
 
 const WITHDRAWN = 'Restart a crashed master only after the failover';
@@ -50,42 +59,44 @@ async function onAnotherDevice(page: Page, browser: Browser, siteUrl: string): P
   return other;
 }
 
-test('a review keeps its answers, ticks and accepted risks, from the last release and back', async ({
-  page,
-  browser,
-}) => {
-  const site = await serveReplaceable(lastRelease);
-  await addToReview(page, `${site.url}design/retry/#v=1`, 'A new review');
-  await page.getByLabel('Which system?').fill('Checkout');
-  await page.getByText('3 traps to check').first().click();
-  await page.locator('textarea').first().fill(TYPED);
-  await page
-    .getByLabel(/applies/i)
-    .first()
-    .check();
-  await page.getByLabel('Ruled out').nth(1).check();
-  await page.getByLabel('Accept').first().check();
-  await expect.poll(async () => JSON.stringify(await stored(page))).toMatch(/^(?=.*Our runbook)(?=.*"Accepted")/);
-  const expectReview = async (device: Page, accepted: number) => {
-    await expect(device.getByRole('heading', { name: `open risks, ${accepted} accepted` })).toBeVisible();
-    await expect(device.getByText('Answered · 1 trap applies · 1 trap to check')).toBeVisible();
-    await expect(device.locator('textarea').first()).toHaveValue(TYPED);
-    await expect(device.locator('main')).not.toContainText(/out of date|no longer shown/);
-  };
+for (const release of [lastRelease, levelsRelease])
+  test(
+    `a review keeps its answers, ticks and accepted risks, from ${release.id} and back`,
+    release === lastRelease ? {} : olderReleases,
+    async ({ page, browser }) => {
+      const site = await serveReplaceable(release);
+      await addToReview(page, `${site.url}design/retry/#v=1`, 'A new review');
+      await page.getByLabel('Which system?').fill('Checkout');
+      await page.getByText('3 traps to check').first().click();
+      await page.locator('textarea').first().fill(TYPED);
+      await page
+        .getByLabel(/applies/i)
+        .first()
+        .check();
+      await page.getByLabel('Ruled out').nth(1).check();
+      await page.getByLabel('Accept').first().check();
+      await expect.poll(async () => JSON.stringify(await stored(page))).toMatch(/^(?=.*Our runbook)(?=.*"Accepted")/);
+      const expectReview = async (device: Page, accepted: number) => {
+        await expect(device.getByRole('heading', { name: `open risks, ${accepted} accepted` })).toBeVisible();
+        await expect(device.getByText('Answered · 1 trap applies · 1 trap to check')).toBeVisible();
+        await expect(device.locator('textarea').first()).toHaveValue(TYPED);
+        await expect(device.locator('main')).not.toContainText(/out of date|no longer shown/);
+      };
 
-  await site.replace(thisVersion);
-  await page.reload();
-  await expectReview(page, 1);
-  await addToReview(page, `${site.url}design/etcd/#v=1`, 'Checkout');
-  await page.locator('[id^=risk-]:has(a[href*="etcd/run/"])').first().getByLabel('Accept').check();
-  await expect(page.getByText('Saved on this device')).toBeVisible();
+      await site.replace(thisVersion);
+      await page.reload();
+      await expectReview(page, 1);
+      await addToReview(page, `${site.url}design/etcd/#v=1`, 'Checkout');
+      await page.locator('[id^=risk-]:has(a[href*="etcd/run/"])').first().getByLabel('Accept').check();
+      await expect(page.getByText('Saved on this device')).toBeVisible();
 
-  await site.replace(lastRelease);
-  const old = await onAnotherDevice(page, browser, site.url);
-  await expectReview(old, 2);
-  await old.context().close();
-  await site.close();
-});
+      await site.replace(release);
+      const old = await onAnotherDevice(page, browser, site.url);
+      await expectReview(old, 2);
+      await old.context().close();
+      await site.close();
+    },
+  );
 
 test(
   'a review keeps its answers, ticks and accepted risks, from 1.5.0 and back',

@@ -8,6 +8,7 @@ import {
   EXTRA_STEPS_RELEASE,
   IMPORTS_RELEASE,
   LAST_RELEASE,
+  LEVELS_RELEASE,
 } from '#tests/support/other-commits.ts';
 import { expect, firstMorning, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
@@ -22,10 +23,21 @@ test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 const headline = (page: Page) => page.locator('main').getByText(/^Found/);
 const cards = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
 
-/** Each release misreads the first cards of its file. `added` counts those that it takes for a part of another, and `newRows`. */
+/** Each release misreads or misdraws the first cards of its file. `added` counts those that it takes for a part of another, and `newRows`. */
 const files = [
   {
     release: LAST_RELEASE,
+    name: 'units.md',
+    text: 'Q: Millimetres in a kilometre?\nA: 1000000.\n\nQ: Seconds in a day?\nA: 86400.\n\nQ: What is a WAL?\nA: A log',
+    answers: ['1000000.', '86400.', 'My log', 'Raft'],
+    newRows: '\n\nQ: Name a protocol\nA: Raft',
+    added: 1,
+    hasDecks: true,
+    // The cards were only drawn wrongly, so the import recognises them without asking.
+    isStoredCorrectly: true,
+  },
+  {
+    release: LEVELS_RELEASE,
     name: 'sides.csv',
     text: 'FRONTSIDE;BACKSIDE\nLease?;Lock\nName a quorum;Majority\nWhat is a WAL?;A log',
     // The header's card stays, because a new parser never removes a stored card.
@@ -115,7 +127,16 @@ async function reviewFirstOf(page: Page, name: string, hasDecks: boolean): Promi
 const textsByKey = async (page: Page) =>
   new Map((await storedRows(page, 'ownCard')).filter(isPresent).map((row) => [row.key, textsOf(row)]));
 
-for (const { release, name, text, answers, newRows = '', added = 0, hasDecks = false } of files)
+for (const {
+  release,
+  name,
+  text,
+  answers,
+  newRows = '',
+  added = 0,
+  hasDecks = false,
+  isStoredCorrectly = false,
+} of files)
   test(
     `what ${release} imported is found again, and it syncs two decks with the same guids and questions`,
     release === LAST_RELEASE ? {} : olderReleases,
@@ -136,7 +157,7 @@ for (const { release, name, text, answers, newRows = '', added = 0, hasDecks = f
 
       await test.step('the same file on the laptop mends the same cards', async () => {
         const [before, schedules] = [await textsByKey(old), await storedRows(old, 'card')];
-        await importFile(page, name, text + newRows, /^Yes/);
+        await importFile(page, name, text + newRows, isStoredCorrectly ? undefined : /^Yes/);
         const after = await textsByKey(page);
         expect([...after.keys()]).toEqual(expect.arrayContaining([...before.keys()]));
         expect(after.size).toBe(before.size + added);

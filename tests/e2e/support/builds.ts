@@ -13,6 +13,7 @@ import {
   EXTRA_STEPS_RELEASE,
   IMPORTS_RELEASE,
   LAST_RELEASE,
+  LEVELS_RELEASE,
   PLAIN_TEXT_RELEASE,
   siteOfCommit,
   STEPS_RELEASE,
@@ -56,6 +57,7 @@ const releaseOf = (commit: string): Build => ({
 });
 
 export const lastRelease: Build = releaseOf(LAST_RELEASE);
+export const levelsRelease: Build = releaseOf(LEVELS_RELEASE);
 export const decksRelease: Build = releaseOf(DECKS_RELEASE);
 export const dayListRelease: Build = releaseOf(DAY_LIST_RELEASE);
 export const conceptCardsRelease: Build = releaseOf(CONCEPT_CARDS_RELEASE);
