@@ -26,8 +26,14 @@ const SIGNS = new RegExp(
 
 const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', nbsp: ' ' };
 
-export const plainWordsOf = (side: string, markup: CardText['markup']): string =>
-  markup === 'markdown' && hasMarkdownSigns(side) ? withoutSigns(side).replaceAll(/\s+/g, ' ').trim() : side;
+/** A side that has nothing but the markers of lists, quotations or headings shows them as text. */
+const ONLY_MARKERS = /^[-+*>#\s]*$/;
+
+export function plainWordsOf(side: string, markup: CardText['markup']): string {
+  if (markup !== 'markdown' || !hasMarkdownSigns(side)) return side;
+  const words = ONLY_MARKERS.test(side) ? side : withoutSigns(side);
+  return words.replaceAll(/\s+/g, ' ').trim();
+}
 
 const withoutSigns = (markdown: string): string =>
   markdown.replaceAll(SIGNS, (_, ...groups: (string | undefined)[]) => {

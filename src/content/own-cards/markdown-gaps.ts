@@ -46,7 +46,9 @@ const CLOSING_LINE = /^\s*(?:`{3,}|~{3,}|\$\$)$/;
 
 /** Puts the signs around the words of a gap, and inside the blocks that these begin or end. */
 function marked(text: string, isAtLineStart: boolean): string {
-  const from = isAtLineStart || text.startsWith('\n') ? (LINE_START.exec(text)?.[0].length ?? 0) : 0;
+  const markers = isAtLineStart || text.startsWith('\n') ? (LINE_START.exec(text)?.[0] ?? '') : '';
+  // If nothing follows the markers, as in "86400. " or ">", they're the words of the gap.
+  const from = markers === text ? 0 : markers.length;
   let words = text.trimEnd();
   const lastLineAt = words.lastIndexOf('\n');
   if (lastLineAt >= 0 && CLOSING_LINE.test(words.slice(lastLineAt + 1))) words = words.slice(0, lastLineAt);

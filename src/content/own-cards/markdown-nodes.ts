@@ -5,7 +5,7 @@
 import type { Token } from 'markdown-it';
 import { imageIdOf } from './card-images.ts';
 import { type MarkedGaps, markGaps } from './markdown-gaps.ts';
-import { tokensOf } from './markdown-parser.ts';
+import { parseInline, tokensOf } from './markdown-parser.ts';
 import type { WordRun } from './own-card-sides.ts';
 
 const tags = [
@@ -37,7 +37,24 @@ const DEEPEST = 40;
 
 export function markdownNodes(runs: readonly WordRun[], isShown: boolean): readonly CardNode[] {
   const gaps = markGaps(runs, isShown);
-  return treeOf(tokensOf(gaps.source), gaps);
+  const tokens = tokensOf(gaps.source);
+  const lines = gaps.source.split(/\r\n?|\n/);
+  // Each block at the top level starts with one such token, and becomes one node.
+  const lineRanges = tokens.filter(({ level, nesting }) => level === 0 && nesting >= 0).map(({ map }) => map ?? []);
+  return treeOf(tokens, gaps).map((block, i) => {
+    if (!hasOnlyMarkers(block)) return block;
+    const typed = lines.slice(...(lineRanges[i] ?? [])).join('\n');
+    return element('p', treeOf(parseInline(typed.trim()), gaps));
+  });
+}
+
+/** Markdown takes "1000000.", "-" or ">" for a list, quotation or heading with nothing in it, but the author meant text. */
+const hasOnlyMarkers = (block: CardNode): boolean =>
+  block.kind === 'element' && ['ul', 'ol', 'blockquote', 'heading'].includes(block.tag) && isBlank(block);
+
+function isBlank(node: CardNode): boolean {
+  if (node.kind === 'words') return !node.isGap && node.text.trim() === '';
+  return node.kind === 'element' && node.tag !== 'hr' && node.marker === undefined && node.children.every(isBlank);
 }
 
 function treeOf(tokens: readonly Token[], gaps: MarkedGaps): readonly CardNode[] {

@@ -30,6 +30,9 @@ export function tokensOf(source: string): readonly Token[] {
   return parser.parse(source, {});
 }
 
+/** Parses a text as the content of one paragraph, so that none of its lines starts a block. */
+export const parseInline = (source: string): readonly Token[] => parser.parseInline(source, {});
+
 /** Short rows are filled up, so a wide head above many rows would give more cells than the text has characters. */
 export const hasSparseTable = (source: string): boolean =>
   source.includes('|') &&

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sideHtml } from '#card-files/side-html.ts';
+import { escapedHtml, sideHtml } from '#card-files/side-html.ts';
 import { plainWordsOf } from '#content/own-cards/card-words.ts';
 import { clozeNumbers } from '#content/own-cards/clozes.ts';
 import { escapeMarkdown, hasMarkdownSigns, markdownOfPlain } from '#content/own-cards/markdown-escapes.ts';
@@ -55,6 +55,25 @@ test.each([
   expect(shown(markdown)).toBe(html);
 });
 
+test.each(['1000000.', '1)', '-', '*', '+', '- -', '1. 2.', '1990.\n1991.', '>', '>>', '#'])(
+  '%j is shown as text instead of an empty block, and listed as it was typed',
+  (typed) => {
+    expect(shown(typed)).toBe(`<p>${escapedHtml(typed).replace('\n', '<br>')}</p>`);
+    expect(plainWordsOf(typed, 'markdown')).toBe(spaced(typed));
+  },
+);
+
+test.each([
+  ['86400.\nThat’s a day.', '<p>86400.</p><p>That’s a day.</p>'],
+  ['**So:**\r\n\r\n86400. <br>', '<p><strong>So:</strong></p><p>86400. <br></p>'],
+  ['1.\n2. b', '<ol><li></li><li>b</li></ol>'],
+  ['1.\n   a', '<ol><li>a</li></ol>'],
+  [`- ![](image:${ID})`, '<ul><li><img src="a.png" alt=""></li></ul>'],
+  ['- A.&nbsp;', `<ul><li style="list-style-type:'A. '"></li></ul>`],
+])('in %j, a list is only a list if one of its items shows something', (markdown, html) => {
+  expect(shown(markdown)).toBe(html);
+});
+
 test('an address is shown, listed and searched exactly as it was typed', () => {
   const piece = fc.constantFrom('a', '/', '_b_', '%20', '%C3%A9', 'é', '?c=1', '&d', '#e', '/' + 'f'.repeat(50), '~g');
   const address = fc
@@ -77,6 +96,9 @@ test.each([
   ['A {{c1::**(big)** one}}', '<p>A […]</p>', '<p>A <strong><b>(big)</b></strong><b> one</b></p>'],
   ['**{{c1::a::*hint*}}** {{c2::b}}', '<p><strong>[*hint*]</strong> b</p>', '<p><strong><b>a</b></strong> b</p>'],
   ['{{c1::- a\n- b}}', '<p>[…]</p>', '<ul><li><b>a</b></li><li><b>b</b></li></ul>'],
+  ['{{c1::86400. }}', '<p>[…]</p>', '<p><b>86400.</b></p>'],
+  ['{{c1::>}}', '<p>[…]</p>', '<p><b>&gt;</b></p>'],
+  ['- {{c1::a}}\n\n{{c2::1)}}', '<ul><li>[…]</li></ul><p>1)</p>', '<ul><li><b>a</b></li></ul><p>1)</p>'],
   ['{{c1::```sh\nls\n```}}\nb', '<p>[…]<br>b</p>', '<pre><b>ls</b></pre><p>b</p>'],
   ['`ls {{c1::-l}}`', '<p><code>ls […]</code></p>', '<p><code>ls <b>-l</b></code></p>'],
   ['$x={{c1::2^{n}{{c0::}}}}$', '<p>\\(x=[…]\\)</p>', '<p>\\(x=2^{n}\\)</p>'],

@@ -63,6 +63,11 @@ test.each(['>', '>= 2', '> 50%', '*', '+ or -', '# begins a comment', '- 1', '--
   (answer) => expectAsTyped(answer, inLine),
 );
 
+test.each(['1000000.', '1)', '-', '*', '+'])(
+  'an answer that is only %j is no empty list in any kind of file',
+  (answer) => expectAsTyped(answer),
+);
+
 test('the signs between the words of plain text survive in every kind of file', async () => {
   const word = fc.constantFrom('a1', 'x_2', 'HOME9', '7', 'é3');
   const sign = fc.constantFrom(...'*_~=$[]()<>{}|#+-/.,:;!?^%@&"\'', '==', '**', '__', '~~', '[[', ']]', '](', '/$');
