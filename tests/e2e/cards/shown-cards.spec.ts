@@ -200,3 +200,17 @@ test('code that is not marked is set as code, breaks between its names, and keep
   const [words, edit] = [await answer.boundingBox(), await button(page, 'Edit').boundingBox()];
   expect(edit!.y - words!.y - words!.height).toBeGreaterThan(12);
 });
+
+test('an answer that starts with a large number and a full stop has room for that number', async ({ page }) => {
+  await beginCard(page, 'Millimetres in a kilometre?', '1000000. That’s a million.');
+  await askForMarkdown(page);
+  await saveCard(page);
+  const list = (await openCard(page, 'Millimetres')).locator('ol[start="1000000"]');
+  const roomLeft = await list.evaluate((element) => {
+    const { fontSize, fontFamily, paddingLeft } = getComputedStyle(element);
+    const context = new OffscreenCanvas(1, 1).getContext('2d')!;
+    context.font = `${fontSize} ${fontFamily}`;
+    return Number.parseFloat(paddingLeft) - context.measureText('1000000. ').width;
+  });
+  expect(Math.round(roomLeft)).toBeGreaterThanOrEqual(0);
+});

@@ -75,7 +75,7 @@ function unmarkedText(node: CardNode): string {
 }
 
 function elementOf(node: CardElement, children: ComponentChildren): ComponentChildren {
-  const { tag, href = '', start, align, marker } = node;
+  const { tag, href = '', start = 1, align, marker } = node;
   const dir = (): 'ltr' | 'rtl' => directionOf(proseOf(node));
   switch (tag) {
     case 'br':
@@ -110,10 +110,15 @@ function elementOf(node: CardElement, children: ComponentChildren): ComponentChi
       return h(tag, { dir: dir(), class: looksLikeCode(unmarkedText(node)) ? face.typed : undefined }, children);
     case 'li':
       return <li style={marker && { listStyleType: `"${marker} "` }}>{children}</li>;
-    case 'ul':
     case 'ol':
+      return (
+        <ol dir={dir()} start={start} style={{ '--digits': String(start + node.children.length - 1).length }}>
+          {children}
+        </ol>
+      );
+    case 'ul':
     case 'blockquote':
-      return h(tag, { dir: dir(), start }, children);
+      return h(tag, { dir: dir() }, children);
     case 'code':
       return <code dir="ltr">{children}</code>;
     case 'th':
