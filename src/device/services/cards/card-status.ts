@@ -28,6 +28,9 @@ export function statusOf(card: Pick<StudyCard, 'rev'>, row: CardRow | undefined,
   return { kind: 'learning', dueDay, recall: recallProbability(row.memory, Math.max(0, today - row.lastDay)) };
 }
 
-/** Whether the card is in the reviews. */
+/** Whether the card has been graded since its last major revision, even if it's suspended now. */
 export const isStarted = (card: Pick<StudyCard, 'rev'>, row: CardRow | undefined): boolean =>
-  row !== undefined && row.memory !== null && !row.isSuspended && row.major >= majorOf(card);
+  row !== undefined && row.memory !== null && row.major >= majorOf(card);
+
+export const isInReviews = (card: Pick<StudyCard, 'rev'>, row: CardRow | undefined): boolean =>
+  isStarted(card, row) && !row?.isSuspended;

@@ -152,6 +152,15 @@ test('a deck with a due card from another module shows just its counts until its
   expect((await decks())[0]).toMatch(/Crossing 3 cards, 1 today$/);
 });
 
+test('a suspended card still counts as started if it has been reviewed, but is no longer in the reviews', async () => {
+  await grade(services, 'watch-1');
+  await append(services, { kind: 'cardSuspended', card: 'watch-1' }, { kind: 'cardSuspended', card: 'watch-2' });
+  await open('/cards/');
+  await open(await pathOf(/^Crossing/));
+  expect(await counts()).toEqual(['0 today', '1 started', '3 cards']);
+  expect(filterCards(await valueOf(readCardList(services)), { ...noFilter, show: 'started' })).toEqual([]);
+});
+
 test('deleted cards don’t count in their deck, and a deck with no other cards isn’t listed', async () => {
   const { import: made } = await importCards(services, numberedCards(2));
   await review('');
