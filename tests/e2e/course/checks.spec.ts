@@ -80,7 +80,7 @@ test('a senior tests out of two modules, skips a section, takes a note, finishes
   await open(page, 'learn/5.2/');
   await expect(page.getByText(/^You passed this module with 10 of 10/)).toBeVisible();
   await tap(page, 'See what’s next');
-  await expect(page.getByRole('link', { name: /^Check 5.1 Passed · 10 of 10 · also did 1 check/ })).toBeVisible();
+  await expect(page.getByRole('link', { name: /^Check 5.1 Passed · 10 of 10 · plus 1 more check/ })).toBeVisible();
   await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', /learn\/5\.3\//);
   await tap(page, /new cards/);
   await expect(openCard(page)).toBeVisible();

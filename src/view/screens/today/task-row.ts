@@ -58,9 +58,9 @@ function finishedWords(
   if (!step) return { title: 'The course', note: 'Finished for today', path: '/learn/' };
   const others = Object.entries({ section: sections, check: checks }).flatMap(([kind, count]) => {
     const rest = Math.min(count, steps.filter((each) => each.kind === kind).length) - Number(step.kind === kind);
-    return rest > 0 ? [counted(rest, kind)] : [];
+    return rest > 0 ? [counted(rest, kind === step.kind ? `more ${kind}` : kind)] : [];
   });
-  const more = others.length > 0 ? ` · also did ${others.join(' and ')}` : '';
+  const more = others.length > 0 ? ` · plus ${others.join(' and ')}` : '';
   const { id } = step.module;
   if (step.kind === 'section')
     return { title: step.section.title, note: `Finished${more}`, path: `/learn/${id}/${step.section.id}/` };

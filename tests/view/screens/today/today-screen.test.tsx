@@ -244,7 +244,7 @@ test('a check that is still to be passed shows its last score', async () => {
 
 test.each([
   ['a section', [read], /^Two harbours\sFinished\s\(done\)/, 'true'],
-  ['the first of two steps', [read, ...finished(true)], /^Two harbours\sFinished · also did 1 check\s/, 'true'],
+  ['the first of two steps', [read, ...finished(true)], /^Two harbours\sFinished · plus 1 check\s/, 'true'],
   ['a passed check', finished(true), /^Check 9.1\sPassed · 9 of 10\s\(done\)/, 'true'],
   ['a failed check', finished(false), /^Check 9.1\sNot passed · 3 of 10\s\(done\)/, 'false'],
 ])('the finished task keeps the name of %s, and only a success is ticked', async (_what, events, name, isTicked) => {
