@@ -1,11 +1,12 @@
 /** Turns a file that a learner has chosen into text. A file that cannot be a backup is refused before it is read. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { LARGEST_BACKUP_BYTES } from '#progress/log/limits.ts';
+import { LARGEST_BACKUP_BYTES, type TooManyEvents } from '#progress/log/limits.ts';
 
 /** Why a file cannot be read at all. */
 export type BackupFileError =
   | { readonly kind: 'not-a-backup'; readonly reason: string }
   | { readonly kind: 'too-large'; readonly bytes: number }
+  | TooManyEvents
   /** Written by a newer version of the app, in a format that this one does not know. */
   | { readonly kind: 'newer-backup'; readonly found: number; readonly known: number }
   /** The file is gone, or may not be read. */

@@ -61,7 +61,7 @@ export interface Description {
 const notABackup = (reason: string): Result<never, BackupFileError> => failed({ kind: 'not-a-backup', reason });
 
 export function readHeader(line: string, others: readonly string[]): Result<Description, BackupFileError> {
-  if (others.length > MOST_EVENTS) return notABackup(`it has more than ${MOST_EVENTS} lines`);
+  if (others.length > MOST_EVENTS) return failed({ kind: 'too-many-events' });
   const header = headerIn(line);
   if (header !== null && (isOlder(header) || isIntact(header))) return versionErrorOf(header) ?? describe(header);
   // A damaged first line can still be used if it contains the checksum of any other line, because that shows that the
@@ -104,7 +104,7 @@ function versionErrorOf({ version }: Partial<Header>): Result<never, BackupFileE
 
 function describe(header: Partial<Header>): Result<Description, BackupFileError> {
   if (!isCount(header.events)) return notABackup('its first line doesn’t say how many lines follow');
-  if (header.events > MOST_EVENTS) return notABackup(`it has more than ${MOST_EVENTS} lines`);
+  if (header.events > MOST_EVENTS) return failed({ kind: 'too-many-events' });
   const savedAt = Date.parse(header.exportedAt ?? '');
   return ok({
     checksums: isOlder(header) ? null : checksumsIn(String(header.checksums)),

@@ -8,7 +8,7 @@ import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from '#progress/log/event.ts';
 import { MOST_CORRECTIONS, MOST_EVENTS } from '#progress/log/limits.ts';
 import { endAfterMerge } from '#progress/log/log-end.ts';
-import { isSameData, mergeLogs, type LogConflict } from '#progress/log/merge.ts';
+import { isSameData, mergeLogs } from '#progress/log/merge.ts';
 import { correctionsIn } from '#progress/log/order.ts';
 import { replay, type Replayed } from '#progress/projections/replay.ts';
 import type { Subject, SubjectKind } from '#progress/projections/rows.ts';
@@ -20,7 +20,7 @@ import { loadMemoryModel } from './memory-model.ts';
 import { mergesAfter } from './merge-marks.ts';
 import { mergeRecent } from './merging-recent.ts';
 import { packBatches } from './packing.ts';
-import type { MergeReport, StorageError } from './progress-store.ts';
+import type { MergeError, MergeReport } from './progress-store.ts';
 import { kindsOf, storedRow } from './projecting.ts';
 import type { Connection, LogHead } from './schema.ts';
 import { allSubjectKinds } from './subject-kinds.ts';
@@ -37,8 +37,6 @@ export interface MergeOptions {
   /** Called with the fraction that is done, 0 to 1. */
   readonly onProgress?: ((fraction: number) => void) | undefined;
 }
-
-export type MergeError = StorageError | LogConflict;
 
 /** What a merge is going to write. */
 interface Plan {
@@ -111,9 +109,7 @@ export function freshEvents(
   const conflicts = incoming.filter((event) => known.has(event.id) && !isSameData(known.get(event.id), event));
   if (conflicts.length > 0) return failed({ kind: 'conflict', ids: conflicts.map(({ id }) => id).sort() });
   const fresh = incoming.filter(({ id }) => !known.has(id));
-  if (stored.length + fresh.length > MOST_EVENTS) {
-    return failed({ kind: 'unknown', message: `a log holds at most ${MOST_EVENTS} events` });
-  }
+  if (stored.length + fresh.length > MOST_EVENTS) return failed({ kind: 'too-many-events' });
   const newCorrections = correctionsIn(fresh).length;
   if (newCorrections > 0 && correctionsIn(stored).length + newCorrections > MOST_CORRECTIONS) {
     return failed({ kind: 'unknown', message: `a log holds at most ${MOST_CORRECTIONS} clock corrections` });

@@ -4,6 +4,7 @@
  */
 import type { Result } from '#base/result.ts';
 import type { EventBody, LogEvent, ProgressEvent } from '#progress/log/event.ts';
+import type { TooManyEvents } from '#progress/log/limits.ts';
 import type { LogConflict } from '#progress/log/merge.ts';
 import type { Rows, SubjectKind } from '#progress/projections/rows.ts';
 import type { CardHistory } from '#scheduling/card-history.ts';
@@ -22,6 +23,8 @@ export type StorageError =
   /** The page was frozen during an action that isn't safe to repeat. The action may or may not have taken effect. */
   | { readonly kind: 'interrupted' }
   | { readonly kind: 'unknown'; readonly message: string };
+
+export type MergeError = StorageError | LogConflict | TooManyEvents;
 
 export interface MergeReport {
   readonly added: number;
@@ -80,7 +83,7 @@ export interface ProgressStore {
   readonly merge: (
     events: readonly LogEvent[],
     onProgress?: (fraction: number) => void,
-  ) => Promise<Result<MergeReport, StorageError | LogConflict>>;
+  ) => Promise<Result<MergeReport, MergeError>>;
   /**
    * Undoes a merge: removes the events that it added, given as the `addedIds` of its report, and keeps everything that
    * was written since. Afterwards, the rows are what a replay of the remaining log gives. Apart from

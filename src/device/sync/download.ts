@@ -115,6 +115,7 @@ async function mergeFiles(
       onAdded(merged.value.added);
       break;
     }
+    if (merged.error.kind === 'too-many-events') return failed(merged.error);
     if (merged.error.kind !== 'conflict') return failed(onDevice(merged.error));
     // The log keeps its own event of that id.
     for (const id of merged.error.ids) byId.delete(id);

@@ -1,9 +1,9 @@
 /** What one sync works with, and what comes of it. */
 import type { Result } from '#base/result.ts';
 import type { LogEvent } from '#progress/log/event.ts';
-import type { LogConflict } from '#progress/log/merge.ts';
+import type { TooManyEvents } from '#progress/log/limits.ts';
 import type { ImageStore } from '#storage/image-store.ts';
-import type { ProgressStore, StorageError } from '#storage/progress-store.ts';
+import type { MergeError, ProgressStore, StorageError } from '#storage/progress-store.ts';
 import type { SyncNetwork } from './http.ts';
 import type { Remote, RemoteError } from './remote.ts';
 import type { Key, Unreadable } from './sealing.ts';
@@ -39,7 +39,7 @@ export interface SyncedLog extends Pick<ProgressStore, 'summary' | 'row' | 'rows
   readonly merge: (
     events: readonly LogEvent[],
     onProgress?: (fraction: number) => void,
-  ) => Promise<Result<{ readonly added: number }, StorageError | LogConflict>>;
+  ) => Promise<Result<{ readonly added: number }, MergeError>>;
   /** The wanted events, in any order. It may stop looking when it has found `enough`, and looks at new events first. */
   readonly find: (
     isWanted: (event: LogEvent) => boolean,
@@ -105,6 +105,7 @@ export type SyncError =
   | { readonly kind: 'wrong-key' }
   /** The cards name more images than one device keeps. */
   | { readonly kind: 'too-many-images' }
+  | TooManyEvents
   /** This device's own storage failed. */
   /** The status of sync is stored in this form, so the field keeps the name that it was released with. */
   | { readonly kind: 'device'; readonly fault: StorageError };

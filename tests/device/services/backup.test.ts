@@ -1,6 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { backupErrorWords } from '#features/backup/backup-words.ts';
 import type { EventBody } from '#progress/log/event.ts';
+import { MOST_EVENTS } from '#progress/log/limits.ts';
 import { createBackupService } from '#services/backup/log-backup.ts';
 import { writeBackup } from '#storage/backup-text.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
@@ -169,9 +171,17 @@ test.each([
   'null',
   '{"format":"quorum-backup"}',
   '{"format":"quorum-backup","version":1}',
-  '{"format":"quorum-backup","version":1,"events":1e9}',
 ])('a file that begins with %j is not accepted as a backup', async (text) => {
   expect(await refusal(text)).toMatchObject({ kind: 'not-a-backup' });
+});
+
+test.each([
+  ['its header announces', `{"format":"quorum-backup","version":1,"events":${MOST_EVENTS + 1}}`],
+  ['it contains', `{"format":"quorum-backup","version":1,"events":1}${'\n{}'.repeat(MOST_EVENTS + 1)}`],
+])('a backup is refused with the limit as the reason if %s more events than a log can hold', async (_how, text) => {
+  const error = await refusal(text);
+  expect(error).toEqual({ kind: 'too-many-events' });
+  expect(backupErrorWords(error)).toMatch(/1,000,000 answers and changes.*Nothing was changed/);
 });
 
 test('a backup of a newer version is refused, and the error names both versions', async () => {

@@ -1,12 +1,13 @@
 import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { LogEvent } from '#progress/log/event.ts';
+import { MOST_EVENTS } from '#progress/log/limits.ts';
 import { inOrder } from '#progress/log/order.ts';
 import { replay } from '#progress/projections/replay.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { shareConnection } from '#storage/connection.ts';
 import { mergeInSteps } from '#storage/merging-in-steps.ts';
-import { merge } from '#storage/merging.ts';
+import { freshEvents, merge } from '#storage/merging.ts';
 import type { ProgressStore } from '#storage/progress-store.ts';
 import type { Connection } from '#storage/schema.ts';
 import { allSubjectKinds } from '#storage/subject-kinds.ts';
@@ -233,4 +234,10 @@ test('a first sync writes each row once, and a device that has cards gets the ev
   const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');
   await valueOf(log.merge(gradesOf('laptop', 1, 1000), () => {}));
   expect(transactions.mock.calls.filter(([, mode]) => mode === 'readwrite').length).toBeGreaterThan(1);
+});
+
+test('a merge may fill the log, but is refused if it would exceed the limit', () => {
+  const stored = Array.from<LogEvent>({ length: MOST_EVENTS - 1 }).fill(gradesOf('phone', 1, 1)[0]!);
+  expect(freshEvents(stored, gradesOf('laptop', 1, 1)).ok).toBe(true);
+  expect(freshEvents(stored, gradesOf('laptop', 1, 2))).toEqual({ ok: false, error: { kind: 'too-many-events' } });
 });

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import { failed } from '#base/result.ts';
 import type { LogEvent } from '#progress/log/event.ts';
+import { needsLearner } from '#services/sync/sync-status.ts';
 import { fileName } from '#sync/file-names.ts';
 import { LARGEST_DOWNLOAD_BYTES, LARGEST_TEXT_BYTES } from '#sync/limits.ts';
 import { importKey, seal } from '#sync/sealing.ts';
 import { sync } from '#sync/sync.ts';
 import { errorOf, valueOf } from '#tests/support/stores.ts';
 import { memoryRemote } from '#tests/support/sync/memory-remote.ts';
-import { earlierGrades, keyOf, syncingDevice } from '#tests/support/sync/syncing-device.ts';
+import { earlierGrades, keyOf, MORNING_MS, syncingDevice } from '#tests/support/sync/syncing-device.ts';
 
 /** Two devices that are in step, after each has recorded one event. */
 async function pair() {
@@ -43,6 +44,17 @@ test('a new event costs one small write and one read, however long the log is', 
   expect(remote.calls).toEqual(['list', `write ${next}`, 'list', `read ${next}`]);
   expect(remote.files.get(next)?.content.length).toBeLessThan(300);
   expect(await laptop.events()).toEqual(await phone.events());
+});
+
+test('a full log stops the sync with its own problem, which needs the learner, and no file is marked as read', async () => {
+  const { phone, laptop } = await pair();
+  await phone.keep('lease');
+  await valueOf(phone.sync());
+  const log = { ...laptop.parts.log, merge: async () => failed({ kind: 'too-many-events' } as const) };
+  const problem = await errorOf(sync({ ...laptop.parts, log }, { isThorough: false, nowMs: MORNING_MS }));
+  expect(problem).toEqual({ kind: 'too-many-events' });
+  expect(needsLearner({ failed: { problem, at: MORNING_MS } })).toBe(true);
+  expect(await valueOf(laptop.sync())).toMatchObject({ received: 1 });
 });
 
 test('a file shows nothing of its events, and does not open under another name', async () => {

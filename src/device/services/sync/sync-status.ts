@@ -12,6 +12,7 @@ const findings: readonly SyncProblem['kind'][] = [
   'device',
   'no-worker',
   'too-many-images',
+  'too-many-events',
   'public-repository',
   'wrong-key',
 ];

@@ -12,6 +12,11 @@ export const LONGEST_NAME_CHARACTERS = 200;
 /** The most events that a log can hold: enough for five hundred answers a day for five years. */
 export const MOST_EVENTS = 1_000_000;
 
+/** A backup has more than `MOST_EVENTS` events, or the log would have after a merge. */
+export interface TooManyEvents {
+  readonly kind: 'too-many-events';
+}
+
 /** The largest backup that is read. It has room for a full log of answers, or for more than ten of the largest imports. */
 export const LARGEST_BACKUP_BYTES = 400_000_000;
 

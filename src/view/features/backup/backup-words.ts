@@ -3,7 +3,7 @@ import type { BackupError, BackupSummary, RestoreReport } from '#services/backup
 import type { ArchiveError } from '#services/images/image-files.ts';
 import type { ImageError } from '#services/images/image-service.ts';
 import { MOST_IMAGE_BYTES, MOST_IMAGES } from '#content/own-cards/card-images.ts';
-import { LARGEST_BACKUP_BYTES } from '#progress/log/limits.ts';
+import { LARGEST_BACKUP_BYTES, MOST_EVENTS } from '#progress/log/limits.ts';
 import type { Instant } from '#scheduling/study-day.ts';
 import type { SnapshotReason } from '#services/snapshots/snapshot.ts';
 import { dateWords } from '#features/words/date-words.ts';
@@ -11,6 +11,9 @@ import { storageErrorWords } from '#features/saving/storage-error-words.ts';
 
 /** How much a log holds, in words that a learner can picture. */
 export const answersAndChanges = (count: number): string => counted(count, 'answer or change', 'answers and changes');
+
+export const formatLogLimit = (): string =>
+  `Quorum can hold up to ${MOST_EVENTS.toLocaleString('en')} answers and changes`;
 
 /** What a backup holds beside the progress, as in ", with all your own cards and 3 pictures". */
 export function alsoWords(hasOwnCards: boolean, images: number): string {
@@ -92,6 +95,8 @@ export function backupErrorWords(error: BackupError | ImageError): string {
       return `This file isn’t a Quorum backup: ${error.reason}. Nothing was changed.`;
     case 'too-large':
       return `This file is ${megabytes(error.bytes)}, and a Quorum backup can be at most ${megabytes(LARGEST_BACKUP_BYTES)}. Nothing was changed.`;
+    case 'too-many-events':
+      return `${formatLogLimit()}, and this backup would exceed that. Nothing was changed.`;
     case 'newer-backup':
       return `This backup uses format ${error.found}, from a newer version of Quorum; this version reads up to ${error.known}. Update Quorum first. Nothing was changed.`;
     case 'unreadable-file':

@@ -1,6 +1,6 @@
 /** Says what went wrong with a sync, and what the learner can do about it. */
 import { counted } from '#base/counted.ts';
-import { backupErrorWords } from '#features/backup/backup-words.ts';
+import { backupErrorWords, formatLogLimit } from '#features/backup/backup-words.ts';
 import type { CodeError } from '#services/sync/pairing-code.ts';
 import { webAddressOf } from '#services/sync/access-fields.ts';
 import type { SyncFailure, RemoteAccess, SyncProblem, SyncStatus } from '#services/sync/sync-service.ts';
@@ -88,6 +88,7 @@ const causes: { readonly [Kind in SyncProblem['kind']]: CauseWords<Kind> } = {
     `This ${storage} contains progress that was encrypted with another key. Join with the code from the device that wrote it, or start from scratch in ${storage === 'bucket' ? 'another folder or bucket' : 'a new repository'}.`,
   'too-many-images': () =>
     'Your progress is synced, but your cards have more images than Quorum can store on one device. Delete cards you no longer need, and then remove the unused images in Settings.',
+  'too-many-events': () => `${formatLogLimit()}, and syncing would exceed that. Your progress on this device is safe.`,
   device: (_names, { fault }) => backupErrorWords(fault),
   'no-worker': () => 'Couldn’t start sync on this device. Reload the page, and accept an update if one is offered.',
 };
