@@ -66,7 +66,10 @@ test('an iPhone gets the steps at once, and once more with a backup when there i
   await open(page, '');
   await expect(line(page).getByText('seven days')).toBeInViewport({ ratio: 1 });
   await button(page, 'Install').tap();
-  await expect(steps).toHaveText([/Share.*inside the … menu.*Add to Home Screen/, /new icon/]);
+  await expect(steps).toHaveText([
+    /Share.*inside the … menu.*View More.*Add to Home Screen.*Open as Web App/,
+    /new icon/,
+  ]);
   await button(page, 'Close').tap();
   await button(page, 'Dismiss the offer').tap();
 

@@ -71,7 +71,8 @@ const FromLocalhost = (): VNode | null =>
 const appleWords = {
   ios: {
     launcher: 'home screen',
-    install: 'Tap Share, which may be inside the … menu, and scroll down to “Add to Home Screen”.',
+    install:
+      'Tap Share, which may be inside the … menu. Scroll down or tap “View More”, choose “Add to Home Screen”, and leave “Open as Web App” on.',
   },
   safari: { launcher: 'Dock', install: 'Choose “Add to Dock” in the File menu, which needs macOS 14 or later.' },
 };
