@@ -17,9 +17,9 @@ export function failureWords(failure: SyncFailure, access: RemoteAccess): string
 export function problemWords(problem: SyncProblem, access: RemoteAccess, hasWorked: boolean): string {
   const { host } = new URL(webAddressOf(access));
   if (problem.kind === 'no-cors' && hasWorked) {
-    const cause =
-      access.kind === 'github' ? 'a proxy or a browser extension may be blocking it' : 'check its CORS settings';
-    return `${host} may be down, because it worked before but now sends a response that this site can’t read. If this continues, ${cause}.`;
+    return isR2(host)
+      ? `${host} worked before, but now sends a response that this site can’t read. Check the access key first, because R2 can respond like this if it’s mistyped, expired or revoked. Otherwise, R2 may be down, or the bucket’s CORS rule may have changed.`
+      : `${host} may be down, because it worked before but now sends a response that this site can’t read. If this continues, ${outageRemedies[access.kind]}.`;
   }
   const isOtherHost = access.kind === 'github' && host !== 'github.com' && !hasWorked;
   if (isOtherHost && ['no-cors', 'not-found', 'unexpected'].includes(problem.kind)) {
@@ -52,7 +52,7 @@ const causes: { readonly [Kind in SyncProblem['kind']]: CauseWords<Kind> } = {
   unreachable: ({ host }) =>
     `${host} isn’t responding. If this continues, check the URL, and whether this network can reach it.`,
   'no-cors': ({ host, access }) =>
-    `${host} responds, but doesn’t let this site read the response. ${corsRemedies[access.kind]}`,
+    `${host} responds, but doesn’t let this site read the response. ${isR2(host) ? R2_REMEDY : corsRemedies[access.kind]}`,
   insecure: () => codeErrorWords.insecure,
   moved: ({ storage }) =>
     `The ${storage} has moved or was renamed. Enter its new URL${storage === 'bucket' ? ', with its region' : ''}.`,
@@ -100,8 +100,20 @@ const corsRemedies: Readonly<Record<RemoteAccess['kind'], string>> = {
   github: 'GitHub itself allows every site, so it may be down, or a proxy or a browser extension may be blocking it.',
   gitea:
     'Open the URL to make sure it’s correct and the server is up. If so, its administrator has to enable CORS, with the settings on this page.',
-  s3: 'Make sure that the service is up and the bucket’s name is correct. If so, give the bucket the CORS rule on this page.',
+  s3: 'Make sure that the service is up and the bucket’s name is correct. If so, give the bucket the CORS rule on this page. A rejected access key can look the same, so check both of its parts too.',
 };
+
+const outageRemedies: Readonly<Record<RemoteAccess['kind'], string>> = {
+  github: 'a proxy or a browser extension may be blocking it',
+  gitea: 'check its CORS settings',
+  s3: 'check its CORS settings, and whether the access key is mistyped, expired or revoked',
+};
+
+/** R2 omits the CORS headers when it rejects a signature, so the browser can't tell a wrong key from a missing rule. */
+const isR2 = (host: string): boolean => host.endsWith('.r2.cloudflarestorage.com');
+
+const R2_REMEDY =
+  'Check both parts of the access key first, because R2 can respond like this to a wrong key. Then check the bucket’s name, and give the bucket the CORS rule on this page.';
 
 const permissionRemedies: Readonly<Record<RemoteAccess['kind'], string>> = {
   github: 'Give it access to this repository, with the permission “Contents: Read and write”.',
