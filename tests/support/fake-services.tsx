@@ -80,11 +80,7 @@ export function fakeServices(content: ContentService = fixtureContent()): FakeSe
       storage: async () => ({ isPersisted: false, usedBytes: null, quotaBytes: null }),
       persist: async () => false,
       isVersionReplaced: () => Promise.resolve(false),
-      saveFile: (name, _type, content) => void savedFiles.push({ name, text: textOf(content) }),
-      sendFile: async (name, content) => {
-        savedFiles.push({ name, text: textOf(content) });
-        return 'saved';
-      },
+      downloadFile: (name, _type, content) => void savedFiles.push({ name, text: textOf(content) }),
       saveFirstPaint: () => {},
       takeReceivedFile: async () => null,
       wasEmptied,

@@ -4,10 +4,11 @@ import { appStarted, logCopied } from '#tests/support/browser.ts';
 import { CONCEPT_CARDS_RELEASE } from '#tests/support/other-commits.ts';
 import { expect, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
+import { expectAnnounced, expectFocusOn } from '../support/heard.ts';
 import { counter, gradeCard, openReview } from '../support/learner.ts';
 import { olderReleases } from '../support/release-tags.ts';
 import { stored } from '../support/stored.ts';
-import { refuseSharing } from '../support/sharing.ts';
+import { expireFirstShare, refuseSharing } from '../support/sharing.ts';
 import { restoreStudiedWeeks } from '../support/studied-weeks.ts';
 
 test('if the storage is cleared during a review, the app notices at once and can put the old and the new answers together', async ({
@@ -66,6 +67,20 @@ test(
     expect((await stored(old)).events).toEqual((await stored(page)).events);
   },
 );
+
+test('a screen reader can follow a backup that needs a second tap, above the dialog that asked for it', async ({
+  page,
+}) => {
+  await open(page, 'you/settings/');
+  await page.evaluate(expireFirstShare);
+  await page.getByRole('button', { name: 'Delete everything…' }).click();
+  const save = page.getByRole('button', { name: 'Save a backup first' });
+  await save.press('Enter');
+  await expectFocusOn(page, /\.jsonl is ready/);
+  await page.getByRole('button', { name: 'Share file' }).press('Enter');
+  await expect(save).toBeFocused();
+  await expectAnnounced(page, 'Saved your progress');
+});
 
 test('progress can be sent to another device as a file, and the import there can be undone', async ({
   page,

@@ -41,9 +41,8 @@ export interface DeviceService extends Pick<KnownLog, 'acceptLog' | 'forgetLog'>
   readonly persist: () => Promise<boolean>;
   /** Whether the host now has another version of the app than this device runs. False if the host does not answer. */
   readonly isVersionReplaced: () => Promise<boolean>;
-  readonly saveFile: (name: string, type: string, content: string | Blob) => void;
-  /** Offers a text file to the system's share sheet, or saves it if there is none. */
-  readonly sendFile: (name: string, content: string | Blob) => Promise<'shared' | 'saved' | 'cancelled'>;
+  /** Starts a download, which may save nothing in the installed app on iOS. Use `saveFile` for a backup or an export. */
+  readonly downloadFile: (name: string, type: string, content: string | Blob) => void;
   /**
    * The file that another app has shared with this one, if the system opened the app for that. Only the first call
    * returns it.

@@ -9,6 +9,7 @@ import { backupErrorWords, mergeWords, restoreErrorWords, savedWords } from './b
 import { otherCourseWarning } from './other-course-warning.ts';
 import type { Outcome } from './outcome-notice.tsx';
 import { absentPictureWords, restoredPictureWords } from './picture-words.ts';
+import { saveFile, sendFile } from '#features/files/save-file.ts';
 import { stateOf } from '#features/page/screen-model.ts';
 
 /** A file or an earlier copy that the learner has chosen. None of its entries have been added yet. */
@@ -131,7 +132,7 @@ export function createBackupModel({
         const saved = await backupFile({ backup, images });
         if (!saved.ok) return bad(backupErrorWords(saved.error));
         const { name, text } = saved.value;
-        device.saveFile(name, 'text/plain', saved.value.content);
+        if (!(await saveFile(device, name, 'text/plain', saved.value.content))) return {};
         const described = await backup.describe(text);
         return withMissingPictures(savedWords(name, described.ok ? described.value : undefined, saved.value.images));
       }),
@@ -141,7 +142,7 @@ export function createBackupModel({
         if (!saved.ok) return bad(backupErrorWords(saved.error));
         // Browsers do not share .jsonl files, but they do share .txt files.
         const name = saved.value.name.replace(/\.jsonl$/, '.txt');
-        const sent = await device.sendFile(name, saved.value.content);
+        const sent = await sendFile(device, name, 'text/plain', saved.value.content);
         if (sent === 'cancelled') return {};
         return withMissingPictures(sentWords(sent, name));
       }),
@@ -184,7 +185,7 @@ export function createBackupModel({
       const lines = state.value.leftOut.map(
         ({ line, reason, text }) => `Line ${line} was left out: ${reason}.\n${text}\n`,
       );
-      device.saveFile('quorum-left-out.txt', 'text/plain', lines.join('\n'));
+      void saveFile(device, 'quorum-left-out.txt', 'text/plain', lines.join('\n'));
     },
   };
 }

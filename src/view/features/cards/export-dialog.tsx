@@ -11,6 +11,7 @@ import { Dialog } from '#ui/controls/dialog.tsx';
 import { backupErrorWords } from '#features/backup/backup-words.ts';
 import type { Outcome } from '#features/backup/outcome-notice.tsx';
 import { andPictures, missingPictureWords, UNPACK_FOR_ANKI } from '#features/backup/picture-words.ts';
+import { saveFile } from '#features/files/save-file.ts';
 import styles from './card-forms.module.css';
 
 export interface ExportDialogProps {
@@ -31,7 +32,9 @@ export function ExportDialog({ cards, rows, startsWithCourse, onClose }: ExportD
   const chosen = hasCourse ? cards : own;
   const save = async (): Promise<void> => {
     setSaving(true);
-    onClose(await saveCards(services, chosen, rows));
+    const outcome = await saveCards(services, chosen, rows);
+    if (outcome) onClose(outcome);
+    else setSaving(false);
   };
   return (
     <Dialog title="Export for Anki" isOpen onClose={() => onClose(null)}>
@@ -65,12 +68,12 @@ export function ExportDialog({ cards, rows, startsWithCourse, onClose }: ExportD
 
 const NOT_LOADED = 'Couldn’t load the export. Go online, reload the page and try again.';
 
-/** The code that writes the file is loaded only now. */
+/** The code that writes the file is loaded only now. Resolves with `null` if the learner cancels. */
 async function saveCards(
   { device, images }: Services,
   cards: readonly StudyCard[],
   rows: ReadonlyMap<string, CardRow>,
-): Promise<Outcome> {
+): Promise<Outcome | null> {
   const exporter = await import('#services/cards/card-export.ts').catch(() => null);
   if (!exporter) return { isGood: false, words: await missingPartWords(device, NOT_LOADED) };
   const exported = exporter.exportCards(cards, rows);
@@ -83,7 +86,7 @@ async function saveCards(
   );
   if (!file.ok) return { isGood: false, words: backupErrorWords(file.error) };
   const { name, content, images: pictures, missing } = file.value;
-  device.saveFile(name, 'text/plain', content);
+  if (!(await saveFile(device, name, 'text/plain', content))) return null;
   const fits = exporter.canBeImported(exported.count, text);
   const sentences = [
     `Saved ${counted(exported.count, 'card')}${andPictures(pictures)} as ${name}.${missingPictureWords(file.value)}`,

@@ -4,6 +4,7 @@ import { siteOrigin } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { copied } from '#ui/controls/copy-button.tsx';
+import { saveFile } from '#features/files/save-file.ts';
 import { DiscardButton, DraftNotice } from '#features/writing/draft-controls.tsx';
 import { useFormDraft } from '#features/writing/use-form-draft.ts';
 import { mistakeReport, reportAddress } from './mistake-text.ts';
@@ -39,15 +40,15 @@ export function ReportForm({ place, subject, onPassedOn }: ReportFormProps) {
     if (await copied(text())) passOn(sentence);
     else setDone('The browser didn’t allow copying. Save the report as a file instead.');
   };
-  const save = () => {
-    device.saveFile('quorum-mistake.txt', 'text/plain', text());
-    passOn('Saved as quorum-mistake.txt.');
+  const save = async (): Promise<void> => {
+    if (await saveFile(device, 'quorum-mistake.txt', 'text/plain', text())) passOn('Saved as quorum-mistake.txt.');
+    else setDone('');
   };
   // The promise is also rejected when the learner closes the share sheet, which needs no message.
   const share = () =>
     navigator.share({ text: text() }).then(
       () => passOn('Shared.'),
-      (error: unknown) => (error instanceof DOMException && error.name === 'AbortError') || save(),
+      (error: unknown) => (error instanceof DOMException && error.name === 'AbortError') || void save(),
     );
   const send = async (address: string) => {
     const { url, isFilled } = reportAddress(address, text());
@@ -77,7 +78,7 @@ export function ReportForm({ place, subject, onPassedOn }: ReportFormProps) {
             Share
           </Button>
         )}
-        <Button isOff={isOff} onClick={save}>
+        <Button isOff={isOff} onClick={() => void save()}>
           Save as a file
         </Button>
         {reportTo !== undefined && (

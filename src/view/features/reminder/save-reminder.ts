@@ -3,19 +3,29 @@ import { DAY_MS } from '#scheduling/study-day.ts';
 import { dismiss } from '#services/device/dismissals.ts';
 import { fullHref } from '#services/device/navigation-service.ts';
 import { hasSeparateStorage } from '#services/device/separate-storage.ts';
+import { isInstalledOnIos } from '#services/device/share-sheet.ts';
 import type { Services } from '#services/services.ts';
 
-/** Saves a calendar file with a reminder for each day of reviews. After that, the end of a review no longer offers one. */
+const FILE_NAME = 'quorum-reminder.ics';
+
+/**
+ * Downloads a calendar file with a reminder for each day of reviews, and returns what the learner should do next. It
+ * never uses the share sheet, which doesn't list Calendar on iOS.
+ */
 export async function saveReminder(
   { progress, clock, device }: Services,
   hour: number,
   settings: Settings,
-): Promise<void> {
+): Promise<string> {
   const [{ reminderCalendar }, summary] = await Promise.all([import('./reminder-calendar.ts'), progress.summary()]);
   const { at, offset } = clock.now();
   const day = Math.floor((at + offset * 60_000) / DAY_MS);
   const url = hasSeparateStorage() ? null : fullHref('/review/');
   const text = reminderCalendar({ day, hour, settings, at, device: summary.ok ? summary.value.device : 'quorum', url });
-  device.saveFile('quorum-reminder.ics', 'text/calendar', text);
+  device.downloadFile(FILE_NAME, 'text/calendar', text);
+  // The download may have done nothing there, so the end of a review can still offer the reminder.
+  if (isInstalledOnIos())
+    return 'Add the reminder when it opens. If nothing opens, create a repeating event in Calendar.';
   dismiss('reminderDismissed');
+  return `Saved as ${FILE_NAME}. Open it to add the reminder to your calendar.`;
 }

@@ -1,3 +1,4 @@
+import { saveFile } from '#features/files/save-file.ts';
 import { useServices } from '#services/services.ts';
 import { codeOf } from '#services/sync/pairing-code.ts';
 import type { Pairing } from '#services/sync/sync-service.ts';
@@ -10,17 +11,17 @@ const FILE_NAME = 'quorum-sync-code.txt';
 /** The two ways to take the code off this device. */
 export function KeepCodeButtons({ pairing }: { readonly pairing: Pairing }) {
   const { device } = useServices();
-  const save = () => {
+  const save = async (): Promise<void> => {
     const about = 'To get your progress back, open Quorum, go to Settings, Sync, and paste this code. Keep it secret.';
-    device.saveFile(FILE_NAME, 'text/plain', `${about}\n\n${codeOf(pairing)}\n`);
-    announce(`Saved as ${FILE_NAME}.`);
+    const isSaved = await saveFile(device, FILE_NAME, 'text/plain', `${about}\n\n${codeOf(pairing)}\n`);
+    if (isSaved) announce(`Saved as ${FILE_NAME}.`);
   };
   return (
     <>
       <CopyButton text={() => codeOf(pairing)} instead="Save the code as a file instead.">
         Copy code
       </CopyButton>
-      <Button onClick={save}>Save as a file</Button>
+      <Button onClick={() => void save()}>Save as a file</Button>
     </>
   );
 }

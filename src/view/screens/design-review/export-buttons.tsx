@@ -5,6 +5,7 @@ import { useServices } from '#services/services.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { CopyButton } from '#ui/controls/copy-button.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
+import { saveFile } from '#features/files/save-file.ts';
 import type { Writing } from '#features/writing/use-writing.ts';
 
 interface ExportButtonsProps {
@@ -17,16 +18,16 @@ interface ExportButtonsProps {
 export function ExportButtons({ review, questions, isOff }: ExportButtonsProps) {
   const { device } = useServices();
   const text = () => designReviewMarkdown(review.finish(), questions, fullHref);
-  const save = () => {
-    device.saveFile(`${fileNameOf(review.text('system'))}.md`, 'text/markdown', text());
-    announce('Review exported.');
+  const save = async (): Promise<void> => {
+    const isSaved = await saveFile(device, `${fileNameOf(review.text('system'))}.md`, 'text/markdown', text());
+    if (isSaved) announce('Review exported.');
   };
   return (
     <>
       <CopyButton isOff={isOff} text={text} instead="Export the file instead.">
         Copy
       </CopyButton>
-      <Button variant="go" isOff={isOff} onClick={save}>
+      <Button variant="go" isOff={isOff} onClick={() => void save()}>
         <span>
           Export<span class="hidden-text"> as Markdown</span>
         </span>

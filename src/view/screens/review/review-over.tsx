@@ -157,8 +157,8 @@ function restOfTodayWords({ collection }: Day): string {
 /** Offers a reminder at the hour of this review. The offer is made once, even if it is ignored. */
 function ReminderOffer({ settings }: { readonly settings: Settings }) {
   const services = useServices();
-  const [isSaved, setSaved] = useState(false);
-  const saved = useFocus<HTMLParagraphElement>(isSaved);
+  const [advice, setAdvice] = useState('');
+  const saved = useFocus<HTMLParagraphElement>(advice !== '');
   const { at, offset } = services.clock.now();
   const hour = new Date(at + offset * 60_000).getUTCHours();
   useEffect(() => {
@@ -166,12 +166,11 @@ function ReminderOffer({ settings }: { readonly settings: Settings }) {
     keepReminderHour(hour);
   }, []);
   const save = async () => {
-    await saveReminder(services, hour, settings);
-    setSaved(true);
+    setAdvice(await saveReminder(services, hour, settings));
   };
-  return isSaved ? (
+  return advice ? (
     <p class="quiet" ref={saved}>
-      Open the saved file to add the reminder to your calendar. You can pick another time in Settings.
+      {advice} You can pick another time in Settings.
     </p>
   ) : (
     <button type="button" class={`quiet ${styles.reminder}`} onClick={() => void save()}>

@@ -21,7 +21,9 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
   const { sync } = useServices();
   const [isOpen, setOpen] = useState(false);
   const [withCopies, setWithCopies] = useState(false);
-  const { deleted, hasDesignReviews, isBusy } = model.state.value;
+  const { deleted, hasDesignReviews } = model.state.value;
+  // Deleting has to wait for a backup that is still being prepared or shared.
+  const isBusy = model.state.value.isBusy || backup.state.value.isBusy;
   const ask = () => {
     model.forgetDeletion();
     backup.forgetOutcome();

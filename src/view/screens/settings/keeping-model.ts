@@ -4,6 +4,7 @@ import type { StoreSummary } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
 import { backupErrorWords } from '#features/backup/backup-words.ts';
 import type { Outcome } from '#features/backup/outcome-notice.tsx';
+import { saveFile } from '#features/files/save-file.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { CardList } from '#services/cards/card-list.ts';
 import { deleteEverything } from './deletion.ts';
@@ -79,7 +80,7 @@ export function createKeepingModel(services: Services) {
         if (file === null) return { exported: { isGood: false, words: await missingPartWords(device, NOT_HERE) } };
         if (!file.ok) return { exported: { isGood: false, words: backupErrorWords(file.error) } };
         const { name, type, text, words } = file.value;
-        if (text !== '') device.saveFile(name, type, text);
+        if (text !== '' && !(await saveFile(device, name, type, text))) return { exported: null };
         return { exported: { isGood: true, words } };
       }),
     openCardExport: () =>

@@ -23,14 +23,14 @@ export function ReminderSetting({ settings }: ReminderSettingProps) {
   const services = useServices();
   const id = useId();
   const [hour, setHour] = useState(EVENING);
-  const [isSaved, setSaved] = useState(false);
+  const [advice, setAdvice] = useState('');
   useLayoutEffect(() => setHour(keptReminderHour() ?? EVENING), []);
   const hasDeadlineFirst = settings.reviewOn !== 'everyDay' && !isWeekly(settings, studyDayOf(services.clock.now()));
   const save = async () => {
     keepReminderHour(hour);
-    await saveReminder(services, hour, settings);
-    setSaved(true);
-    announce('Saved. Open the file to add it to your calendar.');
+    const words = await saveReminder(services, hour, settings);
+    setAdvice(words);
+    announce(words);
   };
   return (
     <Disclosure summary={settings.reviewOn === 'everyDay' ? 'Daily reminder' : 'Weekly reminder'}>
@@ -56,12 +56,7 @@ export function ReminderSetting({ settings }: ReminderSettingProps) {
         </select>
         <Button onClick={() => void save()}>Create calendar file</Button>
       </div>
-      {isSaved && (
-        <p>
-          Saved as <code>quorum-reminder.ics</code>. Open it to add the reminder to your calendar, where you can delete
-          it at any time.
-        </p>
-      )}
+      {advice && <p>{advice} You can delete it there at any time.</p>}
     </Disclosure>
   );
 }

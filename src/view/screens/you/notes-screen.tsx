@@ -5,6 +5,7 @@ import { rivalsOf } from '#progress/writing/writing.ts';
 import { harmlessMarkdown, harmlessPhrase } from '#services/backup/harmless-markdown.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
+import { saveFile } from '#features/files/save-file.ts';
 import { BookmarkNote } from '#features/notes/bookmark-note.tsx';
 import { notesIn, type Note } from '#features/notes/note.ts';
 import { useNotes } from '#features/notes/use-notes.ts';
@@ -36,8 +37,8 @@ function NotesView({ data: { title, modules } }: { readonly data: TrackIndex }) 
     await moveJournalToLog(services);
     const rows = await services.progress.rows('note');
     const latest = inCourseOrder(rows.ok ? notesIn(rows.value) : (notes ?? []), modules);
-    services.device.saveFile(FILE_NAME, 'text/markdown', notesMarkdown(title, latest));
-    announce(`Saved ${counted(latest.length, 'note')} as ${FILE_NAME}.`);
+    const isSaved = await saveFile(services.device, FILE_NAME, 'text/markdown', notesMarkdown(title, latest));
+    if (isSaved) announce(`Saved ${counted(latest.length, 'note')} as ${FILE_NAME}.`);
   };
   return (
     <div class="page">

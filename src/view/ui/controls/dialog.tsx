@@ -9,6 +9,8 @@ import css from './dialog.module.css';
 
 export interface DialogProps {
   readonly title: string;
+  /** Needed outside the app's root, where `useId` would repeat the IDs that are already on the page. */
+  readonly titleId?: string;
   readonly isOpen: boolean;
   /** Also called for Escape. */
   readonly onClose: () => void;
@@ -26,7 +28,8 @@ export interface DialogProps {
 /** The browser's own modal dialog, which keeps the focus inside and returns it when it closes. `announce` works in it. */
 export function Dialog(props: DialogProps) {
   const { title, isOpen, onClose, children, actions, closesBeside, isWide, show = showModal } = props;
-  const titleId = useId();
+  const generatedId = useId();
+  const titleId = props.titleId ?? generatedId;
   const element = useRef<HTMLDialogElement>(null);
   const isShown = useRef(false);
   useLayoutEffect(() => {

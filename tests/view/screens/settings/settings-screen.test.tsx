@@ -1,12 +1,13 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { beforeEach, expect, test, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import type { EventBody, ProgressEvent } from '#progress/log/event.ts';
 import { settingsScreen } from '#screens/settings/settings-screen.tsx';
 import { defaultSettings } from '#progress/log/settings.ts';
 import { createBackupService } from '#services/backup/log-backup.ts';
 import type { Services } from '#services/services.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
+import { fakeShareSheet } from '#tests/support/fake-share-sheet.ts';
 import { backupOfOtherDevice } from '#tests/support/other-device.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { shortcutsEnabled } from '#ui/controls/shortcuts-enabled.ts';
@@ -228,25 +229,18 @@ test('copies that the app has made are listed with a date and a reason, and can 
 
 test('after sending a backup, the app says what to do on the other device, unless the learner has cancelled', async () => {
   await append(grade('ferry-needs-two'));
-  const sent: string[] = [];
-  let answer: 'shared' | 'cancelled' = 'cancelled';
-  const sendFile = async (name: string) => {
-    sent.push(name);
-    return answer;
-  };
-  await open({ backup: createBackupService(services), device: { ...services.device, sendFile } });
-  vi.stubGlobal('navigator', Object.create(navigator, { canShare: { value: () => true } }));
-  onTestFinished(() => void vi.unstubAllGlobals());
+  const sheet = fakeShareSheet();
+  await open({ backup: createBackupService(services) });
   press('Save a backup');
   press('Send to another device');
-  await waitFor(() => expect(sent).toEqual(['quorum-ferries-2026-11-22.txt']));
-  expect(part('Backup').queryByText(/^Sent/)).toBeNull();
-  answer = 'shared';
+  expect((await sheet.reject('AbortError')).name).toBe('quorum-ferries-2026-11-22.txt');
   await waitFor(() =>
     expect(screen.getByRole('button', { name: 'Save a backup' }).getAttribute('aria-disabled')).toBeNull(),
   );
+  expect(part('Backup').queryByText(/^Sent/)).toBeNull();
   press('Save a backup');
   press('Send to another device');
+  await sheet.accept();
   await part('Backup').findByText(/On your other device, open Quorum’s settings/);
 });
 

@@ -1,0 +1,43 @@
+/** Hands a backup or an export to the learner. A screen may only report success after one of these functions has. */
+import type { DeviceService } from '#services/device/device-service.ts';
+import { isInstalledOnIos, shareFile } from '#services/device/share-sheet.ts';
+
+/**
+ * Downloads a file or, in the installed app on iOS, opens the share sheet. Resolves with false if the learner cancels.
+ * `type` only applies to text, because a blob has its own.
+ */
+export async function saveFile(
+  device: DeviceService,
+  name: string,
+  type: string,
+  content: string | Blob,
+): Promise<boolean> {
+  const download = (): void => device.downloadFile(name, type, content);
+  if (!isInstalledOnIos()) {
+    download();
+    return true;
+  }
+  const file = toFile(name, type, content);
+  const result = await shareFile(file);
+  if (result === 'shared' || result === 'cancelled') return result === 'shared';
+  const { askToShare } = await import('./share-prompt.tsx');
+  return askToShare({ file, needsTap: result === 'notAllowed', download });
+}
+
+/** Opens the share sheet on any device. If the system refuses the file, it's downloaded for the learner to send by hand. */
+export async function sendFile(
+  device: DeviceService,
+  name: string,
+  type: string,
+  content: string | Blob,
+): Promise<'shared' | 'saved' | 'cancelled'> {
+  if (isInstalledOnIos()) return (await saveFile(device, name, type, content)) ? 'shared' : 'cancelled';
+  const result = await shareFile(toFile(name, type, content));
+  if (result === 'shared' || result === 'cancelled') return result;
+  device.downloadFile(name, type, content);
+  return 'saved';
+}
+
+function toFile(name: string, type: string, content: string | Blob): File {
+  return new File([content], name, { type: typeof content === 'string' ? type : content.type });
+}

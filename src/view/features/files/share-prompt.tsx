@@ -1,0 +1,73 @@
+import { render, type VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { shareFile } from '#services/device/share-sheet.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import { useFocus } from '#ui/layout/focus.ts';
+
+/** A file for which the share sheet didn't open. */
+interface UnsavedFile {
+  readonly file: File;
+  /** Whether a new tap is likely to be all that the share sheet needs. */
+  readonly needsTap: boolean;
+  readonly download: () => void;
+}
+
+/**
+ * Keeps the file in a dialog until the learner has shared it or given up, and resolves with whether it was shared. The
+ * dialog has its own root, so that it can open above any screen or dialog.
+ */
+export function askToShare(unsaved: UnsavedFile): Promise<boolean> {
+  const root = document.body.appendChild(document.createElement('div'));
+  return new Promise((resolve) => {
+    const close = (isShared: boolean): void => {
+      render(null, root);
+      root.remove();
+      resolve(isShared);
+    };
+    render(<SharePrompt {...unsaved} onClose={close} />, root);
+  });
+}
+
+interface SharePromptProps extends UnsavedFile {
+  readonly onClose: (isShared: boolean) => void;
+}
+
+function SharePrompt({ file, needsTap, download, onClose }: SharePromptProps): VNode {
+  const [failures, setFailures] = useState(0);
+  const message = useFocus<HTMLParagraphElement>(failures > 0 && failures);
+  const hasFailed = !needsTap || failures > 0;
+  // Closing the share sheet leaves this dialog open, because the file may have taken a while to prepare.
+  const share = async (): Promise<void> => {
+    const result = await shareFile(file);
+    if (result === 'shared') onClose(true);
+    else if (result !== 'cancelled') setFailures((count) => count + 1);
+  };
+  // The app can't tell whether a download has worked here, so it doesn't count as saved.
+  const downloadInstead = (): void => {
+    download();
+    onClose(false);
+  };
+  return (
+    <Dialog
+      title="Not saved yet"
+      titleId="share-prompt-title"
+      isOpen
+      onClose={() => onClose(false)}
+      actions={
+        <>
+          {hasFailed && <Button onClick={downloadInstead}>Download</Button>}
+          <Button variant="go" onClick={() => void share()}>
+            {hasFailed ? 'Try again' : 'Share file'}
+          </Button>
+        </>
+      }
+    >
+      <p ref={message}>
+        {hasFailed
+          ? `Couldn’t share ${file.name}. Try again, or download it and check that it appears in the Files app.`
+          : `${file.name} is ready. Tap “Share file”, then choose “Save to Files” or send it to another device.`}
+      </p>
+    </Dialog>
+  );
+}

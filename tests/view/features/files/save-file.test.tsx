@@ -1,0 +1,190 @@
+// @vitest-environment happy-dom
+import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
+import type { VNode } from 'preact';
+import { beforeEach, expect, test, vi } from 'vitest';
+import { ErrorScreen } from '#app/error-screen.tsx';
+import { ReportForm } from '#features/cards/report-form.tsx';
+import { KeepCodeButtons } from '#features/sync/keep-code.tsx';
+import { designReviewScreen } from '#screens/design-review/design-review-screen.tsx';
+import { settingsScreen } from '#screens/settings/settings-screen.tsx';
+import { notesScreen } from '#screens/you/notes-screen.tsx';
+import { createBackupService } from '#services/backup/log-backup.ts';
+import { isDismissed } from '#services/device/dismissals.ts';
+import { fakeServices, renderScreen, renderWith, type FakeServices } from '#tests/support/fake-services.tsx';
+import { fakeShareSheet, INSTALLED_IPHONE } from '#tests/support/fake-share-sheet.ts';
+import { press } from '#tests/support/press.ts';
+import { valueOf } from '#tests/support/stores.ts';
+import { keyOf } from '#tests/support/sync/syncing-device.ts';
+import { announce, LiveRegion } from '#ui/layout/live-region.tsx';
+
+let services: FakeServices;
+beforeEach(async () => {
+  localStorage.clear();
+  announce('');
+  const base = fakeServices();
+  services = { ...base, backup: createBackupService(base) };
+  const edits = [{ key: 'leases#why', texts: { text: 'A note' }, replaces: [] }];
+  await valueOf(base.progress.append([{ kind: 'textsWritten', of: 'note', version: 'a', edits }], base.clock.now()));
+});
+
+const show = (view: VNode): void => void renderWith(services, [view, <LiveRegion key="live" />]);
+const type = async (name: RegExp, value: string): Promise<boolean> =>
+  fireEvent.input(await screen.findByRole('textbox', { name }), { target: { value } });
+const isOff = (name: string | RegExp): boolean => screen.getByRole('button', { name }).hasAttribute('aria-disabled');
+const getPageText = (): string => document.body.textContent;
+const findPrompt = async () => within(await screen.findByRole('dialog', { name: 'Not saved yet' }));
+
+async function openSettings(...buttons: readonly string[]): Promise<void> {
+  await renderScreen(settingsScreen, {}, services);
+  await screen.findByRole('group', { name: 'Theme' });
+  await press(...buttons);
+}
+
+const access = { kind: 'github', api: 'https://api.github.com', repository: 'you/progress', token: 'good' } as const;
+
+interface Export {
+  readonly file: string;
+  readonly open: () => void | Promise<void>;
+  readonly button: string | RegExp;
+  readonly success: RegExp;
+}
+
+const exports: Readonly<Record<string, Export>> = {
+  'the backup before deleting everything': {
+    file: 'quorum-ferries-2026-11-22.jsonl',
+    open: () => openSettings('Delete everything…'),
+    button: 'Save a backup first',
+    success: /Saved your progress/,
+  },
+  'the backup after a crash': {
+    file: 'quorum-ferries-2026-11-22.jsonl',
+    open: () => show(<ErrorScreen error={new Error('A bug')} />),
+    button: 'Save a backup',
+    success: /Saved your progress/,
+  },
+  'the card export': {
+    file: 'quorum-cards.txt',
+    open: async () => {
+      await openSettings('Cards for Anki');
+      fireEvent.click(await screen.findByRole('checkbox', { name: /^Include/ }));
+    },
+    button: /^Export \d+ cards/,
+    success: /Saved \d+ cards/,
+  },
+  'the review log': {
+    file: 'quorum-reviews.csv',
+    open: () => openSettings(),
+    button: 'Review log (CSV)',
+    success: /Saved your ratings/,
+  },
+  'the note export': {
+    file: 'quorum-notes.md',
+    open: async () => void (await renderScreen(notesScreen, {}, services)),
+    button: 'Export as Markdown',
+    success: /Saved 1 note/,
+  },
+  'a design review': {
+    file: 'design-review-shop.md',
+    open: async () => {
+      await renderScreen(designReviewScreen, {}, services);
+      await type(/Which system/, 'Shop');
+      await type(/what-if-fog/, 'We wait.');
+    },
+    button: 'Export as Markdown',
+    success: /Review exported/,
+  },
+  'the sync code': {
+    file: 'quorum-sync-code.txt',
+    open: () => show(<KeepCodeButtons pairing={{ key: keyOf(1), access }} />),
+    button: 'Save as a file',
+    success: /Saved as/,
+  },
+  'a mistake report': {
+    file: 'quorum-mistake.txt',
+    open: async () => {
+      show(<ReportForm place="here" subject="a card" />);
+      await type(/wrong/, 'A typo.');
+    },
+    button: 'Save as a file',
+    success: /Saved as/,
+  },
+};
+
+test.each(Object.entries(exports))(
+  'the installed iPhone app reports %s as saved only once it has been shared',
+  async (_, { file, open, button, success }) => {
+    const sheet = fakeShareSheet(INSTALLED_IPHONE);
+    await open();
+    await press(button);
+    await sheet.reject('AbortError');
+    await waitFor(() => expect(isOff(button)).toBe(false));
+    await press(button);
+    await waitFor(() => expect(sheet.pending).toHaveLength(1));
+    expect(getPageText()).not.toMatch(success);
+    expect((await sheet.accept()).name).toBe(file);
+    await waitFor(() => expect(getPageText()).toMatch(success));
+    expect(services.savedFiles).toEqual([]);
+  },
+);
+
+test('after an expired tap, a button shares the same file, and deleting waits for the result', async () => {
+  const sheet = fakeShareSheet(INSTALLED_IPHONE);
+  await openSettings('Delete everything…', 'Save a backup first');
+  const file = await sheet.reject('NotAllowedError');
+  const share = (await findPrompt()).getByRole('button', { name: 'Share file' });
+  fireEvent.click(share);
+  // Nothing may be awaited between the tap and the share, or this tap could expire too.
+  expect(sheet.pending).toHaveLength(1);
+  await sheet.reject('AbortError');
+  expect(getPageText()).not.toMatch(/Saved your progress/);
+  expect(isOff('Delete everything')).toBe(true);
+  fireEvent.click(share);
+  expect(await sheet.accept()).toBe(file);
+  await waitFor(() => expect(getPageText()).toMatch(/Saved your progress/));
+  expect([share.isConnected, isOff('Delete everything'), services.savedFiles]).toEqual([false, false, []]);
+});
+
+test.each([
+  ['Close', 0],
+  ['Download', 1],
+])('if sharing keeps failing, %s claims nothing', async (name, downloads) => {
+  const sheet = fakeShareSheet(INSTALLED_IPHONE);
+  await openSettings('Save a backup', 'Send to another device');
+  await sheet.reject('NotAllowedError');
+  await press('Share file');
+  await sheet.reject('NotAllowedError');
+  const prompt = await findPrompt();
+  prompt.getByRole('button', { name: 'Try again' });
+  fireEvent.click(prompt.getByRole('button', { name }));
+  await waitFor(() => expect(isOff('Save a backup')).toBe(false));
+  expect(getPageText()).not.toMatch(/Saved as|Sent\./);
+  expect(services.savedFiles).toHaveLength(downloads);
+});
+
+test('the second tap of a double tap is not reported as a failure', async () => {
+  const sheet = fakeShareSheet(INSTALLED_IPHONE);
+  show(<KeepCodeButtons pairing={{ key: keyOf(1), access }} />);
+  await press('Save as a file');
+  await sheet.reject('InvalidStateError');
+  await vi.dynamicImportSettled();
+  expect(screen.queryByRole('dialog')).toBeNull();
+});
+
+test.each([
+  ['Safari on an iPhone', { ...INSTALLED_IPHONE, standalone: false }, 1],
+  ['the installed app on a Mac', { standalone: true, userAgent: 'Macintosh', maxTouchPoints: 0 }, 1],
+  ['the installed app on an iPad', { standalone: true, userAgent: 'Macintosh', maxTouchPoints: 5 }, 0],
+])('only an installed app on iOS goes without a download: %s', async (_, properties, downloads) => {
+  const sheet = fakeShareSheet(properties);
+  show(<KeepCodeButtons pairing={{ key: keyOf(1), access }} />);
+  await press('Save as a file');
+  expect([services.savedFiles.length, sheet.pending.length]).toEqual([downloads, 1 - downloads]);
+});
+
+test('the installed iPhone app downloads the reminder, but neither calls it saved nor withdraws the offer', async () => {
+  const sheet = fakeShareSheet(INSTALLED_IPHONE);
+  await openSettings('Create calendar file');
+  await waitFor(() => expect(getPageText()).toMatch(/If nothing opens, create a repeating event in Calendar/));
+  expect(getPageText()).not.toMatch(/Saved as|Saved\./);
+  expect([services.savedFiles.length, sheet.pending.length, isDismissed('reminderDismissed')]).toEqual([1, 0, false]);
+});
