@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
 import { majorOf } from '#content/revision.ts';
@@ -74,7 +75,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
   }, []);
   useEffect(() => onTimePassed(() => void model.catchUp()), []);
   useLayoutEffect(model.watchEdits, []);
-  const { review, session, counts, error, isWriting, undos, question } = model.state.value;
+  const { review, session, error, isWriting, undos, question } = model.state.value;
   const card = question ? review?.collection.cards.get(question.card) : model.card.value;
   const isOpen = card !== undefined && question?.kind !== 'quiz';
   // We do not ask the learner to reload in the middle of a card.
@@ -95,34 +96,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
     <StudyFrame
       class={styles.review}
       hue={modules.find(({ id }) => id === card?.module)?.hue}
-      header={
-        <>
-          {!question && <h1 class="hidden-text">Review</h1>}
-          <PageHeader
-            title={
-              review && isOpen
-                ? `${counts.at} of ${counts.of}${counts.retry ? ` · retry ${counts.retry}` : ''}`
-                : 'Review'
-            }
-            isHeading={false}
-            back={wayBack(review)}
-            onSearch={pause}
-            end={
-              review && (
-                <>
-                  <IconButton
-                    icon="undo"
-                    label="Undo"
-                    isOff={isWriting || undos.length === 0}
-                    onClick={() => undo(model)}
-                  />
-                  {isOpen && <IconButton icon="more" label="Card options" onClick={() => setMenu('open')} />}
-                </>
-              )
-            }
-          />
-        </>
-      }
+      header={<ReviewHeader model={model} isCardOpen={isOpen} onSearch={pause} onMenu={() => setMenu('open')} />}
       progress={isOpen && <Progress model={model} modules={modules} />}
     >
       <StorageNotice error={error} onRetry={() => void model.retry()} />
@@ -148,6 +122,43 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
       )}
       {review && !isUnfinished && <Deferred load={loadReviewOver} props={{ model, review, modules }} />}
     </StudyFrame>
+  );
+}
+
+interface ReviewHeaderProps {
+  readonly model: ReviewModel;
+  /** Also true for a question in a card's place. */
+  readonly isCardOpen: boolean;
+  readonly onSearch: () => void;
+  readonly onMenu: () => void;
+}
+
+function ReviewHeader({ model, isCardOpen, onSearch, onMenu }: ReviewHeaderProps): VNode {
+  const { review, counts, isWriting, undos, question } = model.state.value;
+  const counter = `${counts.at} of ${counts.of}${counts.retry ? ` · retry ${counts.retry}` : ''}`;
+  return (
+    <>
+      {!question && <h1 class="hidden-text">Review</h1>}
+      <PageHeader
+        title={isCardOpen ? counter : 'Review'}
+        isHeading={false}
+        back={wayBack(review)}
+        onSearch={onSearch}
+        end={
+          review && (
+            <>
+              <IconButton
+                icon="undo"
+                label="Undo"
+                isOff={isWriting || undos.length === 0}
+                onClick={() => undo(model)}
+              />
+              {isCardOpen && <IconButton icon="more" label="Card options" onClick={onMenu} />}
+            </>
+          )
+        }
+      />
+    </>
   );
 }
 
