@@ -264,7 +264,7 @@ test('on a step that has to scroll, no button covers the options', async ({ page
   await page.setViewportSize({ width: 740, height: 360 });
   await openStep(page, hasThreeOptions);
   const options = await page.getByRole('group', { name: 'Your answer' }).boundingBox();
-  const aside = await button(page, 'Read as one page').boundingBox();
+  const aside = await button(page, 'Show answer').boundingBox();
   expect(aside!.y).toBeGreaterThanOrEqual(options!.y + options!.height);
 });
 

@@ -42,7 +42,7 @@ for (const size of [{ width: 320, height: 640 }, { width: 640, height: 360 }, LA
     await page.setViewportSize(size);
     for (const kind of usedActions().filter((each) => each !== 'own-words')) {
       await openStep(page, ({ ask }, at) => at > 0 && ask?.kind === kind);
-      await expectSteady(page, 'Back', 'Read as one page');
+      await expectSteady(page, 'Back');
     }
     await button(page, 'Read as one page').click();
     await button(page, 'Go to flashcards').click();
@@ -53,6 +53,21 @@ for (const size of [{ width: 320, height: 640 }, { width: 640, height: 360 }, LA
     await playOutage(page, async (state) => void (state !== 'step 1' && looks.add(await lookOf(page, 'Back'))));
     expect([...looks]).toHaveLength(1);
   });
+
+test('on a phone, a step’s actions stand apart, each on one line', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await openStep(page, ({ ask }, at) => at > 0 && ask?.kind === 'dial');
+  const labels = await page.locator('[data-foot] button').evaluateAll((buttons) =>
+    buttons.map((each) => {
+      const range = document.createRange();
+      range.selectNodeContents(each);
+      const { left, right } = each.getBoundingClientRect();
+      return { left, right, lines: range.getClientRects().length };
+    }),
+  );
+  expect(labels.map(({ lines }) => lines)).toEqual([1, 1, 1]);
+  for (const [i, { left }] of labels.slice(1).entries()) expect(left - labels[i]!.right).toBeGreaterThanOrEqual(12);
+});
 
 test('Done is centred below the end of a review', async ({ page }) => {
   await page.setViewportSize(LAPTOP);

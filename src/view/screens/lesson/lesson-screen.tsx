@@ -22,6 +22,7 @@ import { createLessonModel, type LessonModel } from './lesson-model.ts';
 import { loadLesson, pathOfMovedBlock, placeNamed, summaryPathOf, type LessonData } from './lesson-places.ts';
 import styles from './lesson-screen.module.css';
 import { hasEnded, isExtra, isInArticle } from './lesson-state.ts';
+import { OnePageButton } from './one-page-button.tsx';
 import { RecallPrompts } from './recall-prompts.tsx';
 import { StepBar } from './step-bar.tsx';
 import type { Exits } from './step/step-frame.tsx';
@@ -94,7 +95,12 @@ function LessonView({ data }: { readonly data: LessonData }) {
             isHeading={false}
             title={isReading ? content.module.title : title}
             back={{ path: `/learn/${content.module.id}/`, name: content.module.title }}
-            end={isAtEnd ? <ShareSummary section={section} /> : <BookmarkButton {...{ section, model, bookmarks }} />}
+            end={
+              <>
+                {step && !isOnePage && !isReading && <OnePageButton model={model} />}
+                {isAtEnd ? <ShareSummary section={section} /> : <BookmarkButton {...{ section, model, bookmarks }} />}
+              </>
+            }
           />
         }
         progress={!isOnePage && !isArticle(section) && <StepBar model={model} turnPage={turnPage} />}

@@ -1,13 +1,10 @@
-import { useServices } from '#services/services.ts';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
 import type { LessonModel } from './lesson-model.ts';
-import { ONE_PAGE_ID } from './lesson-places.ts';
 import { hasOpenQuestion, isInArticle } from './lesson-state.ts';
 import type { Exits } from './step/step-frame.tsx';
 
 /** The ways out of a step, with their keys. A page that scrolls leaves Space and the arrow keys to the browser. */
 export function useExits(model: LessonModel, turnPage: (move: () => void) => void): Exits {
-  const { navigation } = useServices();
   const { at, isRead, onePageAt, repeated } = model.state.value;
   const step = model.step.value;
   const goOn = () => turnPage(model.forward);
@@ -19,9 +16,5 @@ export function useExits(model: LessonModel, turnPage: (move: () => void) => voi
     onNext: goOn,
     onBack: isAtStart ? undefined : goBack,
     onSkipSection: isAtStart && !isRead ? () => turnPage(() => model.markKnown(true)) : undefined,
-    onOnePage: () => {
-      navigation.rewriteAddress({ fragment: ONE_PAGE_ID });
-      model.showOnePage('');
-    },
   };
 }

@@ -18,7 +18,6 @@ export interface Exits {
   readonly onBack: (() => void) | undefined;
   /** Present on the first step of a section that is not read yet. */
   readonly onSkipSection: (() => void) | undefined;
-  readonly onOnePage: () => void;
 }
 
 export interface StepProps extends Judged {
@@ -129,7 +128,6 @@ function StepFoot(props: StepFrameProps & { readonly isOpen: boolean }): VNode {
   const secondary = (
     <>
       {exits.onSkipSection && <FootAction onClick={exits.onSkipSection}>Skip section</FootAction>}
-      <FootAction onClick={exits.onOnePage}>Read as one page</FootAction>
       {isOpen && confirm && showAnswer}
       {answer && <IconButton icon="undo" label="Ask me again" onClick={props.onAgain} />}
       {answer && more}

@@ -1,0 +1,20 @@
+import type { VNode } from 'preact';
+import { useServices } from '#services/services.ts';
+import { IconButton } from '#ui/controls/icon-button.tsx';
+import type { LessonModel } from './lesson-model.ts';
+import { ONE_PAGE_ID } from './lesson-places.ts';
+import styles from './lesson-screen.module.css';
+
+/** Switches from a step to the whole section as text. */
+export function OnePageButton({ model }: { readonly model: LessonModel }): VNode {
+  const { navigation } = useServices();
+  const showOnePage = (): void => {
+    navigation.rewriteAddress({ fragment: ONE_PAGE_ID });
+    model.showOnePage('');
+  };
+  return (
+    <span class={styles.onePage}>
+      <IconButton icon="page" label="Read as one page" onClick={showOnePage} />
+    </span>
+  );
+}
