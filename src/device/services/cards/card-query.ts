@@ -12,6 +12,11 @@ export function testOfQuery(query: string, decks: readonly ImportedDeck[]): Test
   return (listed) => tests.every((test) => test(listed));
 }
 
+/** Searches a text that isn't a listed card, and so has no tags and no deck. */
+export function hasAllTerms(text: string, query: string): boolean {
+  return (searchable(query).match(TERM) ?? []).every((term) => testOfWords(unquote(term))(searchable(text)));
+}
+
 /** `k8s::net` is under `k8s`, and under itself. */
 export const isUnderTag = (tag: string, outer: string): boolean => tag === outer || tag.startsWith(`${outer}::`);
 
@@ -21,7 +26,7 @@ function testOfTerm(term: string, decks: readonly ImportedDeck[]): Test {
     const test = testOfTerm(term.slice(1), decks);
     return (listed) => !test(listed);
   }
-  const unquoted = term.replaceAll(/["“”„]/g, '').trim();
+  const unquoted = unquote(term);
   const [, filter, value = ''] = /^(tag|deck):(?!:)(.*)/.exec(unquoted) ?? [];
   const tag = asTag(value);
   if (filter === 'tag') return testOfTag(tag);
@@ -53,6 +58,8 @@ function testOfTag(wanted: string): Test {
   };
   return ({ card }) => 'text' in card && (wanted === 'none' ? card.text.tags.length === 0 : card.text.tags.some(fits));
 }
+
+const unquote = (term: string): string => term.replaceAll(/["“”„]/g, '').trim();
 
 const asTag = (name: string): string => name.replaceAll(/\s+/g, '-');
 

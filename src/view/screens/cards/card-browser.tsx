@@ -16,6 +16,7 @@ import { CardsFoot } from './cards-foot.tsx';
 import type { CardsModel } from './cards-model.ts';
 import styles from './cards-screen.module.css';
 import { CramButton } from './cram-button.tsx';
+import { findRetiredMatches, RetiredMatches } from './retired-matches.tsx';
 import { SelectionBar } from './selection-bar.tsx';
 
 interface CardBrowserProps {
@@ -43,7 +44,9 @@ export function CardBrowser({ model, modules, onPress, decks, onFilter }: Search
   const find = (part: Partial<CardFilter>): void => {
     model.filter.value = { ...model.filter.value, ...part };
     model.outcome.value = null;
-    announce(counted(model.found.value.length, 'card'));
+    const retiredCount = findRetiredMatches(list, model.filter.value.q).length;
+    const retiredWords = retiredCount > 0 ? ` and ${counted(retiredCount, 'retired card')}` : '';
+    announce(counted(model.found.value.length, 'card') + retiredWords);
   };
   const onChange = (part: Partial<CardFilter>): void => {
     onFilter();
@@ -77,15 +80,20 @@ function FoundCards({
   const [list, found, ticked] = [model.list.value, model.found.value, model.ticked.value];
   const query = queryOfFilter(model.filter.value);
   if (!list) return <FirstRows {...{ model, modules, onPress }} />;
+  const matches = findRetiredMatches(list, model.filter.value.q);
+  const retired = matches.length > 0 ? <RetiredMatches matches={matches} /> : null;
   if (found.length === 0)
     return (
-      <EmptyState
-        title={emptyTitles[query] ?? 'No matching cards'}
-        action={<Button onClick={onShowAll}>Show all cards</Button>}
-      />
+      retired ?? (
+        <EmptyState
+          title={emptyTitles[query] ?? 'No matching cards'}
+          action={<Button onClick={onShowAll}>Show all cards</Button>}
+        />
+      )
     );
   return (
     <>
+      {retired}
       <SelectionBar model={model}>
         <ReviewButton model={model} />
         <CramButton model={model} />

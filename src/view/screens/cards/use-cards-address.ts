@@ -1,6 +1,7 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { useAddress } from '#features/page/use-address.ts';
 import { filterOfQuery, queryOfFilter } from '#services/cards/card-filter.ts';
+import { findRetiredCards, getRetiredCardPath } from '#services/cards/retired-cards.ts';
 import type { Address } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import type { CardsModel } from './cards-model.ts';
@@ -40,6 +41,17 @@ export function useCardsAddress(model: CardsModel): CardsAddress {
   useLayoutEffect(() => {
     if (isRead) navigation.setEntryState(TICKED_CARDS, ticked ? [...ticked] : undefined);
   }, [ticked]);
+  useRetiredCardRedirect(model, named.card);
   const view = named.deck === '' ? 'browser' : 'deck';
   return { view: query === '' ? 'decks' : view, stayInList: () => setHasQuery(true), openId: named.card, setOpenId };
+}
+
+/** A link to a card that an update has retired leads to Progress, which has the reason and the learner's wording. */
+function useRetiredCardRedirect(model: CardsModel, openId: string): void {
+  const { navigation } = useServices();
+  const collection = model.list.value?.collection;
+  const isRetired = collection !== undefined && findRetiredCards(collection).some(({ id }) => id === openId);
+  useLayoutEffect(() => {
+    if (isRetired) navigation.replace(getRetiredCardPath(openId));
+  }, [isRetired]);
 }

@@ -5,6 +5,7 @@ import { filledIn, parseClozes } from '#content/own-cards/clozes.ts';
 import { queryOfFilter } from '#services/cards/card-filter.ts';
 import { type CardList, type ImportedDeck, type ListedCard, readCardList } from '#services/cards/card-list.ts';
 import { deckNamesOfCard, importDeck } from '#services/cards/decks.ts';
+import { findRetiredWordings, type RetiredWording } from '#services/cards/retired-cards.ts';
 import { shownWords } from '#services/cards/study-card.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { useServices } from '#services/services.ts';
@@ -35,14 +36,22 @@ export function ownTextsOf(notes: readonly Note[], list: CardList | null | undef
   const findableNotes = notes.map(findableNote);
   const decks = list?.importedDecks.map(findableDeck) ?? [];
   const cards = list?.cards.filter((listed) => isOwn(listed, list)) ?? [];
+  const retired = list ? findRetiredWordings(list.collection) : [];
+  const findableRetired = retired.map(toFindableRetiredCard);
   const texts = [
     ...notes.map(({ title, text, quote }) => normalized([title, text, quote].join(' '))),
     ...decks.map(({ title }) => normalized(title)),
     ...cards.map(({ words }) => words),
+    ...retired.map(({ prompt, answer }) => normalized(`${prompt} ${answer}`)),
   ];
   return {
     hasWord: (word) => texts.some((text) => hasWord(text, word)),
-    closestTo: (terms) => [...findableNotes, ...decks, ...(list ? closestCards({ ...list, cards }, terms) : [])],
+    closestTo: (terms) => [
+      ...findableNotes,
+      ...decks,
+      ...findableRetired,
+      ...(list ? closestCards({ ...list, cards }, terms) : []),
+    ],
   };
 }
 
@@ -66,6 +75,15 @@ const findableDeck = (deck: ImportedDeck): Findable => ({
   about: '',
   words: '',
   passages: [],
+});
+
+const toFindableRetiredCard = ({ path, prompt, answer }: RetiredWording): Findable => ({
+  kind: 'ownCard',
+  title: prompt,
+  path,
+  about: 'Retired',
+  words: '',
+  passages: [{ text: answer }],
 });
 
 /** The cards that have the most of the terms. This only looks for substrings, which is fast enough for 20,000. */

@@ -1,0 +1,32 @@
+/** A search of the cards also finds the learner's wording of a retired card, which isn't in the list any more. */
+import type { VNode } from 'preact';
+import { counted } from '#base/counted.ts';
+import { Rows } from '#features/page/fold-row.tsx';
+import type { CardList } from '#services/cards/card-list.ts';
+import { hasAllTerms } from '#services/cards/card-query.ts';
+import { findRetiredWordings, type RetiredWording } from '#services/cards/retired-cards.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { LinkRow } from '#ui/controls/link-row.tsx';
+import styles from './cards-screen.module.css';
+
+export function findRetiredMatches(list: CardList | null, query: string): readonly RetiredWording[] {
+  if (!list || query.trim() === '') return [];
+  return findRetiredWordings(list.collection).filter(({ prompt, answer }) =>
+    hasAllTerms(`${prompt}\n${answer}`, query),
+  );
+}
+
+export function RetiredMatches({ matches }: { readonly matches: readonly RetiredWording[] }): VNode {
+  return (
+    <section class={`stack ${styles.retired}`} data-print="no">
+      <h2 class="quiet">{counted(matches.length, 'retired card')} with your wording</h2>
+      <Rows>
+        {matches.map(({ path, prompt }) => (
+          <LinkRow key={path} href={href(path)}>
+            {prompt}
+          </LinkRow>
+        ))}
+      </Rows>
+    </section>
+  );
+}
