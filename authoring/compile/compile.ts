@@ -15,6 +15,7 @@ import type {
   SectionSummary,
   TrackFront,
   TrackIndex,
+  UpdateNotes,
   WhatIfs,
 } from '#content/compiled.ts';
 import { cardFigures, withoutFigure } from './card-figures.ts';
@@ -47,7 +48,8 @@ import type { Block, Section } from '#content/lessons/section.ts';
 /**
  * Maps the name of each file to its content. The names are `track`, `front`, `module-<id>`, `cards`, `check-<id>`,
  * `card-figures`, `concepts`, `questions`, `what-ifs`, `reference`, `puzzles`, `puzzles-<id>`, `drawings`, `search`,
- * `stored-ids`, and the optional ones `optional/records`, `optional/designs`, `optional/outages` and `optional/deeper-<id>`.
+ * `stored-ids`, `update-notes`, and the optional ones `optional/records`, `optional/designs`, `optional/outages` and
+ * `optional/deeper-<id>`.
  */
 export type CompiledFiles = ReadonlyMap<string, object>;
 
@@ -64,8 +66,10 @@ export function compile(authored: Course): CompiledFiles {
   const deck = deckOf(course, paragraphs, sectionOf);
   const files = new Map<string, object>();
   files.set('track', trackIndex(course, summaries));
+  const { updateNotes = [], ...track } = written(course.track);
+  if (updateNotes.length > 0) files.set('update-notes', { notes: updateNotes } satisfies UpdateNotes);
   files.set('front', {
-    track: written(course.track),
+    track,
     records: course.records.length,
     sources: course.sources.map(written),
   } satisfies TrackFront);

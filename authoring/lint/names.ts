@@ -12,6 +12,7 @@ const positional = /^(a|p|q|b|card|item|question|section|screen|block|paragraph|
  * position.
  */
 export const namesAreSound: Rule = (course) => [
+  ...repeatedIds(course.track, 'updateNotes', course.track.value.updateNotes ?? []),
   ...course.modules.flatMap(({ module }) => {
     const sections = [...module.value.sections, ...(module.value.deeper ?? [])].map((id) => ({ id }));
     return [

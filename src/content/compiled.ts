@@ -15,7 +15,7 @@ import type { Lesson } from './lessons/lesson.ts';
 import type { Tombstone } from './ledger.ts';
 import type { Concept } from './reference/concept.ts';
 import type { Source } from './reference/source.ts';
-import type { Module, Question, Track } from './track.ts';
+import type { Module, Question, Track, UpdateNote } from './track.ts';
 import type { WorkedExample } from './reference/worked-example.ts';
 
 /** A file whose text can link to concepts and cite sources. */
@@ -175,6 +175,11 @@ export interface TrackFront {
   /** How many recorded runs the course has. */
   readonly records: number;
   readonly sources: readonly Source[];
+}
+
+/** `update-notes.json`, which only a course with such notes has. */
+export interface UpdateNotes {
+  readonly notes: readonly UpdateNote[];
 }
 
 /** A row of the table of questions to ask. */

@@ -14,6 +14,10 @@ const amount = z
   .optional();
 const colour = z.string().regex(/^#[0-9a-fA-F]{6}$/, 'a colour is written as #rrggbb');
 const reading = z.strictObject({ source: shared.source, text: shared.text });
+const updateNote = z.strictObject({
+  id: slug.describe('Devices remember a dismissed note by this id, so keep it when you only reword the note.'),
+  text: markup.describe('What has changed for someone who is already taking the course, in two or three sentences.'),
+});
 const plainPath = { start: 'Start', modules: [], end: 'Finished' };
 
 /** The front page of the track, with everything that does not belong to a module. */
@@ -39,6 +43,12 @@ export const track = z.strictObject({
     .refine((address) => z.url().safeParse(address).success, 'this is not a valid address')
     .optional()
     .describe('Where learners send reports of mistakes: a URL that begins with https:// or mailto:.'),
+  updateNotes: z
+    .array(updateNote)
+    .optional()
+    .describe(
+      'What each update has changed, newest first. Today shows a returning learner the notes that were added since they started and that they haven’t dismissed.',
+    ),
   isStrict: z
     .boolean()
     .optional()
@@ -289,6 +299,7 @@ export const questionsFile = z.strictObject({
 });
 
 export type Track = z.infer<typeof track>;
+export type UpdateNote = z.infer<typeof updateNote>;
 export type Module = z.infer<typeof moduleFile>;
 export type Trap = z.infer<typeof trapWithId>;
 export type WrittenQuestion = z.infer<typeof question>;

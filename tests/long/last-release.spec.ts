@@ -87,6 +87,8 @@ async function updateAndGoOn(page: Page): Promise<void> {
   await context.setOffline(true);
 
   expect((await stored(page)).events).toEqual(events);
+  await open(page, '');
+  await expect(page.getByRole('region', { name: 'What’s new' })).toBeVisible();
   await open(page, BEGUN);
   // The steps may have been rearranged since, so the learner goes on with the first main step that lay ahead of them.
   const places = events.filter(({ kind }) => kind === 'sectionReached') as EventOf<'sectionReached'>[];

@@ -15,6 +15,7 @@ export function startChores(services: Services, isHeld: () => boolean): void {
     // A tab of the browser cannot tell later that the app is installed.
     if (install === 'installed') dismiss('installDismissed');
   });
+  whenIdle(async () => (await import('#services/updates/update-notes.ts')).loadUpdateNotes(services.content));
   whenIdle(async () => (await import('./remember-days.ts')).keepRememberingDays(services, isHeld));
   whenIdle(async () => (await import('#services/study/old-texts.ts')).moveOldTextsToLog(services));
   whenIdle(async () => (await import('./copy-weekly.ts')).copyWeekly(services.snapshots));

@@ -8,6 +8,7 @@ import { createServices } from './create-services.ts';
 import { moveJournalToLog } from '#services/journal/journal-to-log.ts';
 import { chooseStorageNames } from '#services/device/storage-names.ts';
 import { readFirstPaint } from '#services/device/first-paint.ts';
+import { skipUpdateNotes } from '#services/device/skip-update-notes.ts';
 import { whenIdle } from '#services/device/when-idle.ts';
 import { stylesOfPage } from '#ui/styles/stylesheets.ts';
 import { applySettings } from './apply-settings.ts';
@@ -24,6 +25,8 @@ export async function start(): Promise<void> {
   // This opens the database, which takes a while. On a first visit, its code would compete with the page's own.
   const isReturning = readFirstPaint().isReturning === true;
   if (isReturning) applySettings(services);
+  // This can't wait for the chores, because by then a restore or a sync may have made the learner a returning one.
+  else skipUpdateNotes();
   const opening = openPage(currentPath(), services.content);
   // The first question can be answered without the whole stylesheet, but what follows the answer cannot be shown.
   const isFirstQuestion = !isReturning && root.matches('[data-path="/"]') && !root.querySelector('[aria-busy], font');

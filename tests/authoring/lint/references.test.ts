@@ -169,6 +169,11 @@ describe('an id must be', () => {
       `${paths.section}: screens[].blocks: the id two-are-enough is used more than once`,
     ],
     [
+      'unique among the update notes',
+      ({ track }) => (track.updateNotes = ['It is back.', 'It is gone.'].map((text) => ({ id: 'ferry', text }))),
+      `${paths.track}: updateNotes: the id ferry is used more than once`,
+    ],
+    [
       'unique among the options',
       ({ items }) => Object.assign((items[0]?.kind === 'single' && items[0].options[1]) || {}, { id: 'anchor' }),
       `${paths.items}: items[0].options: the id anchor is used more than once`,

@@ -16,6 +16,7 @@ import type {
   SearchFile,
   TrackFront,
   TrackIndex,
+  UpdateNotes,
   WhatIfs,
 } from '#content/compiled.ts';
 
@@ -43,6 +44,8 @@ export function namedContent(names: ReadonlySet<string>, read: (name: string) =>
     track: () => readRequired<TrackIndex>('track'),
     /** The content of the track page. */
     front: () => readRequired<TrackFront>('front'),
+    /** `undefined` for a course that has none. */
+    updateNotes: () => readOptional<UpdateNotes>('update-notes'),
     /** `undefined` for a module that is not in the track. */
     module: (id: string) => readOptional<ModuleContent>(`module-${id}`),
     /** `undefined` for a module without deeper sections. */

@@ -32,6 +32,7 @@ const plainNames = {
   reminderHour: 'quorum.reminder-hour',
   sevenDaysDismissed: 'quorum.seven-days-dismissed',
   offlineDismissed: 'quorum.offline-dismissed',
+  seenUpdateNotes: 'quorum.seen-update-notes',
 } as const;
 
 /**

@@ -5,6 +5,7 @@ import { dayWords } from '#features/words/date-words.ts';
 import type { Day } from '#planner/day.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
+import { unseenUpdateNotes } from '#services/updates/unseen-update-notes.ts';
 import { Deferred } from '#ui/layout/deferred.tsx';
 import { useMedia } from '#ui/layout/use-media.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
@@ -37,6 +38,7 @@ interface ReturningProps {
 const loadCoursePath = async () => (await import('./course-path.tsx')).CoursePath;
 const loadOtherCourse = async () => (await import('#features/backup/other-course-notice.tsx')).OtherCourseNotice;
 const loadAfterCourse = async () => (await import('./after-course.tsx')).AfterCourse;
+const loadUpdateNotes = async () => (await import('./update-notes.tsx')).UpdateNotes;
 
 /** What a returning learner sees: what to do today and, on a wide screen, their path through the course. */
 export function Returning({ track, onVisitor }: ReturningProps) {
@@ -46,6 +48,7 @@ export function Returning({ track, onVisitor }: ReturningProps) {
   const visitor = visitorOf(state, error);
   const answered = state?.answered ?? null;
   const day = state?.day;
+  const notes = unseenUpdateNotes.value;
   useLayoutEffect(takeOverLink, [visitor]);
   useLayoutEffect(() => onVisitor(visitor, answered, day && <Week day={day} />), [visitor, answered, day]);
   return (
@@ -53,6 +56,7 @@ export function Returning({ track, onVisitor }: ReturningProps) {
       <StorageNotice error={error} onRetry={() => void model.load()} />
       {visitor === 'first' && <ProgressFromSafari />}
       {day && <DayView day={day} />}
+      {day && notes.length > 0 && <Deferred load={loadUpdateNotes} props={{ notes }} />}
     </>
   );
 }

@@ -1,0 +1,41 @@
+/**
+ * Remembers which of the course's update notes this device has seen. A note is identified by its own id instead of the
+ * app's version, because an author can publish new content without a new app, and reword a note without repeating it.
+ */
+import type { UpdateNote } from '#content/track.ts';
+import type { ContentService } from '#services/content/content-service.ts';
+import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
+import { keepText, keptText } from '#services/device/kept-text.ts';
+import { ALL_UPDATE_NOTES } from '#services/device/skip-update-notes.ts';
+import { unseenUpdateNotes } from './unseen-update-notes.ts';
+
+/** If nothing is stored, the learner comes from 1.7.0 or earlier, so every note is new to them. */
+export async function loadUpdateNotes(content: ContentService): Promise<void> {
+  const file = await content.updateNotes().catch(nullIfUnavailable);
+  // The next start tries again.
+  if (file === null) return;
+  const notes = file?.notes ?? [];
+  if (keptText('localStorage', 'seenUpdateNotes') === ALL_UPDATE_NOTES) saveSeenIds(notes.map(({ id }) => id));
+  const seenIds = readSeenIds();
+  unseenUpdateNotes.value = notes.filter(({ id }) => !seenIds.includes(id));
+}
+
+/** If storage is denied or full, the notes return at the next start. */
+export function dismissUpdateNotes(notes: readonly UpdateNote[]): void {
+  saveSeenIds([...new Set([...readSeenIds(), ...notes.map(({ id }) => id)])]);
+  unseenUpdateNotes.value = [];
+}
+
+function readSeenIds(): readonly string[] {
+  try {
+    const ids: unknown = JSON.parse(keptText('localStorage', 'seenUpdateNotes') ?? '[]');
+    return Array.isArray(ids) ? ids : [];
+  } catch {
+    // If the stored text isn't valid, the worst outcome is that a note appears once more.
+    return [];
+  }
+}
+
+function saveSeenIds(ids: readonly string[]): void {
+  keepText('localStorage', 'seenUpdateNotes', JSON.stringify(ids));
+}

@@ -1,0 +1,65 @@
+import type { VNode } from 'preact';
+import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import { counted } from '#base/counted.ts';
+import type { UpdateNote } from '#content/track.ts';
+import { useCollection } from '#features/memory/use-collection.ts';
+import { Prose } from '#figures/prose.tsx';
+import { findRetiredCards, RETIRED_CARDS_PATH } from '#services/cards/retired-cards.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { dismissUpdateNotes } from '#services/updates/update-notes.ts';
+import { IconButton } from '#ui/controls/icon-button.tsx';
+import { announce } from '#ui/layout/live-region.tsx';
+import { observeSize } from '#ui/layout/observe-size.ts';
+import { onWindowEvents } from '#ui/layout/window-event.ts';
+import css from './update-notes.module.css';
+
+interface UpdateNotesProps {
+  readonly notes: readonly UpdateNote[];
+}
+
+/** What has changed in the course. It waits for the learner's cards, because a link that arrived later would move it. */
+export function UpdateNotes({ notes }: UpdateNotesProps): VNode | null {
+  const collection = useCollection();
+  return collection && <NotesPanel notes={notes} retiredCount={findRetiredCards(collection).length} />;
+}
+
+function NotesPanel({ notes, retiredCount }: UpdateNotesProps & { readonly retiredCount: number }): VNode {
+  const headingId = useId();
+  const panel = useRef<HTMLElement>(null);
+  useLayoutEffect(() => keepBelowButtons(panel.current), []);
+  useLayoutEffect(() => announce('Quorum has been updated. See What’s new on this page.'), []);
+  return (
+    <section class={css.panel} ref={panel} aria-labelledby={headingId} data-print="no">
+      <h2 id={headingId}>What’s new</h2>
+      {notes.map(({ id, text }) => (
+        <Prose key={id} as="p" text={text} />
+      ))}
+      {retiredCount > 0 && (
+        <a class={css.retired} href={href(RETIRED_CARDS_PATH)}>
+          See {counted(retiredCount, 'retired card')}
+        </a>
+      )}
+      <IconButton icon="cross" label="Dismiss what’s new" onClick={() => dismissUpdateNotes(notes)} />
+    </section>
+  );
+}
+
+/**
+ * Sets `--overhang`, the part of the panel that doesn't fit below the buttons while the page is scrolled to its top.
+ * Returns a function that stops this.
+ */
+function keepBelowButtons(panel: HTMLElement | null): (() => void) | undefined {
+  const page = panel?.closest('main');
+  if (!panel || !page) return undefined;
+  const measure = (): void => {
+    // `Button` gives its links this attribute, which ordinary links don't have.
+    const bottomsPx = [...page.querySelectorAll('button, a[data-print=no]')]
+      .filter((button) => panel.previousElementSibling?.contains(button))
+      .map((button) => button.getBoundingClientRect())
+      .filter(({ top }) => top + scrollY < innerHeight)
+      .map(({ bottom }) => bottom + scrollY);
+    panel.style.setProperty('--overhang', `${Math.max(0, ...bottomsPx) + panel.offsetHeight - innerHeight}px`);
+  };
+  const stops = [observeSize(page, measure), onWindowEvents({ resize: measure })];
+  return () => stops.forEach((stop) => stop());
+}

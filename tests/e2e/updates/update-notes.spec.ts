@@ -1,0 +1,52 @@
+/** The note on Today that explains an update. `tests/long/last-release.spec.ts` gets it by really updating. */
+import type { Locator, Page } from '@playwright/test';
+import { expect, open, test } from '../support/app-test.ts';
+import { restoreStudiedWeeks, storeStudiedWeeks } from '../support/studied-weeks.ts';
+
+test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block', reducedMotion: 'reduce' });
+
+const SEEN_KEY = 'quorum.seen-update-notes';
+/** Longer than the room below Today's button. */
+const notes = ['bridge', 'ferry'].map((id) => ({ id, text: `The ${id} is back. `.repeat(10).trim() }));
+
+const findNote = (page: Page): Locator => page.getByRole('region', { name: 'What’s new' });
+const readSeenIds = (page: Page): Promise<string | null> => page.evaluate((key) => localStorage.getItem(key), SEEN_KEY);
+const measurePlaces = (page: Page): Promise<readonly string[]> =>
+  page
+    .locator('main :is(h1, a, button):not([data-print=no] *)')
+    .evaluateAll((all) => all.map((each) => JSON.stringify(each.getBoundingClientRect())));
+
+test('a fresh install that restores a backup before the notes have loaded gets no note', async ({ page, site }) => {
+  await page.route('**/content/update-notes-*.json', (route) => route.abort());
+  await restoreStudiedWeeks(page, site.url);
+  await page.route('**/content/update-notes-*.json', (route) => route.fulfill({ json: { notes } }));
+  await open(page, '');
+  await expect.poll(() => readSeenIds(page)).toBe('["bridge","ferry"]');
+  await expect(page.getByRole('group', { name: 'Installing' })).toBeVisible();
+  await expect(findNote(page)).toHaveCount(0);
+});
+
+test('the note arrives late, moves nothing, leaves the button free, and can be dismissed', async ({ page, site }) => {
+  await storeStudiedWeeks(page, site.url);
+  await page.addInitScript((key) => localStorage.removeItem(key), SEEN_KEY);
+  let release = (): void => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route('**/content/update-notes-*.json', (route) =>
+    released.then(() => route.fulfill({ json: { notes } })),
+  );
+  await open(page, '');
+  const button = page.locator('main [data-primary]');
+  await expect(page.getByRole('group', { name: 'Installing' })).toBeVisible();
+  const before = await measurePlaces(page);
+  release();
+  await expect(findNote(page).getByRole('heading')).toBeInViewport({ ratio: 1 });
+  expect(await measurePlaces(page)).toEqual(before);
+  const { y, height } = (await button.boundingBox())!;
+  await expect.poll(async () => (await findNote(page).boundingBox())!.y).toBeGreaterThanOrEqual(y + height);
+  await expect(findNote(page).getByRole('paragraph')).toHaveText(notes.map(({ text }) => text));
+
+  await findNote(page).getByRole('button').press('Enter');
+  await expect(findNote(page)).toHaveCount(0);
+  await expect(page.locator('main :focus')).toBeVisible();
+  expect(await readSeenIds(page)).toBe('["bridge","ferry"]');
+});
