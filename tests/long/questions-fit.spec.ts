@@ -1,6 +1,7 @@
 /**
  * Opens the questions, and the longest drill of each family and level, in a check on a small phone. The buttons must
- * never cover an answer, and only a question with a diagram may be so long that the learner has to scroll.
+ * never cover an answer, and only a question with a diagram may be so long that the learner has to scroll. In
+ * landscape, the whole question and the start of its answers must be in view.
  */
 import type { Page } from '@playwright/test';
 import { refersToOthers } from '#assessment/last-options.ts';
@@ -62,6 +63,26 @@ const isTooWide = (page: Page): Promise<boolean> =>
     return hasWideTable || overflows(question);
   });
 
+/** How much of the first answer control is in view, and how much of the question is not. */
+const measureLandscape = (page: Page): Promise<{ readonly answerPx: number; readonly cutPx: number }> =>
+  page.getByRole('article').evaluate((question) => {
+    const controls = [...question.querySelectorAll('label, button, input[type=text], select')];
+    const control = controls.find((each) => !each.closest('[data-diagram]')) ?? controls[0];
+    return {
+      answerPx: innerHeight - control!.getBoundingClientRect().top - scrollY,
+      cutPx: question.querySelector('h1')!.getBoundingClientRect().bottom + scrollY - innerHeight,
+    };
+  });
+
+async function expectToFitLandscape(page: Page): Promise<void> {
+  await page.setViewportSize({ width: phone.height, height: phone.width });
+  const { answerPx, cutPx } = await measureLandscape(page);
+  expect.soft(cutPx, 'the question is cut off in landscape').toBeLessThanOrEqual(0);
+  expect.soft(answerPx, 'no answer is in view in landscape').toBeGreaterThanOrEqual(44);
+  await page.setViewportSize({ width: 568, height: 320 });
+  await expect.poll(() => isTooWide(page), 'it is too wide for 568 px').toBe(false);
+}
+
 async function expectToFit(page: Page, module: string, item: Item): Promise<void> {
   await askOnly(page, checkBank(module), item);
   const { coveredPx, neededPx } = await measure(page);
@@ -70,6 +91,7 @@ async function expectToFit(page: Page, module: string, item: Item): Promise<void
   await page.setViewportSize({ ...phone, width: 320 });
   // A picture measures its room, and then draws itself again.
   await expect.poll(() => isTooWide(page), 'it is too wide for 320 px').toBe(false);
+  await expectToFitLandscape(page);
 }
 
 const modules = ['5.1', '5.2', '5.3'];

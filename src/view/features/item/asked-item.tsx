@@ -81,8 +81,8 @@ export function AskedItem({
     hintId,
   ];
   return (
-    <article class={`stack roomy ${styles.item}`} data-answered={isAnswered}>
-      <div class="stack">
+    <article class={`stack roomy ${styles.item}`} data-answered={isAnswered} data-kind={item.kind}>
+      <div class={`stack ${styles.prompt}`}>
         {kicker !== undefined && (
           <p class={`kicker ${styles.above}`} id={`${id}-position`}>
             {kicker}
