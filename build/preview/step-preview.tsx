@@ -22,7 +22,7 @@ interface StepPreviewProps {
   readonly answer?: StepAnswer | undefined;
 }
 
-const nowhere: Exits = { onNext: () => {}, onOnePage: () => {}, onBack: undefined, onSkipSection: undefined };
+const nowhere: Exits = { onNext: () => {}, onBack: undefined, onSkipSection: undefined };
 
 /** A step as its section shows it. */
 function StepPreview({ services, content, section, step, answer }: StepPreviewProps) {
