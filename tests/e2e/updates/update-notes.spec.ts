@@ -47,6 +47,6 @@ test('the note arrives late, moves nothing, leaves the button free, and can be d
 
   await findNote(page).getByRole('button').press('Enter');
   await expect(findNote(page)).toHaveCount(0);
-  await expect(page.locator('main :focus')).toBeVisible();
+  await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
   expect(await readSeenIds(page)).toBe('["bridge","ferry"]');
 });

@@ -8,6 +8,7 @@ import { findRetiredCards, RETIRED_CARDS_PATH } from '#services/cards/retired-ca
 import { href } from '#services/device/navigation-service.ts';
 import { dismissUpdateNotes } from '#services/updates/update-notes.ts';
 import { IconButton } from '#ui/controls/icon-button.tsx';
+import { moveFocus } from '#ui/layout/focus.ts';
 import { announce } from '#ui/layout/live-region.tsx';
 import { observeSize } from '#ui/layout/observe-size.ts';
 import { onWindowEvents } from '#ui/layout/window-event.ts';
@@ -28,6 +29,11 @@ function NotesPanel({ notes, retiredCount }: UpdateNotesProps & { readonly retir
   const panel = useRef<HTMLElement>(null);
   useLayoutEffect(() => keepBelowButtons(panel.current), []);
   useLayoutEffect(() => announce('Quorum has been updated. See What’s new on this page.'), []);
+  const dismiss = (): void => {
+    // This may be the learner's first input, and the app only starts handing the focus on after that.
+    moveFocus(document.querySelector<HTMLElement>('main h1'));
+    dismissUpdateNotes(notes);
+  };
   return (
     <section class={css.panel} ref={panel} aria-labelledby={headingId} data-print="no">
       <h2 id={headingId}>What’s new</h2>
@@ -39,7 +45,7 @@ function NotesPanel({ notes, retiredCount }: UpdateNotesProps & { readonly retir
           See {counted(retiredCount, 'retired card')}
         </a>
       )}
-      <IconButton icon="cross" label="Dismiss what’s new" onClick={() => dismissUpdateNotes(notes)} />
+      <IconButton icon="cross" label="Dismiss what’s new" onClick={dismiss} />
     </section>
   );
 }
