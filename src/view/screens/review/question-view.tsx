@@ -7,12 +7,15 @@ import { UnscoredQuestion } from '#features/item/unscored-question.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import type { QuestionWork } from '#features/item/open-item.ts';
 import { canAnswer } from './question-steps.ts';
-import type { ReviewModel } from './review-model.ts';
 import type { QuestionAnswer, ReviewQuestion } from './review-question.ts';
+import type { ReviewState } from './review-state.ts';
 
 interface QuestionViewProps {
   readonly question: ReviewQuestion;
-  readonly model: ReviewModel;
+  readonly state: ReviewState;
+  readonly onAnswer: (isRight: boolean) => unknown;
+  readonly onSkip: () => void;
+  readonly onNext: () => void;
   readonly onLookUp: () => void;
 }
 
@@ -26,9 +29,8 @@ const kickers: Readonly<Record<ReviewQuestion['kind'], string>> = {
 const savedWork = new WeakMap<ReviewQuestion, QuestionWork>();
 
 /** One of a review's questions. After the answer, its explanation stays until the learner goes on. */
-export function QuestionView({ question, model, onLookUp }: QuestionViewProps): VNode {
+export function QuestionView({ question, state, onAnswer, onSkip, onNext, onLookUp }: QuestionViewProps): VNode {
   const { kind, item, module } = question;
-  const state = model.state.value;
   const answer = state.answers.get(question);
   const today = studyDayOf(useServices().clock.now());
   const nextReview = state.review && describeDue(nextReviewDay(state.review.collection.settings, today + 1), today);
@@ -43,13 +45,13 @@ export function QuestionView({ question, model, onLookUp }: QuestionViewProps): 
       comesBack={kind === 'missed' ? nextReview : null}
       isWaiting={!canAnswer(state)}
       hint={formatHint(question, answer)}
-      onRight={() => void model.answer(true)}
-      onMissed={() => void model.answer(false)}
-      onSkip={kind === 'quiz' ? model.skipQuestion : undefined}
-      onNext={model.closeQuestion}
+      onRight={() => onAnswer(true)}
+      onMissed={() => onAnswer(false)}
+      onSkip={kind === 'quiz' ? onSkip : undefined}
+      onNext={onNext}
     >
       {kind !== 'quiz' && !answer && (
-        <Button variant="quiet" onClick={model.skipQuestion}>
+        <Button variant="quiet" onClick={onSkip}>
           Show the card instead
         </Button>
       )}

@@ -109,7 +109,18 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
         <Deferred load={loadSetAsideNotice} props={{ words: notice.words, onUndo: () => undo(model) }} />
       )}
       {question && (
-        <Deferred key={question.item.id} load={loadQuestionView} props={{ question, model, onLookUp: pause }} />
+        <Deferred
+          key={question.item.id}
+          load={loadQuestionView}
+          props={{
+            question,
+            state: model.state.value,
+            onAnswer: model.answer,
+            onSkip: model.skipQuestion,
+            onNext: model.closeQuestion,
+            onLookUp: pause,
+          }}
+        />
       )}
       {card && menu && (
         <Deferred
