@@ -26,8 +26,10 @@ const readers: readonly (readonly [module: string, reads: readonly string[]])[] 
   ['tests/build/changed.test.ts', NOTHING],
   ['tests/build/command-line.test.ts', NOTHING],
   ['tests/build/content-plugin.test.ts', NOTHING],
+  ['tests/build/precache-list.test.ts', NOTHING],
   ['tests/build/run-steps.test.ts', ['tests/e2e/support/release-tags.ts']],
   ['tests/build/serve.test.ts', NOTHING],
+  ['tests/build/served-site.test.ts', NOTHING],
   [
     'tests/build/set-up.test.ts',
     ['build/commands/', 'tests/support/', 'README.md', 'CONTRIBUTING.md', 'docs/hosting.md'],

@@ -35,9 +35,6 @@ export function run(command, args, env) {
   return status === null ? 1 : status;
 }
 
-/** Runs a program from one of the installed packages. */
-export const runLocal = (name, args, env) => run(localProgram(name), args, env);
-
 /** The range is Vite's. Outside it, npm leaves out Vite's native code without an error, and the build then fails. */
 export function requireNode() {
   const [major, minor] = process.versions.node.split('.').map(Number);

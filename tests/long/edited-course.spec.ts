@@ -18,7 +18,7 @@ const scratch = join(root, '.cache/edited-courses');
 const stoppers: (() => Promise<unknown>)[] = [];
 
 async function start(folder: string): Promise<Started> {
-  const env = { ...usersEnvironment, COURSE: folder, BASE_PATH: '/', SKIP_BROWSER_CHECK: '1' };
+  const env = { ...usersEnvironment, COURSE: folder, BASE_PATH: '/' };
   const server = spawn(process.execPath, ['build/commands/start.mjs', '--port', '0'], { cwd: root, env });
   const ended = once(server, 'close');
   stoppers.push(() => (server.kill(), ended));
@@ -129,6 +129,13 @@ test('our course is served with the additions, and the warnings say what to writ
     await expect(page.locator('main')).toContainText(text);
   }
   expect(errors).toEqual([]);
+});
+
+test('a second npm start serves the same site without building it, and repeats its warnings', async () => {
+  const again = await start(course);
+  expect(again.output).not.toContain('Building the site');
+  expect(again.output).toMatch(/The content has \d+ warnings:/);
+  expect(await textAt(`${again.url}version.json`)).toBe(await textAt(`${ours.url}version.json`));
 });
 
 test('the content that npm start has cached still fails the check, and stops a build', () => {
