@@ -33,10 +33,14 @@ export function inStoryWords<State, Move>(game: Game<State, Move>, system: Puzzl
 /** The keys of a board or a run whose texts are read by the code, and not by people. */
 const IDENTIFIERS = new Set(['id', 'key', 'kind', 'on', 'status', 'mark', 'column', 'tone', 'from', 'to', 'node']);
 
+/** A board rewords every possible move, so each story's pattern is only built once. */
+const patterns = new WeakMap<NonNullable<Words>, RegExp>();
+
 /** Replaces the words in a text, or in all texts of a board or a run. What has been put in is not replaced again. */
 export function reworded<Shown>(shown: Shown, words: Words): Shown {
   if (!words) return shown;
-  const pattern = patternOf(words);
+  const pattern = patterns.get(words) ?? patternOf(words);
+  patterns.set(words, pattern);
   const replace = (value: unknown): unknown => {
     if (typeof value === 'string') return value.replaceAll(pattern, (phrase) => words[phrase] ?? phrase);
     if (Array.isArray(value)) return value.map(replace);

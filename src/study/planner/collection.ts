@@ -52,8 +52,9 @@ export function memoized<Value extends object>(rule: (collection: Collection) =>
 }
 
 /** In teaching order. */
-export const courseRowsOf = ({ deck, rows }: Collection): readonly CardRow[] =>
-  deck.cards.flatMap(({ id }) => rows.get(id) ?? []);
+export const courseRowsOf = memoized(({ deck, rows }): readonly CardRow[] =>
+  deck.cards.flatMap(({ id }) => rows.get(id) ?? []),
+);
 
 /** The own cards that the learner has done something with, rather than only imported. */
 export const ownRowsOf = memoized(({ rows }): readonly CardRow[] =>

@@ -6,8 +6,9 @@ import { isBuried } from '#scheduling/next-day.ts';
 import type { QueuedCard } from '#scheduling/session.ts';
 import { type Instant, dayStartMs } from '#scheduling/study-day.ts';
 import { type Collection, memoized } from './collection.ts';
-import { countOfDue } from './due-cards.ts';
+import { cardsToRetry, countOfDue } from './due-cards.ts';
 import { deadlineCards } from './new-cards.ts';
+import { withRetries } from './order.ts';
 import { hasOwedNewCards } from './owed-cards.ts';
 import { queueOf, reviewOf } from './review.ts';
 import { type DayPlan, type ReviewFacts, type ReviewTask, dayPlan } from './tasks.ts';
@@ -38,7 +39,7 @@ function reviewFacts(collection: Collection, now: Instant): ReviewFacts {
   const untaught = Math.max(0, planned.perDay - planned.introducedToday - planned.cards.length);
   return {
     waiting: entries.length,
-    retries: reviewOf(collection).entries.length - entries.length,
+    retries: withRetries(entries, cardsToRetry(collection), time.leftMs).length - entries.length,
     isOwed: countOfDue(due) > 0 || hasOwedNewCards(collection, now),
     reviewed: studyRows.cardRows.filter(({ reviewDay }) => reviewDay === today).length,
     // A postponed card still counts if a lesson or a check has graded it since.

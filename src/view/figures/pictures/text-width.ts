@@ -60,13 +60,21 @@ function wrapText(text: string, roomPx: number, font: Font): string[] {
 export function balanced(text: string, roomPx: number, font: Font): string[] {
   let best = wrapText(text, roomPx, font);
   if (best.length === 1) return best;
-  for (let room = roomPx - 6; room > 0; room -= 6) {
+  const widestWordPx = measureWidest(piecesOf(text), font);
+  let widestLinePx = measureWidest(best, font);
+  for (let room = roomPx - 6; room > 0 && room >= widestWordPx; room -= 6) {
+    // As long as every line still fits, wrapping again would give the same lines.
+    if (room >= widestLinePx) continue;
     const narrower = wrapText(text, room, font);
-    if (narrower.length > best.length || !isWhole(text, room, font)) break;
+    if (narrower.length > best.length) break;
     best = narrower;
+    widestLinePx = measureWidest(best, font);
   }
   return best;
 }
+
+const measureWidest = (texts: readonly string[], font: Font): number =>
+  Math.max(...texts.map((text) => textWidth(text.trimEnd(), font)));
 
 function broken(piece: string, roomPx: number, font: Font): string[] {
   if (textWidth(piece.trimEnd(), font) <= roomPx) return [piece];
