@@ -10,15 +10,17 @@ import { deserialize, serialize } from 'node:v8';
 import { buildContent, type BuiltContent } from '#authoring/build-content.ts';
 import type { Course } from '#authoring/course.ts';
 import { courseFolder } from '#authoring/course-folder.ts';
-import { assertDrillRunsAreFresh } from '#authoring/prove/drill-runs.ts';
+import { assertDrillRunsAreFresh, drillRunsPath } from '#authoring/prove/drill-runs.ts';
 import { issueReport } from '#authoring/verdict.ts';
 import { hashWithCourse } from './build-id.ts';
+import { hashFiles } from './commands/file-hash.mjs';
 import { filesLoadedWith } from './import-graph.ts';
 
 export type CompiledContent = Omit<BuiltContent, 'course'>;
 
 const compiler = 'authoring/build-content.ts';
 const drillSearch = 'authoring/prove/drill-runs.ts';
+const cacheFolder = 'node_modules/.cache/quorum-content';
 
 export function compiledContent(root: string): CompiledContent {
   // A folder that holds nothing but content, as in some tests, has no code from which to tell that the result is old.
@@ -47,23 +49,28 @@ function cacheFilesOf(root: string): CacheFiles {
   const code = new Set([compiler, drillSearch].flatMap((entry) => filesLoadedWith(root, entry)));
   // Issues name their files by path, so a copy of the course in another folder needs its own entry.
   const inputs = [hashWithCourse(root, ['package-lock.json', ...code]), relative(root, courseFolder(root))];
-  const name = join(
-    root,
-    'node_modules/.cache/quorum-content',
-    createHash('sha256').update(inputs.join()).digest('hex'),
-  );
+  const name = join(root, cacheFolder, createHash('sha256').update(inputs.join()).digest('hex'));
   // A newer Node may write a format that an older one cannot read.
   return { compiled: `${name}.json`, parsed: `${name}.${process.versions.v8}` };
 }
 
 function buildAndCache(root: string, files: CacheFiles): BuiltContent {
-  assertDrillRunsAreFresh(root);
+  checkDrillRunsOnce(root);
   const built = buildContent(root);
   const { course, ...compiled } = built;
   if (course === undefined) return built;
   writeWhole(files.parsed, serialize(course));
   writeWhole(files.compiled, JSON.stringify(compiled));
   return built;
+}
+
+/** The search doesn't depend on the course, so it isn't repeated for an edit or for another course. */
+function checkDrillRunsOnce(root: string): void {
+  const inputs = hashFiles(root, ['package-lock.json', drillRunsPath, ...filesLoadedWith(root, drillSearch)]);
+  const mark = join(root, cacheFolder, `${inputs}.drills`);
+  if (existsSync(mark)) return;
+  assertDrillRunsAreFresh(root);
+  writeWhole(mark, '');
 }
 
 /** Another build may read the file at any moment, so it gets its name only when it is complete. */
