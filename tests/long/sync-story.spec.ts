@@ -1,4 +1,4 @@
-/** Three browsers study and write, lose answers and tabs, and end in step, through each of the real servers. */
+/** Three browsers study and write, lose answers and tabs, and end in step, through a real bucket and a real repository. */
 import type { Page } from '@playwright/test';
 import { startGarage } from '#tests/support/sync/garage.ts';
 import { startGitea } from '#tests/support/sync/gitea.ts';
@@ -21,7 +21,6 @@ async function syncOn(page: Page): Promise<void> {
 for (const [name, start] of [
   ['garage', startGarage],
   ['gitea', startGitea],
-  ['seaweedfs', startSeaweedFs],
 ] as const) {
   test(`three devices stay in step through ${name}`, async ({ page: laptop, context, browser, site }) => {
     const reason = reasonToSkip(name);
@@ -86,3 +85,23 @@ for (const [name, start] of [
     }
   });
 }
+
+// The story is the same for every bucket, and `sync-servers.test.ts` covers this server's API. Only its CORS needs a browser.
+test('a browser can write, replace and read files on seaweedfs', async ({ page: laptop, browser, site }) => {
+  const reason = reasonToSkip('seaweedfs');
+  test.skip(reason !== null, reason ?? '');
+  const server = await startSeaweedFs(new URL(site.url).origin);
+  const phone = await browser.newPage({ baseURL: site.url });
+  try {
+    await restoreStudiedWeeks(laptop, site.url);
+    await enterAccess(laptop, (await server.newStorage()).access);
+    await expect(status(laptop)).toContainText(/Sent \d+ answers and changes/);
+    const code = await shownCode(laptop);
+    await renameReview(laptop, 'Changed after the first sync');
+    await syncOn(laptop);
+    await join(phone, code);
+    expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
+  } finally {
+    await Promise.all([phone.close(), server.stop()]);
+  }
+});
