@@ -68,7 +68,9 @@ export const plainTextRelease: Build = releaseOf(PLAIN_TEXT_RELEASE);
 
 function pack(folder: string): void {
   mkdirSync(folder, { recursive: true });
-  const options = { cwd: root, env: usersEnvironment, shell: process.platform === 'win32', stdio: 'pipe' } as const;
+  // The build of `dist` checks the same code for old browsers.
+  const env = { ...usersEnvironment, SKIP_BROWSER_CHECK: '1' };
+  const options = { cwd: root, env, shell: process.platform === 'win32', stdio: 'pipe' } as const;
   execFileSync('npm', ['pack', '--pack-destination', folder], options);
   renameSync(join(folder, readdirSync(folder)[0] ?? ''), join(folder, 'quorum.tgz'));
   cpSync(packagedSite, join(folder, 'site'), { recursive: true });
