@@ -8,6 +8,16 @@ import { NOTE_STYLES, randomNotes } from '../support/random-notes.ts';
 
 test.use({ deviceScaleFactor: 1, isMobile: false });
 
+/** A list whose items are all empty is stored like the typed answer "1.", so a card shows its markers as text. */
+const EMPTY_LIST = /(?:^|\n\n)(?:(?:\d+[.)]|[-*+])\s*?)+(?:\n\n|$)/;
+
+/** Makes a line with a lone marker the same whether it's drawn or typed. The indents go too, because they're relative to it. */
+const flattenMarkers = (lines: string): string =>
+  lines
+    .replaceAll(/^ +/gm, '')
+    .replaceAll(/^⟨?(\d+)[.)]⟩?$/gm, '$1.')
+    .replaceAll(/^(?:⟨[•◦▪]⟩|[-*+])$/gm, '-');
+
 /** The shortest notes whose cards differ from them, and the lines of all notes. */
 async function judge(page: Page, notes: readonly string[], css: string) {
   const linesOf = await openJudge(page);
@@ -21,7 +31,9 @@ async function judge(page: Page, notes: readonly string[], css: string) {
   const [ofNotes, ofCards] = [await linesOf(notes.map((html) => ({ html, css }))), await linesOf(cards)];
   const differing = notes
     .map((html, at) => ({ html, stored: cards[at]!.text.prompt, note: ofNotes[at], card: ofCards[at] }))
-    .filter(({ note, card }) => note !== card)
+    .filter(({ stored, note = '', card = '' }) =>
+      EMPTY_LIST.test(stored) ? flattenMarkers(note) !== flattenMarkers(card) : note !== card,
+    )
     .sort((one, other) => one.html.length - other.html.length);
   return { ofNotes, differing: { count: differing.length, shortest: differing.slice(0, 8) } };
 }
