@@ -3,7 +3,8 @@ import { writeFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
 import type { LogEvent } from '#progress/log/event.ts';
 import { shippedSchemas } from '#tests/device/storage/shipped-schemas.ts';
-import { halfReplaced, nextVersion, startScript, thisVersion } from '../e2e/support/builds.ts';
+import { lacksHistory } from '#tests/support/other-commits.ts';
+import { halfReplaced, lastRelease, nextVersion, startScript, thisVersion } from '../e2e/support/builds.ts';
 import { studiedBackup } from '../e2e/support/studied-weeks.ts';
 import { test } from './engine-test.ts';
 import {
@@ -64,21 +65,32 @@ test(
   },
 );
 
-test('one tap installs a new version, and the whole log is still there', async ({ site, newDevice }) => {
-  const device = await newDevice();
-  const { screen } = device;
-  await bringStudiedWeeks(screen, site.url);
-  await expect.poll(() => isInstalled(screen)).toBe(true);
-  const before = await logOf(screen);
-  const version = () => screen.evaluate(`document.querySelector('link[data-late]')?.getAttribute('href')`);
-  await site.replace(nextVersion);
-  await screen.open(site.url);
-  expect(await version()).toBe(startScript(thisVersion));
-  await applyUpdate(screen);
-  // A page cannot be evaluated while it reloads.
-  await expect(async () => expect(await version()).toBe(startScript(nextVersion))).toPass();
-  expect(await logOf(screen)).toEqual(before);
-});
+for (const [name, installedVersion, newVersion] of [
+  ['this version', thisVersion, nextVersion],
+  ['the last release', lastRelease, thisVersion],
+] as const) {
+  test(`one tap updates ${name}, which keeps the whole log and then works offline`, async ({ site, newDevice }) => {
+    test.skip(installedVersion === lastRelease && lacksHistory(lastRelease.id), 'The history lacks the last release.');
+    await site.replace(installedVersion);
+    const { screen } = await newDevice();
+    await bringStudiedWeeks(screen, site.url);
+    await expect.poll(() => isInstalled(screen)).toBe(true);
+    const before = await logOf(screen);
+    const version = () => screen.evaluate(`document.querySelector('link[data-late]')?.getAttribute('href')`);
+    await site.replace(newVersion);
+    await screen.open(site.url);
+    expect(await version()).toBe(startScript(installedVersion));
+    await applyUpdate(screen);
+    // A page cannot be evaluated while it reloads.
+    await expect(async () => expect(await version()).toBe(startScript(newVersion))).toPass();
+    expect(await logOf(screen)).toEqual(before);
+
+    await site.close();
+    await screen.open(`${site.url}review/`);
+    await gradeCard(screen);
+    expect(await logOf(screen)).toHaveLength(before.length + 1);
+  });
+}
 
 test('the app takes over the complete log of every earlier release', async ({ site, newDevice }) => {
   const { screen } = await newDevice();
