@@ -12,6 +12,7 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { append, grade } from '#tests/support/studying.ts';
+import { sampleOrWhole } from '#tests/support/sweep.ts';
 
 type Links = Record<string, string>;
 
@@ -205,8 +206,8 @@ test('a missed question comes back until it’s answered correctly or its card i
     expect(await finishReview(learner)).toEqual([]);
     returned += expected.length;
   });
-  await fc.assert(law, { seed: 1, numRuns: 150 });
-  expect(returned).toBeGreaterThan(100);
+  await fc.assert(law, { seed: 1, numRuns: sampleOrWhole(60, 1000) });
+  expect(returned).toBeGreaterThan(40);
 });
 
 /** What's on screen and in the log, leaving out the rows that an undo has emptied again. */
@@ -252,7 +253,7 @@ test('Undo takes back the last thing that the learner did, or is disabled', asyn
     { misses: [], daysKnown: 2 },
     [...toQuiz, 'undo', 'right', name, 'undo', 'undo'],
   ]);
-  await fc.assert(law, { seed: 1, numRuns: 150, examples });
+  await fc.assert(law, { seed: 1, numRuns: sampleOrWhole(60, 1000), examples });
   expect([...undone]).toEqual(
     expect.arrayContaining(['answer card', 'answer drill', 'skip missed', 'skip quiz', 'suspend missed']),
   );
