@@ -3,9 +3,9 @@ import { strengths, type ConceptLevel } from '#progress/memory/concept-level.ts'
 import css from './level-meter.module.css';
 import { levelWords } from './memory-words.ts';
 
-/** A concept's level as a word and up to four bars. While it's fading, they're all hollow. */
+/** A concept's level as a word and up to four bars. While it's fading, they're all grey, and the word is the warning. */
 export function LevelMeter({ level }: { readonly level: ConceptLevel | undefined }): VNode {
-  const bars = level ? strengths.indexOf(level.strength) + 1 : 0;
+  const bars = level && !level.isFading ? strengths.indexOf(level.strength) + 1 : 0;
   return (
     <span class={css.level} data-level={level?.isFading ? 'fading' : level?.strength}>
       {levelWords(level)}
@@ -13,7 +13,7 @@ export function LevelMeter({ level }: { readonly level: ConceptLevel | undefined
         {strengths.map((strength, index) => (
           <rect
             key={strength}
-            data-reached={index < bars || level?.isFading || undefined}
+            data-reached={index < bars || undefined}
             x={1 + 7 * index}
             y={11.5 - 3.5 * index}
             width="4"

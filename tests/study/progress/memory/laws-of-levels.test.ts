@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { levelWords } from '#features/memory/memory-words.ts';
 import type { EventBody } from '#progress/log/event.ts';
-import { conceptLevels, strengths, type ConceptLevel } from '#progress/memory/concept-level.ts';
+import { conceptLevels, isRecallLow, strengths, type ConceptLevel } from '#progress/memory/concept-level.ts';
 import { DAY_MS, studyDayOf } from '#scheduling/study-day.ts';
 import { cardGraded, previewGrades } from '#services/study/grading.ts';
 import { readCollection } from '#services/study/read-collection.ts';
@@ -13,7 +13,7 @@ import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { sampleOrWhole } from '#tests/support/sweep.ts';
 
-const content = fixtureContent(withManyCards(6));
+const content = fixtureContent(withManyCards(14));
 const cards = (await content.deck()).cards.map(({ id }) => id);
 const recalls = ['hard', 'good', 'good', 'good', 'easy'] as const;
 const kinds = [
@@ -35,7 +35,7 @@ const visit = fc.record({
   device: fc.nat(1),
   days: fc.constantFrom(0, 0, 1, 1, 3, 7, 20, 365, -1, -30),
   kind: fc.constantFrom(...kinds),
-  chosen: fc.subarray(cards, { minLength: 2 }),
+  chosen: fc.subarray(cards, { minLength: 4 }),
 });
 
 function createDevice(name: string) {
@@ -116,7 +116,11 @@ test('neither a miss nor time improves a level, a recall never worsens it, and s
           expect(isBetter(after.level, before.level), change).toBe(false);
         if ([...recalls, 'pass'].includes(cause)) expect(isBetter(before.level, after.level), change).toBe(false);
         if (cause.startsWith('card')) expect(after.held, change).toEqual(before.held);
-        seen.add(after.level?.isLowered ? 'lowered' : levelWords(after.level));
+        seen.add(levelWords(after.level));
+        if (after.level && isRecallLow(after.level)) {
+          expect(rank(after.level), change).toBeLessThan(strengths.indexOf('strong'));
+          seen.add('low recall');
+        }
         before = after;
       };
       device.wait(days);
@@ -137,6 +141,6 @@ test('neither a miss nor time improves a level, a recall never worsens it, and s
     'Not started',
     'Strong',
     'Very strong',
-    'lowered',
+    'low recall',
   ]);
 });

@@ -1,0 +1,42 @@
+// @vitest-environment happy-dom
+import { render } from '@testing-library/preact';
+import { expect, test } from 'vitest';
+import { cardsOfConcept } from '#planner/cards-of-concept.ts';
+import { conceptLevels } from '#progress/memory/concept-level.ts';
+import { LevelExplanation } from '#screens/concepts/level-explanation.tsx';
+import { createDailyLearner } from '#tests/support/daily-learner.ts';
+import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { withManyCards } from '#tests/support/many-cards.ts';
+
+const content = fixtureContent(withManyCards(12));
+const cards = cardsOfConcept(await content.deck(), 'crossing');
+
+/** Recalls every card after each gap, and then misses the first few. */
+async function explainAfter(gaps: readonly number[], misses: number, daysLater = 0) {
+  const learner = await createDailyLearner(content);
+  for (const days of gaps) {
+    learner.wait(days);
+    for (const { id } of cards) await learner.grade(id, 'review');
+  }
+  for (const { id } of cards.slice(0, misses)) await learner.grade(id, 'review', 'again');
+  learner.wait(daysLater);
+  const level = conceptLevels((await learner.day()).collection!).get('crossing')!;
+  return render(<LevelExplanation level={level} />).container.textContent;
+}
+
+test.each([
+  [
+    'time',
+    [0, 3],
+    0,
+    /10 of the last 10 .*12 of its 12 main cards for at least 2 days.*Strong:Remember 6 .* 10 days.*none/,
+  ],
+  ['recalls', [0, 7, 14], 3, /7 of the last 10 .*9 of its 12 .*Strong:Recall at least 8 of the last 10[^.]*\.[^.]*\.$/],
+  ['nothing', [0, 7, 14], 2, /at least 21 days.*highest level.*fewer than 8 of the last 10/],
+])('a concept whose next level needs %s says so', async (_what, gaps, misses, text) => {
+  expect(await explainAfter(gaps, misses)).toMatch(text);
+});
+
+test('a fading concept gives no count, because its answers are old', async () => {
+  expect(await explainAfter([0, 3], 0, 365)).toMatch(/^\D+stops fading\D+$/);
+});
