@@ -35,6 +35,7 @@ export const eventExamples: { readonly [Kind in EventKind]: Omit<Extract<EventBo
   checkFinished: { ...attempt, right: 1, of: 1, passed: false },
   questionAnswered: { ...card, item: 'one', module: '5.2', isRight: false },
   drillAnswered: { family: 'compare-vectors', level: 1, isRight: true },
+  cardsCrammed: {},
   puzzlePredicted: { ...round, ...answer, choice: 'a' },
   puzzleAttempted: { ...tried, path: [0, 2] },
   puzzleSolved: { ...tried, moves: 3, by: 'moves', isClean: false, cards: ['lease'] },

@@ -151,6 +151,7 @@ const schemas = acceptingEveryEvent({
   checkFinished: event('checkFinished', { ...attempt, right: count, of: count, passed: z.boolean() }),
   questionAnswered: event('questionAnswered', { ...card, item: shortText, module: shortText, isRight: z.boolean() }),
   drillAnswered: event('drillAnswered', { family: shortText, level: count, isRight: z.boolean() }),
+  cardsCrammed: event('cardsCrammed', {}),
   puzzlePredicted: event('puzzlePredicted', {
     ...card,
     ...revision,

@@ -18,6 +18,7 @@ export function withSecondHalves<Row extends SectionRow>(
   for (const { id, splitFrom = '' } of modules.flatMap(({ sections, deeper }) => [...sections, ...deeper])) {
     const whole = rows.get(splitFrom);
     if (!whole?.isRead || rows.get(id)?.isRead) continue;
+    if (whole.isSkipped && rows.get(id)?.unskippedDay !== undefined) continue;
     if (!prompts.some(({ prompt }) => prompt === firstHalfPrompt(splitFrom))) rows.set(id, { ...whole, section: id });
   }
   return [...rows.values()];

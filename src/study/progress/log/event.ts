@@ -172,6 +172,8 @@ export type EventBody =
     }
   /** An answer on the page of a family of drills. */
   | { readonly kind: 'drillAnswered'; readonly family: string; readonly level: number; readonly isRight: boolean }
+  /** The first answer of a study day in Cram. It only marks the day, because cramming changes no schedule. */
+  | { readonly kind: 'cardsCrammed' }
   /** What the player expected to happen in a round, before the first move. */
   | ({
       readonly kind: 'puzzlePredicted';

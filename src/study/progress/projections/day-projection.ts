@@ -26,6 +26,7 @@ export const dayProjection: Projection<'day'> = {
       outcome === null ? withOtherAnswer(row) : withGrade(row, outcome, tick, 0),
     puzzlePredicted: (row, { outcome, tick }) =>
       outcome === null ? withOtherAnswer(row) : withGrade(row, outcome, tick, 0),
+    cardsCrammed: withOtherAnswer,
     promptAnswered: withOtherAnswer,
     puzzleAttempted: withOtherAnswer,
     textsWritten: withOtherAnswer,

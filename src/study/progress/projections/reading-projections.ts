@@ -22,6 +22,7 @@ export const sectionProjection: Projection<'section'> = {
       module: event.module,
       screen,
       isRead: true,
+      readDay: studyDayOf(event),
       lastAt: event.at,
       added: added ?? positionOf(event),
     }),
@@ -29,7 +30,8 @@ export const sectionProjection: Projection<'section'> = {
       if (row.isRead && !row.isSkipped) return row;
       const { section, screen, added = positionOf(event) } = row;
       const { module, isKnown, at } = event;
-      return { section, module, screen, isRead: isKnown, ...(isKnown && { isSkipped: true, added }), lastAt: at };
+      const marked = { section, module, screen, isRead: isKnown, lastAt: at };
+      return isKnown ? { ...marked, isSkipped: true, added } : { ...marked, unskippedDay: studyDayOf(event) };
     },
   },
 };

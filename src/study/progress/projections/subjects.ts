@@ -35,6 +35,7 @@ const subjects: SubjectsOfKind = {
   checkFinished: (event) => [`check:${event.attempt}`, 'courseOrder:all', dayOf(event)],
   questionAnswered: (event) => ['practice:all', dayOf(event)],
   drillAnswered: (event) => ['practice:all', dayOf(event)],
+  cardsCrammed: (event) => [dayOf(event)],
   puzzlePredicted: (event) => {
     const own: Subject = `puzzle:${event.puzzle}`;
     return event.outcome === null ? [own, dayOf(event)] : [own, `card:${event.card}`, dayOf(event)];

@@ -1,6 +1,7 @@
-/** A round of cramming. It writes nothing to the log, and is kept on the device so that it can be continued. */
+/** A round of cramming. It changes no schedule, and is kept on the device so that it can be continued. */
 import { computed } from '@preact/signals';
 import { answerCram, endsBatch, openIndex, startCram } from '#scheduling/cram.ts';
+import { type StudyDay, studyDayOf } from '#scheduling/study-day.ts';
 import { filterOfQuery } from '#services/cards/card-filter.ts';
 import { type CardList, readCardList } from '#services/cards/card-list.ts';
 import type { StudyCard } from '#services/cards/study-card.ts';
@@ -11,6 +12,7 @@ import { onWindowEvents } from '#ui/layout/window-event.ts';
 import { isDoubleTap } from '#features/cards/double-tap.ts';
 import { prepareCards } from '#features/cards/prepare-cards.ts';
 import { keepLoading, stateOf } from '#features/page/screen-model.ts';
+import { createWriteQueue } from '#features/saving/write-queue.ts';
 import { cardsToCram, startsWithCore, TICKED_CARDS, TICKED_QUERY } from './cram-round.ts';
 import { keepRound, keptRound, type CramRound } from './kept-rounds.ts';
 
@@ -71,6 +73,17 @@ export function createCramModel(services: Services) {
     keep({ ids, cram: startCram(ids.length), followsFilter: true, isCore }, past);
   };
 
+  const writeQueue = createWriteQueue(services, (error) => set({ error }));
+  let markedDay: StudyDay | undefined;
+  /** Makes today a day of study in the calendar, unless another answer already has. */
+  const markStudyDay = async (): Promise<void> => {
+    const today = studyDayOf(services.clock.now());
+    if (markedDay === today) return;
+    markedDay = today;
+    const row = await services.progress.row('day', String(today));
+    if (!row.ok || !row.value?.hasOtherAnswers) await writeQueue.write([{ kind: 'cardsCrammed' }]);
+  };
+
   const load = async () => {
     const list = await readCardList(services);
     if (!isOpen) return;
@@ -97,7 +110,10 @@ export function createCramModel(services: Services) {
 
   return {
     state,
-    load,
+    retry: async () => {
+      await load();
+      await writeQueue.flush();
+    },
     card: computed(() => {
       const { round, cards } = state.value;
       return round ? cards.get(round.ids[openIndex(round.cram) ?? -1] ?? '') : undefined;
@@ -121,6 +137,7 @@ export function createCramModel(services: Services) {
       const cram = answerCram(round.cram, isKnown);
       shownAtMs = services.pageAgeMs();
       keep({ ...round, cram }, [...past, round].slice(-MOST_UNDOS), endsBatch(round.cram, cram));
+      void markStudyDay();
     },
     nextBatch: () => {
       if (!isDoubleTap(shownAtMs, services.pageAgeMs())) set({ isResting: false });

@@ -68,7 +68,7 @@ function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
       }
       progress={round && card && <Beads beads={batchBeads(round.cram)} />}
     >
-      <StorageNotice error={error} onRetry={() => void model.load()} />
+      <StorageNotice error={error} onRetry={() => void model.retry()} />
       {round && card && (past.length === 0 || round.cram.answered === 0) && (
         <CramOutlook cram={round.cram} model={model} />
       )}

@@ -51,7 +51,15 @@ test('a section remembers the screen that was open last, and once it is read, it
     reached(1),
   );
   const added = { day: DAY, tick: NOON_MS + 1000 };
-  expect(row).toEqual({ section: 'leases', module: '5.2', screen: 1, added, isRead: true, lastAt: NOON_MS + 2000 });
+  expect(row).toEqual({
+    section: 'leases',
+    module: '5.2',
+    screen: 1,
+    added,
+    isRead: true,
+    readDay: DAY,
+    lastAt: NOON_MS + 2000,
+  });
 });
 
 test('if a prompt is answered again, the last answer is kept', () => {
