@@ -28,7 +28,7 @@ import { takeCheckMissingOne } from '../e2e/support/check-taker.ts';
 import { openArticle, optionsIn, scrollToId } from '../e2e/support/article.ts';
 import { deeperSections } from '../e2e/support/course.ts';
 import { test } from '../e2e/support/devices-test.ts';
-import { atStep, gradeCard, openReview, sectionIsOpen, turnPage } from '../e2e/support/learner.ts';
+import { atStep, gradeCard, openReview, sectionIsOpen, showAnswer, turnPage } from '../e2e/support/learner.ts';
 import { findStep, goToStep, sectionsInSteps } from '../e2e/support/open-step.ts';
 import {
   askForMarkdown,
@@ -334,6 +334,36 @@ test(
     }
   },
 );
+
+test(`${LAST_RELEASE} keeps a deadline’s weekdays and a day of cramming, and passes them on`, async ({
+  page: laptop,
+  newDevice,
+  code,
+}) => {
+  const phone = await newDevice(LAST_RELEASE);
+  await open(laptop, 'you/settings/#deadline');
+  const date = laptop.getByLabel('Ready by');
+  await date.fill((await date.getAttribute('max')) ?? '');
+  await laptop.getByRole('checkbox', { name: 'Saturday' }).check();
+  await expect.poll(() => storedRow(laptop, 'settings', 'all')).toMatchObject({ readyByWeekdays: 0b010_0000 });
+  await open(laptop, 'cards/cram/');
+  await showAnswer(laptop);
+  await button(laptop, 'Got it').click();
+  await expect.poll(async () => (await stored(laptop)).events.at(-1)).toMatchObject({ kind: 'cardsCrammed' });
+  for (const page of [laptop, phone]) await join(page, code);
+  await exchange(laptop, phone);
+  await expect(status(phone)).not.toContainText('damaged');
+
+  await open(phone, 'you/settings/#deadline');
+  await phone.getByLabel('What to learn by then').selectOption('5.2');
+  await expect.poll(() => storedRow(phone, 'settings', 'all')).toMatchObject({ readyByModule: '5.2' });
+  await exchange(phone, laptop);
+  expect((await stored(phone)).events).toEqual((await stored(laptop)).events);
+  expect(await storedRow(laptop, 'settings', 'all')).toMatchObject({
+    readyByModule: '5.2',
+    readyByWeekdays: 0b010_0000,
+  });
+});
 
 for (const release of [LAST_RELEASE, LEVELS_RELEASE, DECKS_RELEASE, DAY_LIST_RELEASE])
   test(

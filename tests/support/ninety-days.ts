@@ -63,12 +63,21 @@ export function figuresOf({ answers, dueDays }: Study, learner: Learner) {
   const due = answers.filter(({ day, dueDay }) => dueDay !== null && dueDay <= day);
   const fresh = answers.filter(({ dueDay }) => dueDay === null);
   const dayMs = new Map<number, number>();
-  for (const { day, elapsedMs } of answers) dayMs.set(day, (dayMs.get(day) ?? 0) + elapsedMs);
+  const asked = new Set<string>();
+  let latestFirstAnswerMs = 0;
+  for (const { card, day, elapsedMs } of answers) {
+    const spentMs = (dayMs.get(day) ?? 0) + elapsedMs;
+    dayMs.set(day, spentMs);
+    if (!asked.has(`${day} ${card}`)) latestFirstAnswerMs = Math.max(latestFirstAnswerMs, spentMs);
+    asked.add(`${day} ${card}`);
+  }
   return {
     /** The share of due cards that were recalled. New cards and repeats within a day do not count. */
     retention: due.filter(({ isRecalled }) => isRecalled).length / due.length,
     reviewsPerDay: answers.length / DAYS,
     longestDayMinutes: Math.max(...dayMs.values()) / 60_000,
+    /** The same without the retries that end a day, which get their last try even at the time limit. */
+    longestDayMinutesBeforeLastTries: latestFirstAnswerMs / 60_000,
     /** The longest that a due card had to wait, including those that are still waiting at the end. */
     longestWaitDays: Math.max(...due.map(({ day, dueDay }) => day - (dueDay ?? day)), end - Math.min(...dueDays)),
     introduced: fresh.length,

@@ -51,7 +51,7 @@ export const otherScenes: readonly Scene[] = [
       const field = page.getByLabel('Ready by');
       await field.fill((await field.getAttribute('min')) ?? '');
     },
-    shows: /^Move it to/,
+    shows: /^On a study day/,
   },
   {
     name: 'settings-delete',

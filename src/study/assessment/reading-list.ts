@@ -16,7 +16,6 @@ const NEAR_MISS_RIGHT = PASS_RIGHT - 2;
 /**
  * After a near miss, a section can be skipped if it was asked about and every answer was right, and all others are to be
  * read. After any other result, or once the module is passed, the list has the sections with a miss.
- * Questions on what is now an extra step say nothing.
  */
 export function readingListAfter(
   attempt: CheckAttempt,
@@ -24,10 +23,7 @@ export function readingListAfter(
   unread: readonly { readonly id: string; readonly title: string }[],
   isModulePassed = false,
 ): ReadingList {
-  const answers = attempt.answers.flatMap(({ item, isRight }) => {
-    const head = headOf(item, bank);
-    return head && !(head.teaches in bank.extraSteps) ? { section: sectionOfItem(head), isRight } : [];
-  });
+  const answers = listAnswersBySection(attempt, bank);
   const sections = unread.map(({ id, title }) => ({
     id,
     title,
@@ -40,4 +36,15 @@ export function readingListAfter(
     .filter(({ id, missed }) => missed === 0 && answers.some(({ section }) => section === id))
     .map(({ id }) => id);
   return { toRead: sections.filter(({ id }) => !toSkip.includes(id)), toSkip };
+}
+
+/** Each answer with the section that teaches its question. Questions on what is now an extra step say nothing. */
+export function listAnswersBySection(
+  attempt: CheckAttempt,
+  bank: CheckBank,
+): readonly { readonly section: string; readonly isRight: boolean }[] {
+  return attempt.answers.flatMap(({ item, isRight }) => {
+    const head = headOf(item, bank);
+    return head && !(head.teaches in bank.extraSteps) ? { section: sectionOfItem(head), isRight } : [];
+  });
 }

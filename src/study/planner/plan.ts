@@ -12,6 +12,7 @@ import { withRetries } from './order.ts';
 import { hasOwedNewCards } from './owed-cards.ts';
 import { queueOf, reviewOf } from './review.ts';
 import { type DayPlan, type ReviewFacts, type ReviewTask, dayPlan } from './tasks.ts';
+import { findWaitingSince } from './waiting-since.ts';
 
 export const planOf = memoized((collection): DayPlan => {
   const { studyRows, today, ownCards } = collection;
@@ -45,5 +46,7 @@ function reviewFacts(collection: Collection, now: Instant): ReviewFacts {
     // A postponed card still counts if a lesson or a check has graded it since.
     postponed: studyRows.cardRows.filter((row) => isBuried(row.buriedUntil, today) && row.reviewDay !== today).length,
     stillToTeach: Math.min(untaught, time.slots - entries.length),
+    slots: time.slots,
+    waitingSince: findWaitingSince(collection),
   };
 }

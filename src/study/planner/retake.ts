@@ -1,10 +1,11 @@
 /** When a failed check is asked for again. Apart from these rules, it waits until the end of the course. */
+import type { ModuleSummary } from '#content/compiled.ts';
 import { lastWorkIn, type Standing } from '#progress/course/standing.ts';
 import type { DayRow } from '#progress/projections/rows.ts';
-import { studyDayOf, type Instant } from '#scheduling/study-day.ts';
+import { studyDayOf, type Instant, type StudyDay } from '#scheduling/study-day.ts';
 import { stepInModule, type CourseStep } from '#progress/course/next-step.ts';
 
-const COURSE_DAYS_BEFORE_RETAKE = 2;
+export const COURSE_DAYS_BEFORE_RETAKE = 2;
 
 /**
  * A check that was failed once returns after two more days of the course, whose reviews have asked its mistakes. Finishing
@@ -17,11 +18,17 @@ export function earlyRetake(standing: Standing, days: readonly DayRow[], now: In
   for (const module of standing.modules) {
     const step = stepInModule(module, standing);
     if (step?.kind !== 'check') continue;
-    const [failure, another] = resultDays(step, standing, now, lastWorkIn(module, standing)?.turn);
-    if (failure === undefined || another !== undefined) continue;
+    const failure = findOnlyFailureDay(module, standing, now);
+    if (failure === undefined) continue;
     if (courseDays.filter(({ day }) => day > failure).length === COURSE_DAYS_BEFORE_RETAKE) return step;
   }
   return null;
+}
+
+/** The day on which a module's check was failed, if that has happened exactly once since the module was last read. */
+export function findOnlyFailureDay(module: ModuleSummary, standing: Standing, now: Instant): StudyDay | undefined {
+  const days = resultDays({ kind: 'check', module }, standing, now, lastWorkIn(module, standing)?.turn);
+  return days.length === 1 ? days[0] : undefined;
 }
 
 export const isRetake = (step: CourseStep, standing: Standing, now: Instant): boolean =>
@@ -32,7 +39,12 @@ export const isFailedToday = (step: CourseStep, standing: Standing, now: Instant
   resultDays(step, standing, now).includes(studyDayOf(now));
 
 /** A passed check is never a step, so these are the days on which it was failed. */
-function resultDays(step: CourseStep, { checks }: Standing, now: Instant, afterTurn = 0): readonly number[] {
+function resultDays(
+  step: Pick<CourseStep, 'kind' | 'module'>,
+  { checks }: Standing,
+  now: Instant,
+  afterTurn = 0,
+): readonly number[] {
   if (step.kind !== 'check') return [];
   return checks.flatMap(({ module, result, turn }) =>
     module === step.module.id && result && turn > afterTurn ? studyDayOf({ ...now, at: result.at }) : [],

@@ -65,16 +65,18 @@ export function sessionCounts(session: Session) {
 
 /**
  * Grades the open card. After Again, the card returns after three others, or at the end if fewer are left. Once the
- * day's minutes are used up, the session ends and the other cards wait for another day.
+ * day's minutes are used up, each missed card gets one last try, and the unasked cards wait for another day.
  */
 export function gradeCurrent(session: Session, grade: Grade, elapsedMs = 0): Session {
   const [current, ...rest] = session.waiting;
   if (current === undefined) return session;
-  const waiting = grade === 'again' ? rest.toSpliced(OTHERS_BEFORE_RETURN, 0, { ...current, isNew: false }) : rest;
+  const willReturn = grade === 'again' && hasTimeForCard(session.leftMs);
+  const waiting = willReturn ? rest.toSpliced(OTHERS_BEFORE_RETURN, 0, { ...current, isNew: false }) : rest;
+  const isRetry = ({ card }: QueuedCard): boolean => card === current.card || firstGrades(session).has(card);
   const step: SessionStep = { kind: 'graded', card: current.card, grade };
   const leftMs = session.leftMs - countedMs(elapsedMs);
   return {
-    waiting: hasTimeForCard(leftMs) ? waiting : [],
+    waiting: hasTimeForCard(leftMs) ? waiting : waiting.filter(isRetry),
     leftMs,
     answered: session.answered + 1,
     past: { step, session },

@@ -24,7 +24,7 @@ test.each(sampleUntilRelease(studies, 1, ({ name, seed }) => name === 'typical' 
     const learner = createLearner(name, seed);
     const figures = figuresOf(await studyWithQuorum(learner, { retention, reviewMinutesPerDay: minutes }), learner);
     expect(Math.abs(figures.retention - retention)).toBeLessThanOrEqual(0.03);
-    expect(figures.longestDayMinutes).toBeLessThanOrEqual(minutes);
+    expect(figures.longestDayMinutesBeforeLastTries).toBeLessThanOrEqual(minutes);
     expect(figures.longestWaitDays).toBeLessThanOrEqual(3);
     expect(figures.introduced).toBeGreaterThanOrEqual(least);
     expect(figures.introduced).toBeLessThanOrEqual(CARDS);
@@ -35,7 +35,7 @@ test('a learner is ready on the chosen date, with about the work that was estima
   const learner = createLearner('typical', 1);
   const readyBy = FIRST_DAY + 60;
   const start = { today: FIRST_DAY, cards: [], toLearn: CARDS, introducedToday: 0, leftMs: 900_000, forgetting: 1 };
-  const estimate = outlook(fsrs, { ...defaultSettings, ...start, readyBy, gapDays: 1 });
+  const estimate = outlook(fsrs, { ...defaultSettings, ...start, readyBy });
   const figures = figuresOf(await studyWithQuorum(learner, { readyBy }), learner);
   expect(figures).toMatchObject({ introduced: CARDS, lastIntroducedDay: readyBy });
   expect(Math.abs(estimate.reviewsPerDay / figures.reviewsPerDay - 1)).toBeLessThan(0.15);

@@ -70,7 +70,7 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
     await expect(page.getByText(`the remaining ${core} cards of 5.1`)).toBeVisible();
     await page.getByLabel('Ready by').fill('2026-03-03');
     await expect(page.getByText('Deadline: 3 March')).toBeVisible();
-    await expect(page.getByText('fit your daily limit')).toContainText(
+    await expect(page.getByText('not started yet')).toContainText(
       `${moduleContent('5.1').sections.length} sections and 1 check left`,
     );
     await page.getByRole('link', { name: 'See or cram the remaining cards' }).tap();

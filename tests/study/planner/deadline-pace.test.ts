@@ -1,31 +1,40 @@
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { dayProjection } from '#progress/projections/day-projection.ts';
-import { deadlinePace, sharePerVisit, usualPace, visitsLeft } from '#planner/deadline-pace.ts';
+import { getDailyShare, getDailySteps } from '#planner/deadline-pace.ts';
+import { DAY_MS } from '#scheduling/study-day.ts';
 
-test.each([
-  ['before any visit', 1, 1, 100, []],
-  ['if the gaps came before the deadline', 1, 1, 100, [86, 93]],
-  ['after only one gap', 7, 1, 87, [86, 93]],
-  ['after two weekly gaps', 7, 7, 86, [86, 93]],
-  ['once today is studied too', 7, 7, 86, [86, 93, 100]],
-  ['after a break that ends today', 10, 2, 80, [88, 90]],
-  ['two visits after a break', 10, 1, 80, [88, 98, 99]],
-  ['three visits after a break', 1, 1, 80, [87, 97, 98, 99]],
-])(
-  '%s, the plan allows for %d days between visits, and %d is usual',
-  (_name, longest, usual, deadlineSetOn, visits) => {
-    const days = visits.map((day) => ({ ...dayProjection.initial(String(day)), graded: 1 }));
-    const gaps = [deadlinePace, usualPace].map((paceOf) => paceOf({ readyBy: 120, deadlineSetOn }, days, 100).gapDays);
-    expect(gaps).toEqual([longest, usual]);
-  },
-);
-
-test('a visit on the day of the deadline still counts', () => {
-  const from = (day: number) => visitsLeft({ readyBy: 100, gapDays: 7 }, day);
-  expect([86, 87, 93, 94, 100, 101, 120].map(from)).toEqual([3, 2, 2, 1, 1, 0, 0]);
-});
+const MONDAY = Date.UTC(2026, 10, 23) / DAY_MS;
+const WEEKEND = 0b110_0000;
 
 test('work is spread evenly up to and including the deadline', () => {
-  const on = (day: number) => sharePerVisit({ readyBy: 100, gapDays: 1 }, day, 31);
-  expect([98, 99, 100, 101].map(on)).toEqual([11, 16, 31, 0]);
+  const getShare = (day: number) => getDailyShare({ readyBy: 100, readyByWeekdays: 0 }, day, 31);
+  expect([98, 99, 100, 101].map(getShare)).toEqual([11, 16, 31, 0]);
+});
+
+test('only the chosen days count, and the day on which the learner is here', () => {
+  const getShare = (days: number) =>
+    getDailyShare({ readyBy: MONDAY + 13, readyByWeekdays: WEEKEND }, MONDAY + days, 60);
+  expect([0, 5, 6, 7, 12, 13].map(getShare)).toEqual([12, 15, 20, 20, 30, 60]);
+});
+
+test.each([
+  [8, 4],
+  [15, 6],
+  [21, 7],
+])('%d steps in three days start with %d, which keeps the last day free if six a day are enough', (steps, share) => {
+  expect(getDailySteps({ readyBy: MONDAY + 2, readyByWeekdays: 0 }, MONDAY, steps)).toBe(share);
+});
+
+test('an earlier date or fewer days never asks for less', () => {
+  const anyPlan = fc.record({ today: fc.nat(6), days: fc.nat(90), weekdays: fc.nat(127), remaining: fc.nat(200) });
+  const law = fc.property(anyPlan, fc.nat(90), fc.nat(127), ({ today, days, weekdays, remaining }, earlier, kept) => {
+    const pace = { readyBy: today + days + earlier, readyByWeekdays: weekdays };
+    const fewerDays = (weekdays || 127) & kept || weekdays;
+    for (const getShare of [getDailyShare, getDailySteps]) {
+      const share = getShare(pace, today, remaining);
+      expect(getShare({ ...pace, readyBy: today + days }, today, remaining)).toBeGreaterThanOrEqual(share);
+      expect(getShare({ ...pace, readyByWeekdays: fewerDays }, today, remaining)).toBeGreaterThanOrEqual(share);
+    }
+  });
+  fc.assert(law, { seed: 1, numRuns: 2000 });
 });

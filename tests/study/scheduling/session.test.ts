@@ -41,6 +41,16 @@ test('if fewer than three cards are left, a forgotten card returns at the end', 
   expect(waitingIn(gradeCurrent(sessionOf('a'), 'again'))).toBe('a');
 });
 
+test('at the time limit, each missed card gets one last try and the unasked cards are left', () => {
+  let session = startSession(sessionOf('abcdef').waiting, 100_000);
+  const queues = [];
+  for (const grade of ['again', 'good', 'again', 'again', 'again'] as const) {
+    session = gradeCurrent(session, grade, 20_000);
+    queues.push(waitingIn(session));
+  }
+  expect(queues).toEqual(['bcdaef', 'cdaef', 'ac', 'c', '']);
+});
+
 test('a new card does not count as new when it returns', () => {
   const session = gradeCurrent(startSession([{ card: 'a', isNew: true }]), 'again');
   expect(currentCard(session)).toEqual({ card: 'a', isNew: false });

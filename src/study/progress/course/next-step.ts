@@ -34,7 +34,7 @@ export function nextStep(modules: readonly ModuleSummary[], standing: Standing):
 
 function currentModule(modules: readonly ModuleSummary[], standing: Standing): number {
   const { open, passed, readingTurn } = standing;
-  const attempt = [...open.values()].sort(byTurn).findLast(({ module }) => !passed.has(module));
+  const attempt = [...open.values()].sort(byTurn).findLast((row) => !passed.has(row.module) && canStillPass(row));
   const attempted = modules.findIndex(({ id }) => id === attempt?.module && attempt.turn > readingTurn);
   if (attempted >= 0) return attempted;
   const reading = modules.findIndex((module) => placeIn(module, standing)?.turn === readingTurn);
@@ -49,13 +49,13 @@ function isPassedBy(step: CourseStep, standing: Standing): boolean {
 }
 
 /**
- * An open check, if the learner has read nothing since. Otherwise, the section that is open or follows the one read last,
+ * An open check, if it can still be passed and the learner has read nothing since. Otherwise, the section that is open or follows the one read last,
  * then those that were left out, and then the check.
  */
 export function stepInModule(module: ModuleSummary, standing: Standing): CourseStep | null {
   if (module.status !== 'complete' || standing.passed.has(module.id)) return null;
   const open = standing.open.get(module.id);
-  if (open && open.turn > standing.readingTurn) return { kind: 'check', module, open };
+  if (open && open.turn > standing.readingTurn && canStillPass(open)) return { kind: 'check', module, open };
   const place = placeIn(module, standing);
   const isHere = place !== undefined && !isFromReadingList(place, standing);
   const later = isHere ? module.sections.slice(module.sections.findIndex(({ id }) => id === place.section)) : [];

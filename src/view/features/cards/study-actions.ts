@@ -2,7 +2,7 @@
 import { counted, nounFor } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
-import { STUDY_MORE, taskWords } from '#features/day/step-words.ts';
+import { formatReviewSize, STUDY_MORE, taskWords } from '#features/day/step-words.ts';
 import { reviewForMore } from '#planner/review.ts';
 import { type CardFilter, filterCards, queryOfFilter } from '#services/cards/card-filter.ts';
 import type { CardList, ListedCard } from '#services/cards/card-list.ts';
@@ -28,8 +28,10 @@ export function reviewAction(
     return actionFor(filtered.filter.isShareOfToday ? 'review' : 'more', filtered.entries.length, `/review/${query}`);
   }
   const review = openReview(list.collection);
-  if (review)
-    return actionFor('review', review.cards + review.retries, taskWords(review, list.collection.studyRows).path);
+  if (review) {
+    const { path } = taskWords(review, list.collection.studyRows);
+    return { kind: 'review', label: `Review ${formatReviewSize(review)}`, path };
+  }
   return actionFor('more', reviewForMore(list.collection).entries.length, STUDY_MORE.path);
 }
 

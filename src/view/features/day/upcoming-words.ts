@@ -2,6 +2,7 @@ import { counted } from '#base/counted.ts';
 import type { Collection } from '#planner/collection.ts';
 import { openReview, planOf } from '#planner/plan.ts';
 import { dayWords } from '#features/words/date-words.ts';
+import { formatReviewSize } from './step-words.ts';
 
 /** When the `upcomingReview` is, and how long it takes. Empty if there is none. */
 export function upcomingWords(collection: Collection, next: Collection | undefined): string {
@@ -10,6 +11,6 @@ export function upcomingWords(collection: Collection, next: Collection | undefin
   const review = next && openReview(next);
   if (!next || !review) return '';
   const day = next === collection ? 'today' : `on ${dayWords(next.today)}`;
-  const cards = counted(review.cards + review.retries, 'card');
+  const cards = formatReviewSize(review);
   return `Your next review is ${day}, with ${cards} in about ${counted(review.minutes, 'minute')}.`;
 }

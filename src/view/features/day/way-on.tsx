@@ -37,14 +37,15 @@ export function wayThroughCourse(day: Day | null): WayOn {
   return isOnlyReviewLeft ? { ...wayThroughDay(day), ahead } : ahead;
 }
 
-/** Whoever reads a section again, or one that a pass covers, reads on in order. */
+/** Whoever reads a section again, or one that a pass covers, reads on in order, which is only an offer on a finished day. */
 export function wayAfterSection(day: Day, section: string, wasRead: boolean): WayOn {
   const { modules, rows } = day;
   const isCovered = modules.some(
     ({ id, sections }) => rows.passed.has(id) && sections.some((each) => each.id === section),
   );
   const successor = wasRead || isCovered ? successorOf(section, modules, rows) : null;
-  return successor ? wayTo(successor, day) : wayThroughCourse(day);
+  if (!successor) return wayThroughCourse(day);
+  return day.isDone ? { ...DONE_FOR_TODAY, ahead: wayTo(successor, day) } : wayTo(successor, day);
 }
 
 function wayTo(step: CourseStep, { rows }: Day): WayOn {

@@ -13,10 +13,15 @@ export const dayWords = (day: StudyDay): string => `${weekdayName(day)} ${dayAnd
 /** "June" */
 export const monthName = (day: StudyDay): string => months[new Date(day * DAY_MS).getUTCMonth()] ?? '';
 
-/** "today", "yesterday" or "3 June", and with the year if it is not the current one. */
+/** "today", "yesterday" or the date. */
 export function dateWords(day: StudyDay, today: StudyDay): string {
   if (day === today) return 'today';
   if (day === today - 1) return 'yesterday';
+  return formatDate(day, today);
+}
+
+/** "3 June", with the year if it is not the current one. */
+export function formatDate(day: StudyDay, today: StudyDay): string {
   const { year } = localDateOf(day);
   return year === localDateOf(today).year ? dayAndMonth(day) : `${dayAndMonth(day)} ${year}`;
 }

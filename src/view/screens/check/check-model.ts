@@ -81,6 +81,7 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
       history: { checks, days: days.ok ? days.value : [] },
       passedModules: passed,
       readSections: new Set(rows.filter(({ isRead }) => isRead).map(({ section }) => section)),
+      skippedSections: new Set(rows.filter(({ isSkipped }) => isSkipped).map(({ section }) => section)),
       error: null,
     });
   };

@@ -1,11 +1,11 @@
 /** The state of the screen of a check and its transitions. They are pure, so the model does all reading and writing. */
 import { mark } from '#assessment/mark.ts';
 import type { Response } from '#assessment/kinds.ts';
+import { listAnswersBySection } from '#assessment/reading-list.ts';
 import type { Confidence } from '#assessment/response.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item, ItemHead } from '#content/questions/item.ts';
 import type { CheckHistory } from '#progress/course/attempt-day.ts';
-import type { EventBody } from '#progress/log/event.ts';
 import {
   headOf,
   nextItem,
@@ -44,6 +44,8 @@ export interface CheckState {
   readonly history: CheckHistory;
   /** The ids of the sections that the learner has read, or `null` if that is not known. */
   readonly readSections: ReadonlySet<string> | null;
+  /** Those of them that are only marked as known. */
+  readonly skippedSections: ReadonlySet<string>;
   /** Whether another tab or device has led to the question or result on the screen. */
   readonly isContinuedElsewhere: boolean;
   readonly error: StorageError | null;
@@ -66,6 +68,7 @@ export const unloadedCheck = (bank: CheckBank): CheckState => ({
   passedModules: new Set(),
   history: { checks: [], days: [] },
   readSections: null,
+  skippedSections: new Set(),
   isContinuedElsewhere: false,
   error: null,
   variantsSeen: new Set(),
@@ -174,8 +177,8 @@ export function answerItem(state: CheckState, confidence: Confidence, nowMs: num
   const answered = withAnswer(attempt, answer);
   if (nextItem(answered, bank)) return [withAttempt(shown, answered), event];
   // The result is written with the last answer, so the log never has an attempt with all its answers but no result.
-  const [finished, result] = finish(shown, answered, nowMs);
-  return [finished, event, result];
+  const [finished, ...ending] = finish(shown, answered, nowMs);
+  return [finished, event, ...ending];
 }
 
 export function askVariant(state: CheckState, item: Item): CheckState {
@@ -194,12 +197,28 @@ export function answerVariant(state: CheckState): CheckState {
   return { ...state, open: { ...open, given: { response, ...mark(open.item, response), confidence: null } } };
 }
 
-function finish(state: CheckState, attempt: CheckRow, nowMs: number): readonly [CheckState, EventBody] {
+function finish(state: CheckState, attempt: CheckRow, nowMs: number): CheckChange {
+  const { module } = attempt;
   const { right, of, passed } = resultOf(attempt);
+  const unskipped = passed ? [] : findSectionsToUnskip(state, attempt);
+  const without = (ids: ReadonlySet<string>): ReadonlySet<string> =>
+    new Set([...ids].filter((id) => !unskipped.includes(id)));
   return [
-    withAttempt(state, { ...attempt, result: { right, of, passed, at: nowMs } }),
-    { kind: 'checkFinished', attempt: attempt.attempt, module: attempt.module, right, of, passed },
+    {
+      ...withAttempt(state, { ...attempt, result: { right, of, passed, at: nowMs } }),
+      readSections: state.readSections && without(state.readSections),
+      skippedSections: without(state.skippedSections),
+    },
+    ...unskipped.map((section) => ({ kind: 'sectionMarked', section, module, isKnown: false }) as const),
+    { kind: 'checkFinished', attempt: attempt.attempt, module, right, of, passed },
   ];
+}
+
+/** A failed check shows that a skipped section with a missed question wasn't known after all. */
+function findSectionsToUnskip({ bank, attempts, skippedSections }: CheckState, attempt: CheckRow): readonly string[] {
+  if (attempts?.some(({ result }) => result?.passed)) return [];
+  const answers = listAnswersBySection(attempt, bank);
+  return [...skippedSections].filter((id) => answers.some(({ section, isRight }) => section === id && !isRight));
 }
 
 export function withAttempt(state: CheckState, attempt: CheckRow): CheckState {

@@ -3,12 +3,16 @@ import { readingListAfter, type ReadingList } from '#assessment/reading-list.ts'
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Day } from '#planner/day.ts';
+import { isListed } from '#progress/course/standing.ts';
 import type { CheckRow } from '#progress/projections/rows.ts';
+import { studyDayOf } from '#scheduling/study-day.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
+import { describeRetake } from '#features/day/retake-notice.ts';
+import type { Way } from '#features/day/step-words.ts';
 import { useDay } from '#features/day/use-day.ts';
-import { StopButton, wayThroughCourse, type WayOn } from '#features/day/way-on.tsx';
+import { shortLabel, StopButton, wayThroughCourse, wayThroughDay, type WayOn } from '#features/day/way-on.tsx';
 import type { CheckModel } from './check-model.ts';
 import { retryWords } from './result-words.ts';
 
@@ -32,26 +36,32 @@ export function ResultWays({
   ...props
 }: ResultProps & { readonly isRetried?: boolean }): VNode | null {
   const day = useDay();
-  const isPass = props.attempt.result?.passed;
+  const { attempt, model } = props;
+  const isPass = attempt.result?.passed;
   // The result is shown before it's saved, and until then the plan still asks for this check.
-  const isSaving = day && !day.rows.passed.has(props.attempt.module) && props.model.state.value.error === null;
-  if (isPass && (day === undefined || isSaving)) return null;
-  const onward = isPass ? wayAfterPass(day ?? null) : undefined;
+  const isSaved = day?.rows.checks.some((row) => row.attempt === attempt.attempt && row.result);
+  if (day === undefined || (day && !isSaved && model.state.value.error === null)) return null;
+  const failedModule = day && findModuleFailedToday(attempt, day);
+  const onward = isPass ? wayAfterPass(day) : undefined;
+  const hasReadingList = readingListOf(props).toRead.length > 0;
+  const afterFailure = failedModule && !hasReadingList ? findWayAfterFailure(day, failedModule) : undefined;
   const [main, other, third] = [
     ...(onward ? waysOnward(onward, props.unread.length > 0) : []),
+    ...(afterFailure ? [afterFailure] : []),
     ...waysToImprove(props, isRetried),
   ];
   // A phone has room for three actions.
-  const quiet = onward?.ahead && third;
+  const quiet = (onward?.ahead ?? afterFailure) && third;
+  const hint = [failedModule && describeRetake(failedModule, day), main?.hint ?? other?.hint ?? quiet?.hint];
   const secondary = quiet ? (
     <FootAction href={quiet.href} onClick={quiet.onClick}>
       {quiet.label}
     </FootAction>
   ) : (
-    <StopButton day={day} />
+    <StopButton day={day} way={afterFailure} />
   );
   return (
-    <StudyFoot canScroll secondary={secondary} hint={main?.hint ?? other?.hint ?? quiet?.hint}>
+    <StudyFoot canScroll secondary={secondary} hint={hint.filter(Boolean).join(' ')}>
       {[other, main].map(
         (way) =>
           way && (
@@ -72,6 +82,25 @@ const hasPassedModule = ({ state }: CheckModel): boolean =>
 
 const wayAfterPass = (day: Day | null): WayOn =>
   day?.rows.isCoursePassed ? { label: 'See where you stand', path: '/you/finished/' } : wayThroughCourse(day);
+
+/** Only the latest attempt, on the day that it was failed, says what the plan does next. */
+function findModuleFailedToday(
+  { attempt, module }: CheckRow,
+  { modules, rows, today }: Day,
+): ModuleSummary | undefined {
+  const latest = rows.checks.findLast((row) => row.module === module && isListed(row));
+  if (latest?.attempt !== attempt || !latest.result || rows.passed.has(module)) return undefined;
+  const isToday = studyDayOf({ at: latest.result.at, offset: rows.offset }) === today;
+  return isToday ? modules.find(({ id }) => id === module) : undefined;
+}
+
+/** Follows Today, which never asks for the same check again on that day. */
+function findWayAfterFailure(day: Day, module: ModuleSummary): ResultWay & Way {
+  const through = wayThroughCourse(day);
+  const isSameCheck = through.step?.kind === 'check' && through.step.module.id === module.id;
+  const way = isSameCheck ? wayThroughDay(day) : through;
+  return { label: shortLabel(way), path: way.path, href: href(way.path) };
+}
 
 /** Somebody who has passed without reading may want to do the same with the next module. */
 function waysOnward({ label, path, step, ahead }: WayOn, hasTestedOut: boolean): readonly ResultWay[] {

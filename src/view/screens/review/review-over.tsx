@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
@@ -9,7 +10,9 @@ import { type Day, dayOf } from '#planner/day.ts';
 import { cardsToRetry, countDueCards } from '#planner/due-cards.ts';
 import { narrowedTo } from '#planner/filtered-review.ts';
 import { cardsToStart, ownCardsToStart } from '#planner/new-cards.ts';
+import { reviewMinutesOn } from '#planner/rhythm.ts';
 import type { Settings } from '#progress/log/settings.ts';
+import { hasTimeForCard } from '#scheduling/review-time.ts';
 import { firstGrades } from '#scheduling/session.ts';
 import { describeDue } from '#scheduling/study-day.ts';
 import type { LoadedReview } from '#services/cards/read-filtered-review.ts';
@@ -19,10 +22,12 @@ import { useServices } from '#services/services.ts';
 import { askedCards } from '#planner/plan.ts';
 import { nextDueDay } from '#planner/returns.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Tile } from '#ui/drawing/tile.tsx';
 import { useFocus } from '#ui/layout/focus.ts';
 import { StudyFoot } from '#ui/layout/study-foot.tsx';
 import { Milestone } from '#ui/layout/milestone.tsx';
 import { comingWords, moreDueWords } from '#features/day/left-words.ts';
+import { describeRedo } from '#features/day/redo-offer.ts';
 import { WayOnFoot, wayThroughDay } from '#features/day/way-on.tsx';
 import { reviewBeads } from './review-beads.ts';
 import { knownWords } from './known-words.ts';
@@ -68,7 +73,9 @@ export function ReviewOver({ model, modules, review }: ReviewOverProps) {
   const ahead = (): string =>
     filter ? nextOfFilterWords(collection, filter) : nextReviewWords(day.collection ?? collection);
   const others = filter ? restOfTodayWords(day) : '';
-  const outlook = (waiting || ahead()) + others;
+  const hasRunOut = !hasTimeForCard(session.leftMs) && graded.size > 0 && entries.some(({ card }) => !graded.has(card));
+  const limit = hasRunOut ? `You’ve reached your ${reviewMinutesOn(settings, today)}-minute limit. ` : '';
+  const outlook = limit + (waiting || ahead()) + others;
   const asked = graded.size > 0 ? entries.map(({ card }) => card).filter((card) => graded.has(card)) : doneEarlier;
   const nodes = reviewBeads(asked, (card) => graded.get(card) !== 'again', model.moduleOf, modules);
   return (
@@ -83,6 +90,7 @@ export function ReviewOver({ model, modules, review }: ReviewOverProps) {
           {outlook}
         </Milestone>
         {canGoOn && !task && <Button onClick={() => void model.goOn()}>Study more</Button>}
+        {!filter && <RedoLink day={day} />}
         {graded.size > 0 && isReminderOffered && <ReminderOffer settings={settings} />}
         {graded.size === 0 && !canGoOn && scheduled.length > 0 && (
           <Button variant="quiet" href={href(`/cards/cram/${filter?.query ?? '?show=started'}`)}>
@@ -92,6 +100,18 @@ export function ReviewOver({ model, modules, review }: ReviewOverProps) {
       </div>
       <ReviewFoot model={model} day={day} filter={filter} />
     </>
+  );
+}
+
+/** The planner only offers a redo once no task is open, so this follows the day's last review. */
+function RedoLink({ day: { offers } }: { readonly day: Day }): VNode | null {
+  const redo = offers.find((offer) => offer.kind === 'redo');
+  if (!redo) return null;
+  const { title, reason, path } = describeRedo(redo);
+  return (
+    <div class={styles.redo}>
+      <Tile href={href(path)} hue={redo.module.hue} picture={null} kicker="Worth redoing" title={title} note={reason} />
+    </div>
   );
 }
 

@@ -5,6 +5,7 @@ import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import type { StorageError } from '#services/study/progress-service.ts';
 import type { Services } from '#services/services.ts';
 import type { Deadline } from '#planner/deadline.ts';
+import { hasMissedChosenDays } from '#planner/missed-days.ts';
 import { planOf } from '#planner/plan.ts';
 import { studyPlanOf } from '#planner/study-plan.ts';
 import { keepLoading, latestLoad } from '#features/page/screen-model.ts';
@@ -21,6 +22,7 @@ export function createSettingsModel(services: Services) {
   const plan = signal<StudyPlan | null>(null);
   const deadline = signal<Deadline | null>(null);
   const hasFinished = signal(false);
+  const hasMissedDays = signal(false);
   const error = signal<StorageError | null>(null);
   /** Changes that are not in the log yet, oldest first. */
   const unwritten = signal<readonly Partial<Settings>[]>([]);
@@ -39,6 +41,8 @@ export function createSettingsModel(services: Services) {
     if (!row.ok) error.value = row.error;
     saved.value = { ...defaultSettings, ...(row.ok && row.value) };
     hasFinished.value = collection?.ok === true && collection.value.studyRows.isCoursePassed;
+    hasMissedDays.value =
+      collection?.ok === true && hasMissedChosenDays(collection.value.studyRows, collection.value.today);
     deadline.value = collection?.ok ? planOf(collection.value).deadline : null;
     const next = collection?.ok ? studyPlanOf(collection.value) : null;
     // A new plan is played through again, which a change of the theme should not have to wait for.
@@ -50,6 +54,7 @@ export function createSettingsModel(services: Services) {
     plan,
     deadline,
     hasFinished,
+    hasMissedDays,
     error,
     watch: () => keepLoading(progress, load),
     /** What a field needs in order to show a setting and to change it. Every change is saved at once. */

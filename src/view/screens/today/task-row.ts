@@ -4,6 +4,7 @@ import type { Day } from '#planner/day.ts';
 import type { Task } from '#planner/tasks.ts';
 import { stepsFinishedOn, type FinishedStep } from '#progress/course/finished-steps.ts';
 import { dayStartMs } from '#scheduling/study-day.ts';
+import { describeRetake } from '#features/day/retake-notice.ts';
 import { taskWords } from '#features/day/step-words.ts';
 
 interface TaskRow extends Readonly<Record<'title' | 'note', string>> {
@@ -42,8 +43,9 @@ export function taskRow(task: Task, day: Day): TaskRow {
 /** The task keeps the name of the day's first step. A deadline asks for several, and then a failed check must not hide among them. */
 function finishedWords(
   { sections, checks }: Extract<Task, { kind: 'courseDone' }>,
-  { rows, today, plan, collection }: Day,
+  day: Day,
 ): Omit<TaskRow, 'minutes' | 'isDone'> {
+  const { rows, today, plan, collection } = day;
   const steps = stepsFinishedOn({ at: dayStartMs(today, rows.offset), offset: rows.offset }, rows).filter(
     ({ kind }) => kind === 'check' || sections > 0,
   );
@@ -65,6 +67,7 @@ function finishedWords(
   if (step.kind === 'section')
     return { title: step.section.title, note: `Finished${more}`, path: `/learn/${id}/${step.section.id}/` };
   const { passed, right, of } = step.result;
-  const note = `${passed ? 'Passed' : 'Not passed'} · ${right} of ${of}${more}`;
+  const retake = rows.passed.has(id) ? '' : `. ${describeRetake(step.module, day)}`;
+  const note = `${passed ? 'Passed' : 'Not passed'} · ${right} of ${of}${more}${retake}`;
   return { title: `Check ${id}`, note, path: `/check/${id}/`, ...(!passed && { failedScore: right }) };
 }

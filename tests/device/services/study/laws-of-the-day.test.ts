@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { randomFrom } from '#base/random.ts';
 import { reviewAction } from '#features/cards/study-actions.ts';
 import { comingWords } from '#features/day/left-words.ts';
-import { cardsToStart } from '#planner/new-cards.ts';
+import { hasWeekday } from '#planner/deadline-pace.ts';
+import { cardsToStart, deadlineCards } from '#planner/new-cards.ts';
 import { reviewOf } from '#planner/review.ts';
 import type { SettingName } from '#progress/log/settings.ts';
 import { filterCards, noFilter } from '#services/cards/card-filter.ts';
@@ -43,6 +44,10 @@ const takeNextStep = async (right: number) => {
   const { step } = (await learner.day()).plan;
   if (step) await learner.take(step, right);
 };
+const takeRedo = async () => {
+  const redo = (await learner.day()).offers.find((offer) => offer.kind === 'redo');
+  if (redo) await learner.read(redo.module.id, redo.section.id);
+};
 
 const places = [...core, ...placesOf('deeper'), closing, closing, closing];
 const pick = <Each>(list: readonly Each[], number: number): Each => list[number % list.length]!;
@@ -73,6 +78,7 @@ const works: readonly ((number: number) => Promise<unknown>)[] = [
   () => withCard((card) => learner.log({ kind: 'cardSuspended', card })),
   (number) => takeNextStep(pick([6, 9], number)),
   (number) => takeNextStep(pick([6, 9], number)),
+  takeRedo,
 ];
 const anyWork = fc.noBias(fc.tuple(fc.nat(works.length - 1), fc.nat(9999)));
 const anyDay = fc.record({
@@ -90,6 +96,7 @@ const anyStart = fc.noBias(
     hasImports: fc.boolean(),
     deadline: fc.constantFrom(0, 0, 0, 3, 9, 14, 60),
     deadlineModule: fc.constantFrom('', '', '5.2'),
+    weekdays: fc.oneof(fc.constant(0), fc.nat(127)),
   }),
 );
 
@@ -105,6 +112,7 @@ function forAnyLearner(
     await set('reviewMinutesPerDay', start.minutes);
     await set('reviewOn', start.reviewOn);
     await set('readyByModule', start.deadlineModule);
+    await set('readyByWeekdays', start.weekdays);
     if (start.deadline > 0) await set('readyBy', learner.today() + start.deadline);
     for (const { id } of start.hasPassed ? modules : []) await learner.check(id, 10);
     learner.wait(Number(start.hasPassed));
@@ -158,7 +166,7 @@ test('the decks add up to all cards and to Today’s review, and each button rev
       ...shown.map((each) => [each, decks.get(each)?.today ?? 0] as const),
     ] as const) {
       const label = reviewAction(list, { ...noFilter, deck: id })?.label ?? '';
-      expect(label).toMatch(count > 0 ? new RegExp(`^Review ${count} cards?$`) : /^(Study \d+ more cards?)?$/);
+      expect(label).toMatch(count > 0 ? new RegExp(`^Review (up to )?${count} cards?$`) : /^(Study \d+ more cards?)?$/);
     }
   });
   expect(askedInAll).toBeGreaterThan(200);
@@ -172,6 +180,8 @@ test('tomorrow asks for what a finished day has announced', async () => {
     await learner.finishDay();
     const words = comingWords((await learner.day()).collection!);
     announced.add(words);
+    // Tomorrow is a day off, so the plan names its next day instead.
+    if (words.startsWith('Your plan continues on')) return learner.wait(daysLater);
     learner.wait(1);
     const { open } = (await learner.day()).plan;
     const kinds = open.flatMap((task) =>
@@ -206,26 +216,58 @@ test.each([...new Set([7, ...sampleOf(rhythms, 3)])])(
   },
 );
 
-/** Each pattern lists its days of the week, with Monday as 0. */
-const patterns = Array.from({ length: 127 }, (_, index) =>
-  [0, 1, 2, 3, 4, 5, 6].filter((day) => ((index + 1) >> day) & 1).join(''),
-);
+const allPatterns = Array.from({ length: 127 }, (_, index) => index + 1);
+const SUNDAY_ONLY = 0b100_0000;
 
-test.each([...new Set(['56', '15', ...sampleOf(patterns, 3)])])(
-  'studying on weekdays %s meets a deadline 27 days after the first visit, whichever of them that is',
+test.each([...new Set([SUNDAY_ONLY, ...sampleOf(allPatterns, 3)])])(
+  'studying on the chosen weekdays %d meets deadlines of 7, 14 and 28 days, from whichever of them it starts',
   async (pattern) => {
-    const weekdays = Array.from(pattern, Number);
-    for (const first of weekdays) {
-      learner = await createDailyLearner(content);
-      learner.wait(first);
-      await set('readyBy', learner.today() + 27);
-      for (let day = first; day <= first + 27; day++) {
-        if (weekdays.includes(day % 7)) await learner.finishDay();
-        learner.wait(1);
+    const firstDays = [0, 1, 2, 3, 4, 5, 6].filter((weekday) => hasWeekday(pattern, weekday));
+    for (const days of [7, 14, 28]) {
+      for (const first of sampleOf(firstDays, 2)) {
+        learner = await createDailyLearner(content);
+        learner.wait(first);
+        await set('readyBy', learner.today() + days - 1);
+        await set('readyByWeekdays', pattern);
+        for (let day = first; day < first + days; day++) {
+          if (hasWeekday(pattern, day % 7)) await learner.finishDay();
+          learner.wait(1);
+        }
+        const { isCoursePassed, sections } = (await learner.day()).rows;
+        const unread = core.filter(({ section }) => !sections.some((row) => row.section === section && row.isRead));
+        expect({ days, first, isCoursePassed, unread }).toEqual({ days, first, isCoursePassed: true, unread: [] });
       }
-      const { isCoursePassed, sections } = (await learner.day()).rows;
-      const unread = core.filter(({ section }) => !sections.some((row) => row.section === section && row.isRead));
-      expect({ first, isCoursePassed, unread }).toEqual({ first, isCoursePassed: true, unread: [] });
     }
   },
 );
+
+test('a deadline’s daily share depends on the settings and on what’s left, and not on earlier visits or settings', () => {
+  const anyChoice = fc.record({ days: fc.nat(60), weekdays: fc.nat(127) });
+  const choose = async ({ days, weekdays }: { days: number; weekdays: number }) => {
+    await set('readyBy', learner.today() + days);
+    await set('readyByWeekdays', weekdays);
+  };
+  const getShares = async () => {
+    const { plan, collection } = await learner.day();
+    return [plan.deadline?.stepsAhead, deadlineCards(collection!).perDay];
+  };
+  const anyVisit = fc.record({ choice: anyChoice, gapDays: fc.integer({ min: 1, max: 9 }) });
+  const law = fc.asyncProperty(fc.array(anyVisit, { minLength: 1, maxLength: 8 }), anyChoice, async (visits, last) => {
+    learner = await createDailyLearner(content);
+    for (const [index, { choice, gapDays }] of visits.entries()) {
+      await choose(choice);
+      await learner.read(core[index]!.module, core[index]!.section);
+      learner.wait(gapDays);
+    }
+    await choose(last);
+    const sharesAfterVisits = await getShares();
+    const today = learner.today();
+
+    learner = await createDailyLearner(content);
+    for (const { module, section } of core.slice(0, visits.length)) await learner.read(module, section);
+    learner.wait(today - learner.today());
+    await choose(last);
+    expect(sharesAfterVisits).toEqual(await getShares());
+  });
+  return fc.assert(law, { seed: 1, numRuns: sampleOrWhole(20, 300), endOnFailure: true });
+});

@@ -132,15 +132,6 @@ test('a day brings what was announced for it, if the learner does nothing in bet
   return fc.assert(law, { seed: 60, numRuns: 100 });
 });
 
-test('an imported backlog does not make a deadline look out of reach, because the course keeps half of each day', async () => {
-  const { services, append, importDue } = createStudy();
-  await importDue(Array.from({ length: 400 }, () => -5));
-  await append({ kind: 'settingChanged', name: 'readyBy', value: studyDayOf(services.clock.now()) + 4 });
-  const plan = studyPlanOf(await valueOf(readCollection(services, 'all')));
-  expect([plan.cards.length, plan.toLearn]).toEqual([400, 20]);
-  expect(outlook(fsrs, plan, 5).toLearn).toBe(0);
-});
-
 test.each(['?tag=net', '?tag=net&show=new', '?show=new', '?q=late', '?tag=net&q=late', '?tag=late', '?from=mine'])(
   'once a deck has had its new cards, the filter %s offers no more',
   async (query) => {

@@ -283,6 +283,18 @@ test('after a low score, the main button opens an unread section, and retrying c
   expect(document.querySelector('[data-foot] [data-primary]')?.getAttribute('href')).toBe('/learn/9.1/two-harbours/');
 });
 
+test('a failure brings back a skipped section with a missed question, as the reading list', async () => {
+  services = fakeServices(onlyKind('single'));
+  await append(services, { kind: 'sectionMarked', section: 'two-harbours', module: '9.1', isKnown: true });
+  await show();
+  await takeAll(5);
+  expect((await screen.findByRole('link', { name: 'Read 1 section' })).getAttribute('href')).toBe(
+    '/learn/9.1/two-harbours/',
+  );
+  screen.getByText(/^The check comes back once you’ve read/);
+  expect((await valueOf(services.progress.row('section', 'two-harbours')))?.isRead).toBe(false);
+});
+
 test('a learner who has read the module but not passed can take another check, with new items', async () => {
   services = fakeServices(onlyKind('single'));
   await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
@@ -297,10 +309,10 @@ test('a learner who has read the module but not passed can take another check, w
   await screen.findByRole('link', { name: 'Done for today' });
   const foot = [...document.querySelectorAll('[data-foot] :is(a, button, p)')].map(({ textContent }) => textContent);
   expect(foot).toEqual([
-    'Done for today',
     'New attempt',
     'Retry these 5',
-    'Retrying is practice, so your score won’t change.',
+    'Done for today',
+    'The check comes back tomorrow. Retrying is practice, so your score won’t change.',
   ]);
   press('New attempt');
   await screen.findByRole('img', { name: 'Question 1 of 10, 0 answered' });
@@ -389,11 +401,12 @@ test('a reading list outlasts the retry of the misses, but skips nothing once th
     const attempt = model.state.value.attempts!.at(-1)!;
     const View = () => <ResultWays {...{ model, attempt, unread, isRetried }} />;
     await renderScreen({ load: async () => null, title: () => '', View }, {}, services);
+    await screen.findByRole('link', { name: /^(Done for today|Stop here)$/ });
     return screen.queryByRole('link', { name: /^Read \d/ })?.outerHTML;
   };
   const reading = await showWays(false);
   expect(await showWays(true)).toBe(reading);
-  screen.getByText(/^The reading list skips the \d/);
+  screen.getByText(/The reading list skips the \d/);
   await learner.check('5.1', 9);
   expect(await showWays(false)).toBeUndefined();
 });

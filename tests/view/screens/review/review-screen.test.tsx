@@ -464,3 +464,25 @@ test('the notice on a course card that keeps being missed offers its lesson', as
   press('Show answer');
   expect((await screen.findByRole('link', { name: /its lesson/ })).getAttribute('href')).toMatch(/two-harbours\/#./);
 });
+
+test('a review that runs out of time says that it has reached the limit', async () => {
+  await begin();
+  await append(services, { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 });
+  await show();
+  await card();
+  await answer(/^Good/);
+  await screen.findByText(/^You’ve reached your 1-minute limit\./);
+});
+
+test('the day’s last review offers a section again if its concept’s cards keep being missed', async () => {
+  await begin(withManyCards(2));
+  await append(services, { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 9, of: 10, passed: true });
+  for (const days of [0, 1]) {
+    services.pass({ days });
+    for (const id of ['watch-1', 'watch-2'])
+      for (const given of ['again', 'good'] as const) await grade(services, id, given);
+  }
+  await show();
+  const link = await screen.findByRole('link', { name: /Crossing: you’ve missed 2 of its cards twice in a row\.$/ });
+  expect(link.getAttribute('href')).toBe('/learn/9.1/two-harbours/');
+});

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
+import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { settingsScreen } from '#screens/settings/settings-screen.tsx';
 import { todayScreen } from '#screens/today/today-screen.tsx';
@@ -33,7 +33,7 @@ test('the slider saves and estimates its reviews when it is released', async () 
 test('a date spreads the new cards, and once it has passed the usual number applies again', async () => {
   const services = await open();
   chooseDate('2026-12-31');
-  await screen.findByText(/200 new cards should fit your daily limit. You get up to 5 new cards per visit/);
+  await screen.findByText(/200 cards not started yet. Starting 5 a day takes about 2 minutes of the review/);
   cleanup();
   services.pass({ days: 40 });
   await open(services);
@@ -42,38 +42,49 @@ test('a date spreads the new cards, and once it has passed the usual number appl
   await screen.findByText(/If you have a deadline/);
 });
 
-test('if a date does not fit the daily minutes, the page says so and offers one that does', async () => {
+test('if a date’s new cards don’t fit the daily minutes, the page says so', async () => {
   await open();
   chooseDate('2026-11-24');
-  await screen.findByText(/About \d+ cards won’t fit your daily limit. To be ready in time, allow more/);
-  fireEvent.click(screen.getByRole('button', { name: /^Move it to/ }));
-  await screen.findByText(/should fit your daily limit/);
+  await screen.findByText(/Starting 67 a day takes about 23 minutes, which is over your review limit/);
 });
 
-test('a deadline says which rhythm it assumes, and forecasts with it', async () => {
-  const services = await open();
+test('setting a date asks for the days, with none ticked, and says what a study day then takes', async () => {
+  const { progress } = await open();
+  expect(screen.queryByRole('group', { name: 'Which days will you study?' })).toBeNull();
   chooseDate('2026-12-20');
-  await screen.findByText(/7 new cards per visit.*you study every day/);
-  cleanup();
-  for (const section of ['one', 'two']) {
-    await append(services, { kind: 'sectionRead', module: '9.1', section });
-    services.pass({ days: 7 });
-  }
-  await open(services);
-  screen.getByText(/allows for gaps of 7 days.*may not fit.*study more often/);
-  fireEvent.change(screen.getByLabelText(/Daily review limit/), { target: { value: '60' } });
-  chooseDate('2027-04-18');
-  await screen.findByText(/allows for gaps of 7 days.*10 new cards per visit/);
+  const days = within(await screen.findByRole('group', { name: 'Which days will you study?' }));
+  expect(days.getAllByRole('checkbox', { checked: false })).toHaveLength(7);
+  await screen.findByText(/Starting 7 a day/);
+  for (const name of ['Saturday', 'Sunday']) fireEvent.click(days.getByRole('checkbox', { name }));
+  await screen.findByText(/Starting 23 a day/);
+  expect((await readSettings(progress)).readyByWeekdays).toBe(0b110_0000);
+  const minutes = screen
+    .getByText(/^On a study day/)
+    .textContent.match(/\d+/g)!
+    .map(Number);
+  expect(minutes).toEqual([minutes[1]! + 15, minutes[1], 15]);
 });
 
-test.each(['2026-11-24', '2026-12-31'])('Today and Settings give the same verdict on %s', async (date) => {
+test('Today asks for the days until they’re chosen, and again after two misses until they’re kept', async () => {
   const services = await open();
-  chooseDate(date);
-  const inSettings = (await screen.findByText(/fit your daily limit/)).textContent;
-  cleanup();
-  await renderScreen(todayScreen, {}, services);
-  const cards = await screen.findByText(/fit your daily limit/);
-  expect(inSettings).toContain(screen.getByText(/per visit/).textContent + cards.textContent);
+  const readCard = async () => {
+    cleanup();
+    await renderScreen(todayScreen, {}, services);
+    const { textContent } = await screen.findByRole('link', { name: /^Course deadline: 20 December/ });
+    cleanup();
+    await open(services);
+    return textContent;
+  };
+  chooseDate('2026-12-20');
+  await screen.findByText(/^On a study day/);
+  expect(await readCard()).toMatch(/Choose your days$/);
+  await append(services, { kind: 'settingChanged', name: 'readyByWeekdays', value: 0b000_0011 });
+  expect(await readCard()).toMatch(/Sunday is a day off, so this can wait until Monday\.$/);
+  services.pass({ days: 8 });
+  expect(await readCard()).toMatch(/Check your days$/);
+  fireEvent.click(screen.getByRole('button', { name: 'Keep these days' }));
+  await screen.findByRole('button', { name: 'Days saved' });
+  expect(await readCard()).toMatch(/Your days: Mon, Tue\.$/);
 });
 
 test('a date in the past is rejected with an explanation', async () => {

@@ -246,7 +246,12 @@ test.each([
   ['a section', [read], /^Two harbours\sFinished\s\(done\)/, 'true'],
   ['the first of two steps', [read, ...finished(true)], /^Two harbours\sFinished · plus 1 check\s/, 'true'],
   ['a passed check', finished(true), /^Check 9.1\sPassed · 9 of 10\s\(done\)/, 'true'],
-  ['a failed check', finished(false), /^Check 9.1\sNot passed · 3 of 10\s\(done\)/, 'false'],
+  [
+    'a failed check',
+    finished(false),
+    /^Check 9.1\sNot passed · 3 of 10\. The check comes back .*\.\s\(done\)/,
+    'false',
+  ],
 ])('the finished task keeps the name of %s, and only a success is ticked', async (_what, events, name, isTicked) => {
   await append(...events);
   await show();
@@ -269,7 +274,7 @@ test('a long review has five cards beside it', async () => {
   await append(read, { kind: 'settingChanged', name: 'newCardsPerDay', value: 40 });
   services.pass({ days: 1 });
   await show();
-  await screen.findByRole('link', { name: 'Review 40 cards' });
+  await screen.findByRole('link', { name: 'Review up to 40 cards' });
   expect(screen.getByRole('link', { name: 'Just five cards' }).getAttribute('href')).toBe('/review/#5');
 });
 
@@ -307,13 +312,13 @@ const readyIn = (days: number): EventBody[] => [
 test('with a deadline, Today names the date, says what is left, and leads to what is unread', async () => {
   await append(...readyIn(4));
   await show();
-  const line = await screen.findByRole('link', { name: /^Module 9.1 by Thursday 26 November/ });
+  const line = await screen.findByRole('link', { name: /^Module 9.1 deadline: 26 November/ });
   expect(line.getAttribute('href')).toBe('/you/settings/#deadline');
-  await within(line).findByText('1 section and 1 check left: about 1 per visit, over 2 visits.');
+  await within(line).findByText('1 section and 1 check left: about 1 a day.');
   expect(screen.getByRole('link', { name: 'Start section' }).getAttribute('href')).toBe('/learn/9.1/two-harbours/');
   await append(read, ...finished(true));
-  await within(line).findByText('No sections or checks left.');
-  await within(line).findByText('3 new cards should fit your daily limit.');
+  await within(line).findByText('You’ve finished the module.');
+  await within(line).findByText('3 cards not started yet.');
 });
 
 test('a review that has no cards until a section is read says so, and isn’t a link', async () => {
@@ -323,11 +328,11 @@ test('a review that has no cards until a section is read says so, and isn’t a 
   expect((await screen.findByText(/Opens after the next section/)).closest('a')).toBeNull();
 });
 
-test('Today says when the cards of a deadline do not fit into the daily limit', async () => {
-  services = fakeServices(fixtureContent(withManyCards(200)));
-  await append(read, ...readyIn(1));
+test('after midnight, Today names a deadline’s date instead of saying “today”', async () => {
+  await append(...readyIn(0));
+  services.pass({ ms: 13 * 3_600_000 });
   await show();
-  await screen.findByText(/^About \d+ cards won’t fit/);
+  await screen.findByRole('link', { name: /^Module 9.1 deadline: 22 November/ });
 });
 
 test('after the course, a day without cards asks for nothing, and only offers the outage of the week', async () => {

@@ -1,0 +1,15 @@
+import type { Redo } from '#planner/redo.ts';
+import type { Way } from './step-words.ts';
+
+export interface RedoOffer extends Way {
+  readonly title: string;
+  readonly reason: string;
+}
+
+/** The path names no step, because a link to a step shows its answer instead of asking it. */
+export const describeRedo = ({ module, section, conceptName, missedCards }: Redo): RedoOffer => ({
+  title: section.title,
+  reason: `${conceptName}: you’ve missed ${missedCards} of its cards twice in a row.`,
+  label: 'Redo the section',
+  path: `/learn/${module.id}/${section.id}/`,
+});

@@ -1,0 +1,55 @@
+import type { VNode } from 'preact';
+import { capitalized } from '#base/capitalized.ts';
+import { formatCardsLeft, formatStepsLeft } from '#features/day/deadline-words.ts';
+import { formatDate, weekdayName } from '#features/words/date-words.ts';
+import type { Day } from '#planner/day.ts';
+import { hasWeekday, isChosenDay } from '#planner/deadline-pace.ts';
+import type { Deadline } from '#planner/deadline.ts';
+import { hasMissedChosenDays } from '#planner/missed-days.ts';
+import { countPlannedCards } from '#planner/new-cards.ts';
+import { weekdays } from '#progress/log/settings.ts';
+import { href } from '#services/device/navigation-service.ts';
+import { Icon } from '#ui/styles/icon.tsx';
+import styles from './returning.module.css';
+
+/** It names dates and weekdays instead of saying "today", because a study day lasts past midnight. */
+export function DeadlineCard({ deadline, day }: { readonly deadline: Deadline; readonly day: Day }): VNode {
+  const { module, steps } = deadline;
+  const cards = day.collection && countPlannedCards(day.collection);
+  const isFinished = steps.length === 0 && cards === 0;
+  return (
+    <a class={styles.deadline} href={href('/you/settings/#deadline')} data-hue={module?.hue}>
+      <Icon name="clock" />
+      <b>{`${module ? `Module ${module.id}` : 'Course'} deadline: ${formatDate(deadline.day, day.today)} `}</b>
+      <span>{formatStepsLeft(deadline)} </span>
+      {cards !== null && <span>{formatCardsLeft(cards)} </span>}
+      {!isFinished && deadline.day > day.today && <StudyDays deadline={deadline} day={day} />}
+    </a>
+  );
+}
+
+/** Asks for the learner's days when the plan has reason to doubt them, and otherwise says which it counts on. */
+function StudyDays({ deadline, day }: { readonly deadline: Deadline; readonly day: Day }): VNode {
+  const question = findQuestion(day);
+  if (!question) return <span>{formatStudyDays(deadline, day)}</span>;
+  return (
+    <span class={styles.question}>
+      {question.reason} <u>{question.action}</u>
+    </span>
+  );
+}
+
+function findQuestion({ rows, today }: Day): { readonly reason: string; readonly action: string } | undefined {
+  if (rows.settings.readyByWeekdays === 0) return { reason: 'Which days will you study?', action: 'Choose your days' };
+  if (hasMissedChosenDays(rows, today)) return { reason: 'Do your study days still fit?', action: 'Check your days' };
+  return undefined;
+}
+
+function formatStudyDays({ nextDay, stepsAhead }: Deadline, { rows: { settings }, today }: Day): string {
+  if (nextDay === null) return 'None of your study days is left after this one.';
+  if (stepsAhead < 0 && !isChosenDay(settings, today))
+    return `${weekdayName(today)} is a day off, so this can wait until ${weekdayName(nextDay)}.`;
+  const chosen = weekdays.filter((_, index) => hasWeekday(settings.readyByWeekdays, index));
+  if (chosen.length === weekdays.length) return 'Your days: every day.';
+  return `Your days: ${chosen.map((name) => capitalized(name.slice(0, 3))).join(', ')}.`;
+}
