@@ -22,7 +22,7 @@ export function provenPuzzles(course: Course): readonly ProvenPuzzle[] {
 export function puzzleIndex(puzzles: readonly ProvenPuzzle[]): PuzzleIndex {
   return {
     puzzles: puzzles.map((puzzle) => ({
-      ...pick(puzzle, 'id', 'number', 'title', 'isEasy', 'isExtra', 'module', 'concept', 'section'),
+      ...pick(puzzle, 'id', 'number', 'title', 'isEasy', 'isExtra', 'difficulty', 'module', 'concept', 'section'),
       ...(puzzle.repair && { hasRepair: true }),
       ...(puzzle.repair?.isOptional && { isRepairOptional: true }),
       rounds: puzzle.rounds

@@ -339,7 +339,7 @@ export interface ProvenPuzzle extends Omit<Puzzle, 'rounds'> {
 
 export interface PuzzleSummary extends Pick<
   Puzzle,
-  'id' | 'number' | 'title' | 'isEasy' | 'isExtra' | 'module' | 'concept' | 'section'
+  'id' | 'number' | 'title' | 'isEasy' | 'isExtra' | 'difficulty' | 'module' | 'concept' | 'section'
 > {
   readonly rounds: readonly Pick<Round, 'id' | 'ask' | 'isOptional' | 'replaces'>[];
   /** Whether a repair round follows them. */

@@ -275,7 +275,14 @@ export const puzzle = z.strictObject({
     .literal(true)
     .optional()
     .describe('Whether the list of puzzles offers it first, until the learner has solved one.'),
-  isExtra: z.literal(true).optional().describe('Whether the app never suggests it. It keeps its place in the list.'),
+  isExtra: z
+    .literal(true)
+    .optional()
+    .describe('Whether the app never suggests it. The list shows it after the core puzzles, which omit this key.'),
+  difficulty: z
+    .number()
+    .optional()
+    .describe('Orders the core puzzles in the list, lowest first. Puzzles without it follow in the course’s order.'),
   module: shared.module,
   concept: shared.concept,
   section: slug.describe('The id of the section that teaches what the puzzle is about.'),
