@@ -1,4 +1,5 @@
 import type { ProvenPuzzle, PuzzleIndex, PuzzlePages } from '#content/compiled.ts';
+import { plainText } from '#content/text/markup.ts';
 import { allSections, type Course } from '../course.ts';
 import { withSharedGuide } from '../shared-guide.ts';
 import { citedBy, meaningsIn, pick, written } from './taken-over.ts';
@@ -27,7 +28,7 @@ export function puzzleIndex(puzzles: readonly ProvenPuzzle[]): PuzzleIndex {
       ...(puzzle.repair?.isOptional && { isRepairOptional: true }),
       rounds: puzzle.rounds
         .filter(({ isExtra }) => !isExtra)
-        .map((round) => pick(round, 'id', 'ask', 'isOptional', 'replaces')),
+        .map((round) => ({ ...pick(round, 'id', 'isOptional', 'replaces'), ask: plainText(round.ask) })),
     })),
   };
 }

@@ -199,7 +199,7 @@ export interface ModuleContent extends WithReferences {
   readonly records: readonly RecordSummary[];
   /** The design models whose answers its sections explain, including the deeper sections. */
   readonly designs: readonly DesignLink[];
-  /** The puzzles of the suggested path, and then the outages, that belong to its sections, including the deeper ones. */
+  /** The puzzles, and then the outages, that belong to its sections, including the deeper ones. */
   readonly practice: readonly PracticeLink[];
 }
 
@@ -210,6 +210,8 @@ export interface PracticeLink {
   readonly id: string;
   readonly title: string;
   readonly section: string;
+  /** Only a core puzzle has this, because the ending of its section shows it on a tile. */
+  readonly tile?: { readonly goal: string | undefined; readonly drawing: Drawing | undefined };
 }
 
 /** `optional/deeper-<id>.json`: the deeper sections of one module, with all that their pages need beside the module. */
@@ -341,6 +343,7 @@ export interface PuzzleSummary extends Pick<
   Puzzle,
   'id' | 'number' | 'title' | 'isEasy' | 'isExtra' | 'difficulty' | 'module' | 'concept' | 'section'
 > {
+  /** Each `ask` is plain text, so that Today can show it without the markup parser. */
   readonly rounds: readonly Pick<Round, 'id' | 'ask' | 'isOptional' | 'replaces'>[];
   /** Whether a repair round follows them. */
   readonly hasRepair?: true;

@@ -192,6 +192,7 @@ export const readingScenes: readonly Scene[] = [
     act: (page) => press(page, 'Skip section'),
     shows: 'The catch',
   },
+  { name: 'ending-with-puzzle', path: slowOrDead, act: (page) => press(page, 'Skip section'), shows: /^Puzzle: / },
   {
     name: 'reader-end-of-module',
     path,

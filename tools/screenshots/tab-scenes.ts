@@ -88,6 +88,7 @@ export const tabScenes: readonly Scene[] = [
   { name: 'outage-ending', path: 'outages/github-2018/#source-github-2018', shows: 'Send this to a colleague' },
   { name: 'outage-sharing', path: `${outage}#source-zalando-2019`, act: send, shows: 'Put a colleague on call' },
   { name: 'outage-card', path: outage, act: reachCard, shows: 'Got it' },
+  { name: 'list-of-puzzles-first-visit', path: 'puzzles/', shows: 'Start here' },
   { name: 'list-of-puzzles', path: 'puzzles/', study: halfWay, shows: 'Up next' },
   { name: 'your-system', path: 'questions/', study: asUsual, shows: '1 design review' },
   {

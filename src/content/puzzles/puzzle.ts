@@ -274,7 +274,9 @@ export const puzzle = z.strictObject({
   isEasy: z
     .literal(true)
     .optional()
-    .describe('Whether the list of puzzles offers it first, until the learner has solved one.'),
+    .describe(
+      'Whether Today offers it first after the course. If no puzzle has a difficulty, the list also starts with it, until the learner has solved one.',
+    ),
   isExtra: z
     .literal(true)
     .optional()

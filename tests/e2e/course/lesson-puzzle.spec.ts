@@ -1,6 +1,6 @@
 import { expect, open, test } from '../support/app-test.ts';
 import { flawsOfBoard } from '../support/board.ts';
-import { recallAll } from '../support/learner.ts';
+import { recallAll, savedEnding } from '../support/learner.ts';
 import { openStep } from '../support/open-step.ts';
 import { button } from '../support/own-cards.ts';
 import { verdictOf } from '../support/steps.ts';
@@ -23,12 +23,32 @@ test('a learner gets the first board wrong, undoes that, and goes from the endin
 
   await button(page, 'Go to wrap-up').click();
   await recallAll(page);
-  const puzzle = page.getByRole('link', { name: 'Play the puzzle' });
-  await expect(puzzle).toBeInViewport({ ratio: 1 });
+  await page.getByText('Go deeper').click();
+  const puzzle = page.locator('a[href*="/puzzles/charged-or-not/"]');
   await puzzle.click();
   await expect(page.getByText(/The lesson already covered round 1/).first()).toBeVisible();
   await page.getByRole('link', { name: /Lesson/ }).click();
-  await expect(puzzle).toBeInViewport({ ratio: 1 });
+  await expect(puzzle).toBeVisible();
+});
+
+test('an ending shows its core puzzle without scrolling, and no button covers it', async ({ page }) => {
+  await open(page, 'learn/5.1/slow-or-dead/');
+  await button(page, 'Skip section').click();
+  await expect(savedEnding(page)).toBeVisible();
+  const puzzle = page.locator('a[href*="/puzzles/accuse-the-living/"]');
+  for (const [width, height] of [
+    [820, 1180],
+    [1366, 650],
+    [360, 740],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expect(puzzle).toBeInViewport({ ratio: 1 });
+    const findGap = async (): Promise<number> => {
+      const [tile, main] = [await puzzle.boundingBox(), await savedEnding(page).boundingBox()];
+      return tile && main ? main.y - tile.y - tile.height : -1;
+    };
+    await expect.poll(findGap).toBeGreaterThan(0);
+  }
 });
 
 test('a waiting message keeps its place while the past grows, and the won board stays below its words', async ({

@@ -61,7 +61,7 @@ async function playSection(page: Page, met: Met): Promise<void> {
   await sectionIsOpen(page);
   await pressToTheEnding(page);
   await expect(savedEnding(page)).toBeVisible();
-  met.puzzles.push(...(await linksIn(page.getByRole('link', { name: 'Play the puzzle' }))));
+  met.puzzles.push(...(await linksIn(page.locator('[data-foot]').getByRole('link', { name: /^Puzzle: / }))));
   for (const sentence of await page.locator('[data-summary] dd').all()) {
     await expect(sentence).toBeInViewport();
     met.concepts.push(await sentence.innerText());
@@ -139,7 +139,6 @@ test('on the first day, the main button leads past the offer to install, through
 }) => {
   const met = await firstDay(page);
   expect(met.pages).toEqual(coursePages().slice(0, 1));
-  expect(met.puzzles).not.toEqual([]);
   await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', coursePages()[1]!);
   await expect(mainButton(page)).toHaveCount(0);
 });
@@ -166,7 +165,7 @@ test(
     const withPuzzle = courseModules()
       .map(({ id }) => moduleContent(id))
       .flatMap(({ sections, practice }) =>
-        sections.filter(({ id }) => practice.some(({ kind, section }) => kind === 'puzzle' && section === id)),
+        sections.filter(({ id }) => practice.some(({ tile, section }) => tile && section === id)),
       );
     const handedOver = conceptPages().questions.filter(({ section }) => section).length;
     expect([new Set(met.puzzles).size, new Set(met.questions).size, met.questions.length]).toEqual([

@@ -158,8 +158,7 @@ async function expectEndingToAgree(place: Place): Promise<string> {
   else if (successor?.module !== place.module && !rows.passed.has(place.module))
     expect(mainPath()).toContain(`/check/${place.module}/`);
   else if (successor) expect(mainPath()).toBe(`/learn/${successor.module}/${successor.section}/`);
-  const quiet = isAhead ? /^(Stop here|Play the puzzle)$/ : 'Stop here';
-  screen.getByRole('link', { name: isDone ? 'Done for today' : quiet });
+  screen.getByRole('link', { name: isDone ? 'Done for today' : 'Stop here' });
   return isAgain ? 'again' : 'first';
 }
 

@@ -23,3 +23,9 @@ export function puzzleProgress(puzzle: PuzzleSummary, rows: readonly PuzzleRow[]
   const isSolved = rounds.every((isDone, index) => isDone || all[index]?.isOptional === true);
   return { rounds, isTried: row !== undefined, isSolved };
 }
+
+/** The goal of the first required round that isn't solved yet. */
+export function findOpenGoal(puzzle: PuzzleSummary, rows: readonly PuzzleRow[]): string | undefined {
+  const { rounds } = puzzleProgress(puzzle, rows);
+  return puzzle.rounds.find(({ isOptional }, index) => !isOptional && !rounds[index])?.ask;
+}

@@ -65,7 +65,7 @@ export function StopButton({
 }
 
 /** A section's title is too long for a button that shares its row. */
-export function shortLabel({ label, step }: WayOn): string {
+function shortLabel({ label, step }: WayOn): string {
   if (step?.kind !== 'section') return label;
   return step.section.isClosing ? 'Final section' : 'Next section';
 }

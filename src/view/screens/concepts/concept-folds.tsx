@@ -6,7 +6,7 @@ import { LinkRow } from '#ui/controls/link-row.tsx';
 import { SourceList } from '#ui/text/source-list.tsx';
 import { FoldRow, Rows } from '#features/page/fold-row.tsx';
 import { Paragraphs } from '#features/reading/paragraphs.tsx';
-import { usePuzzleRows } from './puzzle-rows.tsx';
+import { PuzzleRows } from './puzzle-rows.tsx';
 import { referenceRow, useReferencePagesOf } from '#features/reading/reference-links.tsx';
 import { ConceptCards } from './concept-cards.tsx';
 import type { ConceptData } from './concept-data.ts';
@@ -49,6 +49,7 @@ export function ConceptFolds({ data, model }: ConceptProps) {
           </FoldRow>
         )}
         <Practice data={data} model={model} />
+        <PuzzleRows {...data} />
       </Rows>
     </>
   );
@@ -106,7 +107,6 @@ function Practice({ data, model }: ConceptProps) {
     'Related lessons': lessonsOf(data, taughtIn).map(({ path, module, title, minutes }) =>
       row(path, `${module} ${title}`, `${minutes} min`),
     ),
-    Puzzles: usePuzzleRows(concept.id),
     Quiz: drills.map(({ id, title }) => row(`/practise/drills/${id}/`, title)),
     'In the check':
       items > 0 ? [row(`/check/${concept.module}/`, `Check ${concept.module}`, counted(items, 'question'))] : [],

@@ -2,30 +2,46 @@ import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { counted } from '#base/counted.ts';
 import type { PuzzleSummary } from '#content/compiled.ts';
+import { listCorePuzzles, listExtraPuzzles } from '#progress/course/core-puzzles.ts';
 import { puzzleProgress, type PuzzleProgress } from '#progress/course/puzzle-progress.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { useServices } from '#services/services.ts';
 import { nullIfUnavailable } from '#services/content/null-if-unavailable.ts';
 import { LinkRow } from '#ui/controls/link-row.tsx';
+import { FoldRow } from '#features/page/fold-row.tsx';
+import type { ConceptData } from './concept-data.ts';
 
-type PlayedPuzzle = Pick<PuzzleSummary, 'id' | 'title'> & PuzzleProgress;
+type PlayedPuzzle = Pick<PuzzleSummary, 'id' | 'title' | 'isExtra'> & PuzzleProgress;
 
-/** Links to the puzzles of a concept. There are none until the puzzles and the learner's progress have been read. */
-export function usePuzzleRows(concept: string): readonly VNode[] {
+/**
+ * The puzzles of a concept and of the concepts below it, core puzzles first. The fold only appears once the puzzles and
+ * the learner's progress have been read, so it's the page's last row.
+ */
+export function PuzzleRows({ concept, below }: ConceptData): VNode | null {
   const { content, progress } = useServices();
   const [puzzles, setPuzzles] = useState<readonly PlayedPuzzle[]>([]);
   useEffect(() => {
     const load = async () => {
       const [index, rows] = await Promise.all([content.puzzles().catch(nullIfUnavailable), progress.rows('puzzle')]);
-      const own = index?.puzzles.filter((puzzle) => puzzle.concept === concept);
+      const own = (index?.puzzles ?? []).filter((puzzle) =>
+        [concept, ...below].some(({ id }) => id === puzzle.concept),
+      );
+      const listed = [...listCorePuzzles(own), ...listExtraPuzzles(own)];
       const played = rows.ok ? rows.value : [];
-      setPuzzles((own ?? []).map((puzzle) => ({ ...puzzle, ...puzzleProgress(puzzle, played) })));
+      setPuzzles(listed.map((puzzle) => ({ ...puzzle, ...puzzleProgress(puzzle, played) })));
     };
     void load();
   }, []);
-  return puzzles.map(({ id, title, rounds, isSolved }) => (
+  if (puzzles.length === 0) return null;
+  const links = puzzles.map(({ id, title, isExtra, rounds, isSolved }) => (
     <LinkRow key={id} href={href(`/puzzles/${id}/`)} end={isSolved ? 'solved' : counted(rounds.length, 'round')}>
       {title}
+      {isExtra && <span class="quiet"> (extra)</span>}
     </LinkRow>
   ));
+  return (
+    <FoldRow title="Puzzles">
+      <div class="lines">{links}</div>
+    </FoldRow>
+  );
 }

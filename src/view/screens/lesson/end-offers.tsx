@@ -21,11 +21,13 @@ import css from './lesson-end.module.css';
 import type { LessonModel } from './lesson-model.ts';
 import { missedSteps, stepsToRepeat } from './lesson-moves.ts';
 import { ASK_ID, conceptsEnding, ONE_PAGE_ID, pathOf, unplayedSteps, type LessonData } from './lesson-places.ts';
+import { buildPuzzlePath, findOfferedPuzzle, isSolvedPuzzle, type LoadedDay } from './puzzle-offer.tsx';
 
 const loadYourAnswer = async () => (await import('./your-answer.tsx')).YourAnswer;
 
 export interface EndProps extends LessonData {
   readonly model: LessonModel;
+  readonly day: LoadedDay;
 }
 
 /** What else a learner can do with a section. Only the missed steps are in sight. */
@@ -43,10 +45,6 @@ export function EndOffers(props: EndProps) {
   );
 }
 
-/** The puzzle that stands beside the ending's main button. */
-export const puzzleOf = ({ content, section }: LessonData): PracticeLink | undefined =>
-  content.practice.find((link) => link.kind === 'puzzle' && link.section === section.id);
-
 const offer = (title: string, amount: string, onClick: () => void) => (
   <button type="button" class={css.offer} onClick={onClick}>
     <span>{title}</span>
@@ -57,11 +55,15 @@ const offer = (title: string, amount: string, onClick: () => void) => (
   </button>
 );
 
-const practiceRow = ({ kind, id, title }: PracticeLink) => (
-  <LinkRow key={`${kind} ${id}`} href={href(`/${kind}s/${id}/`)}>
-    {kind === 'puzzle' ? 'Puzzle' : 'Outage'}: {title}
-  </LinkRow>
-);
+function practiceRow(link: PracticeLink, { model, day }: EndProps) {
+  const { kind, id, title } = link;
+  const path = kind === 'puzzle' ? buildPuzzlePath(link, model) : `/outages/${id}/`;
+  return (
+    <LinkRow key={path} href={href(path)} end={isSolvedPuzzle(link, day) ? 'solved' : undefined}>
+      {kind === 'puzzle' ? 'Puzzle' : 'Outage'}: {title}
+    </LinkRow>
+  );
+}
 
 /** It is only rendered while its fold is open, because a recorded run has to be loaded. */
 function AtWork({ content, section: { atWork = [] } }: EndProps) {
@@ -116,14 +118,17 @@ function GoDeeper(props: EndProps) {
   );
 }
 
-function DeeperLinks(lesson: LessonData) {
-  const { content, section } = lesson;
+function DeeperLinks(lesson: EndProps) {
+  const { content, section, day } = lesson;
+  const offered = findOfferedPuzzle(lesson, day);
   const { id, ask } = section;
   const { navigation } = useServices();
   const pages = useReferencePagesOf({ section: id });
   return (
     <>
-      {content.practice.filter((link) => link.section === id && link !== puzzleOf(lesson)).map(practiceRow)}
+      {content.practice
+        .filter((link) => link.section === id && link !== offered)
+        .map((link) => practiceRow(link, lesson))}
       {conceptsEnding(lesson).map((concept) => (
         <LinkRow
           key={concept.id}

@@ -1,21 +1,30 @@
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
+import { StudyFoot } from '#ui/layout/study-foot.tsx';
 import { announce } from '#ui/layout/live-region.tsx';
+import { useMedia } from '#ui/layout/use-media.ts';
 import { useDay } from '#features/day/use-day.ts';
-import { AheadButton, shortLabel, StopButton, wayAfterSection, type WayOn } from '#features/day/way-on.tsx';
-import { EndOffers, puzzleOf, type EndProps } from './end-offers.tsx';
+import { AheadButton, StopButton, wayAfterSection, type WayOn } from '#features/day/way-on.tsx';
+import { EndOffers, type EndProps } from './end-offers.tsx';
 import { EndingCards, HandedOver } from './handed-over.tsx';
 import css from './lesson-end.module.css';
 import { conceptsEnding, type LessonData } from './lesson-places.ts';
+import { findOfferedPuzzle, PuzzleOffer } from './puzzle-offer.tsx';
 import { UndoRecall } from './recall-prompts.tsx';
 import { Summary } from './summary-screen.tsx';
 
+/** A summary fills a phone's screen, so there the puzzle is pinned above the buttons, if that leaves room to read. */
+const TALL_PHONE = '(max-width: 599px) and (min-height: 37.5em)';
+
 /** The only ending of a section: its whole idea, what else the learner can do with it, and the way on. */
-export function LessonEnd(props: EndProps) {
+export function LessonEnd(props: Omit<EndProps, 'day'>) {
   const { content, section, model } = props;
+  const day = useDay();
+  const isPinned = useMedia(TALL_PHONE);
+  const link = findOfferedPuzzle(props, day);
+  const puzzle = link && <PuzzleOffer {...{ link, day, model }} />;
   const isSkipped = model.state.value.markedKnown.includes(section.id);
   const handedOver =
     conceptsEnding(props).length > 0 ? { card: <EndingCards {...props} /> } : { handedOver: <HandedOver {...props} /> };
@@ -23,10 +32,11 @@ export function LessonEnd(props: EndProps) {
     <>
       {isSkipped && <SkippedNotice onUndo={() => model.markKnown(false)} />}
       <Summary content={content} section={section} {...handedOver}>
-        <EndOffers {...props} />
+        {!isPinned && puzzle}
+        <EndOffers {...props} day={day} />
         {!isSkipped && <UndoRecall model={model} />}
       </Summary>
-      <LessonWays {...props} />
+      <LessonWays {...props} day={day} above={isPinned && puzzle} />
     </>
   );
 }
@@ -45,33 +55,23 @@ function SkippedNotice({ onUndo }: { readonly onUndo: () => void }): VNode {
 }
 
 /** Offers nothing until the log says that the section is done, because every button's place depends on the plan. */
-function LessonWays(props: EndProps) {
-  const { section, model } = props;
-  const puzzle = puzzleOf(props);
+function LessonWays(props: EndProps & { readonly above: ComponentChildren }) {
+  const { section, model, day: loaded, above } = props;
   const { readBefore, error } = model.state.value;
-  const loaded = useDay();
   const day = loaded?.rows.sections.some((row) => row.section === section.id && row.isRead) ? loaded : undefined;
-  const wasRead = readBefore.includes(section.id);
   const unsaved = error !== null || loaded === null ? wayWithoutLog(props) : undefined;
-  const way = day ? wayAfterSection(day, section.id, wasRead) : unsaved;
-  const play = puzzle && {
-    href: href(`/puzzles/${puzzle.id}/?from=lesson${wasRead ? '&again' : ''}`),
-    children: 'Play the puzzle',
-  };
-  // A phone has room for three actions.
-  const secondary = play && way?.ahead ? <FootAction {...play} /> : <StopButton day={day} way={way} />;
+  const way = day ? wayAfterSection(day, section.id, readBefore.includes(section.id)) : unsaved;
   return (
-    <StudyFoot secondary={way && secondary}>
-      {way && (play && !way.ahead ? <Button {...play} /> : <AheadButton way={way} />)}
+    <StudyFoot above={above} secondary={way && <StopButton day={day} way={way} />}>
+      {way && <AheadButton way={way} />}
       <Button variant="go" href={way ? href(way.path) : undefined} isOff={!way}>
-        {way ? labelOf(way, puzzle !== undefined) : 'Continue'}
+        {way ? labelOf(way) : 'Continue'}
       </Button>
     </StudyFoot>
   );
 }
 
-const labelOf = (way: WayOn, isBesidePuzzle: boolean): string =>
-  way.step?.kind === 'section' && !isBesidePuzzle ? `Next: ${way.label}` : shortLabel(way);
+const labelOf = (way: WayOn): string => (way.step?.kind === 'section' ? `Next: ${way.label}` : way.label);
 
 /** The learner can read on although nothing is saved. */
 function wayWithoutLog({ content: { summary }, section }: LessonData): WayOn {

@@ -1,25 +1,18 @@
-import { counted } from '#base/counted.ts';
-import type { Drawings, ModuleSummary, PuzzleSummary } from '#content/compiled.ts';
-import { puzzleProgress, type PuzzleProgress } from '#progress/course/puzzle-progress.ts';
-import { href } from '#services/device/navigation-service.ts';
-import { Beads } from '#ui/drawing/beads.tsx';
-import { DrawingView } from '#ui/drawing/drawing-view.tsx';
-import { Tile } from '#ui/drawing/tile.tsx';
+import type { VNode } from 'preact';
+import type { PuzzleSummary } from '#content/compiled.ts';
+import { countSolved, listCorePuzzles, listExtraPuzzles } from '#progress/course/core-puzzles.ts';
+import { puzzleProgress } from '#progress/course/puzzle-progress.ts';
+import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { PageHeader } from '#features/page/page-header.tsx';
 import { useWatched } from '#features/page/screen-model.ts';
 import type { Screen } from '#features/page/screen.ts';
-import grid from '#features/page/tile-grid.module.css';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
+import { formatPuzzleCount } from '#features/words/puzzle-count.ts';
+import { PuzzleTiles, type TilesProps } from './puzzle-tiles.tsx';
 import { createPuzzlesModel } from './puzzles-model.ts';
 import styles from './puzzles-screen.module.css';
 
-interface PuzzlesData {
-  readonly puzzles: readonly PuzzleSummary[];
-  readonly modules: readonly ModuleSummary[];
-  /** By concept. */
-  readonly names: Readonly<Record<string, string>>;
-  readonly drawings: Drawings;
-}
+type PuzzlesData = Omit<TilesProps, 'rows'>;
 
 export const puzzlesScreen: Screen<PuzzlesData> = {
   load: async (_params, content) => {
@@ -29,39 +22,20 @@ export const puzzlesScreen: Screen<PuzzlesData> = {
       content.deck(),
       content.drawings(),
     ]);
-    return { puzzles, modules, drawings, names: Object.fromEntries(concepts.map(({ id, name }) => [id, name])) };
+    return { puzzles, modules, drawings, concepts };
   },
   title: () => 'Puzzles',
   View: PuzzlesView,
 };
 
-function PuzzlesView({ data: { puzzles, modules, names, drawings } }: { readonly data: PuzzlesData }) {
+function PuzzlesView({ data }: { readonly data: PuzzlesData }) {
+  const { puzzles } = data;
   const model = useWatched(createPuzzlesModel);
-  const progressOf = (puzzle: PuzzleSummary) => puzzleProgress(puzzle, model.rows.value);
-  // Once a puzzle is solved, the easy ones stand among the others, and the next one takes their place.
-  const hasSolved = puzzles.some((puzzle) => progressOf(puzzle).isSolved);
+  const list = { ...data, rows: model.rows.value };
+  const core = listCorePuzzles(puzzles);
   const next = model.upNext(puzzles);
-  const first = puzzles.filter((puzzle) => (hasSolved ? puzzle === next : puzzle.isEasy));
-  const listOf = (shown: readonly PuzzleSummary[], layout: 'beside' | 'above') => (
-    <ul class={grid[layout]}>
-      {shown.map((puzzle) => (
-        <li key={puzzle.id}>
-          <Tile
-            href={href(`/puzzles/${puzzle.id}/`)}
-            hue={modules.find(({ id }) => id === puzzle.module)?.hue}
-            layout={layout}
-            picture={<DrawingView drawing={drawings[`puzzle:${puzzle.id}`]} isDecorative />}
-            title={puzzle.title}
-            note={
-              <>
-                {names[puzzle.concept]} <Rounds puzzle={puzzle} {...progressOf(puzzle)} />
-              </>
-            }
-          />
-        </li>
-      ))}
-    </ul>
-  );
+  const isRanked = core.some(({ difficulty }) => difficulty !== undefined);
+  const Core = isRanked ? CoreByDifficulty : CoreByModule;
   return (
     <div class={`page ${styles.page}`} data-columns>
       <PageHeader title="Puzzles" back={{ path: '/practise/', name: 'Practise' }} />
@@ -70,38 +44,90 @@ function PuzzlesView({ data: { puzzles, modules, names, drawings } }: { readonly
           ? 'There are no puzzles yet.'
           : 'You control the network, the clocks and the failures. Reach each round’s goal, or show why it’s impossible.'}
       </p>
-      {first.length > 0 && (
-        <section class="stack roomy">
-          <h2>{hasSolved ? 'Up next' : 'Start with these'}</h2>
-          {listOf(first, 'beside')}
-        </section>
-      )}
-      {modules.map(({ id, title }) => {
-        const own = puzzles.filter((puzzle) => puzzle.module === id && !first.includes(puzzle));
-        if (own.length === 0) return null;
-        return (
-          <section key={id} class="stack roomy">
-            <h2>
-              {id} {title}
-            </h2>
-            {listOf(own, 'above')}
-          </section>
-        );
-      })}
+      <Core {...list} puzzles={core} next={next} hasSolved={countSolved(puzzles, list.rows) > 0} />
+      <Extras {...list} puzzles={listExtraPuzzles(puzzles)} isAlone={core.length === 0} />
       <StorageNotice error={model.error.value} onRetry={() => void model.load()} />
     </div>
   );
 }
 
-function Rounds({ puzzle, rounds, isTried, isSolved }: PuzzleProgress & { readonly puzzle: PuzzleSummary }) {
-  const untried = `${counted(puzzle.rounds.length, 'round')}${puzzle.hasRepair ? ' and a fix' : ''}`;
-  const solved = rounds.filter(Boolean).length;
-  const begun = solved === 0 ? 'tried' : `${solved} of ${rounds.length} solved`;
-  const unsolved = isTried ? begun : untried;
+interface CoreProps extends TilesProps {
+  readonly next: PuzzleSummary | undefined;
+  readonly hasSolved: boolean;
+}
+
+/** The suggested puzzle is marked where it stands, so that the order never changes. */
+function CoreByDifficulty({ next, hasSolved, ...list }: CoreProps): VNode {
+  const { puzzles, rows } = list;
+  const suggested = next ?? (hasSolved ? undefined : puzzles[0]);
   return (
-    <span class={styles.rounds}>
-      <Beads beads={rounds.map((isLit) => ({ isLit }))} />
-      <span>{isSolved ? 'solved' : unsolved}</span>
-    </span>
+    <section class="stack roomy">
+      <div class={styles.heading}>
+        <h2>Core puzzles</h2>
+        <p class="quiet">Easiest first · {formatPuzzleCount(puzzles, rows)}</p>
+      </div>
+      <PuzzleTiles
+        {...list}
+        layout="beside"
+        mark={suggested && { puzzle: suggested, label: next ? 'Up next' : 'Start here' }}
+      />
+    </section>
+  );
+}
+
+/** For a course that gives no difficulties. Once a puzzle is solved, the next one takes the place of the easy ones. */
+function CoreByModule({ next, hasSolved, ...list }: CoreProps): VNode {
+  const first = list.puzzles.filter((puzzle) => (hasSolved ? puzzle === next : puzzle.isEasy));
+  return (
+    <>
+      {first.length > 0 && (
+        <section class="stack roomy">
+          <h2>{hasSolved ? 'Up next' : 'Start with these'}</h2>
+          <PuzzleTiles {...list} puzzles={first} layout="beside" />
+        </section>
+      )}
+      <Modules {...list} puzzles={list.puzzles.filter((puzzle) => !first.includes(puzzle))} heading="h2" />
+    </>
+  );
+}
+
+/** They're unfolded for a learner who has played one, so that their progress stays in sight. */
+function Extras({ isAlone, ...list }: TilesProps & { readonly isAlone: boolean }): VNode | null {
+  const { puzzles, rows } = list;
+  if (puzzles.length === 0) return null;
+  const solved = countSolved(puzzles, rows);
+  const count = solved > 0 ? `${solved} of ${puzzles.length} solved` : `${puzzles.length} optional`;
+  return (
+    <Disclosure
+      summary={
+        <>
+          <h2>Extra puzzles</h2> <span class={`quiet ${styles.count}`}>{count}</span>
+        </>
+      }
+      isOpen={isAlone || puzzles.some((puzzle) => puzzleProgress(puzzle, rows).isTried)}
+    >
+      <div class="stack loose">
+        <Modules {...list} heading="h3" />
+      </div>
+    </Disclosure>
+  );
+}
+
+function Modules({ heading: Heading, ...list }: TilesProps & { readonly heading: 'h2' | 'h3' }): VNode {
+  return (
+    <>
+      {list.modules.map(({ id, title }) => {
+        const own = list.puzzles.filter(({ module }) => module === id);
+        if (own.length === 0) return null;
+        return (
+          <section key={id} class="stack roomy">
+            <Heading>
+              {id} {title}
+            </Heading>
+            <PuzzleTiles {...list} puzzles={own} layout="above" />
+          </section>
+        );
+      })}
+    </>
   );
 }

@@ -4,6 +4,8 @@ import { Foot } from './foot.tsx';
 import css from './study-foot.module.css';
 
 interface StudyFootProps {
+  /** Stays in view above the row of actions. */
+  readonly above?: ComponentChildren;
   readonly onBack?: (() => void) | undefined;
   /** `FootAction`s and icon buttons. Put those that come and go last, so that the others don't move. */
   readonly secondary?: ComponentChildren;
@@ -17,9 +19,10 @@ interface StudyFootProps {
 }
 
 /** A study screen's footer is one row: Back, the secondary actions, and the way forward. */
-export function StudyFoot({ onBack, secondary, children, hint, isCentred, canScroll }: StudyFootProps): VNode {
+export function StudyFoot({ above, onBack, secondary, children, hint, isCentred, canScroll }: StudyFootProps): VNode {
   return (
     <Foot isOneRow={!canScroll} hint={hint}>
+      {above}
       <div class={css.row} data-whole={isCentred || undefined}>
         {onBack && <FootAction onClick={onBack}>Back</FootAction>}
         {secondary}

@@ -12,15 +12,19 @@ import { soundPuzzle } from '#tests/authoring/fixture.ts';
 import { withSummary } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { buildPuzzleSolved } from '#tests/support/puzzle-events.ts';
 import { press } from '#tests/support/press.ts';
 import { valueOf } from '#tests/support/stores.ts';
+import { append } from '#tests/support/studying.ts';
 import { findablesOf } from '#text-search/findable.ts';
 import { atStep, finish, follow, openAnew, unfold } from './reader.ts';
 
 const content = fixtureContent((fixture) => {
   withSummary(fixture);
-  // The ending leaves out a puzzle that the app never suggests.
-  fixture.puzzles.push({ ...soundPuzzle(), id: 'aside', isExtra: true }, { ...soundPuzzle(), number: 2 });
+  fixture.puzzles.push(
+    { ...soundPuzzle(), id: 'aside', title: 'Two tides', isExtra: true },
+    { ...soundPuzzle(), number: 2 },
+  );
 });
 const module = (await content.module('9.1'))!;
 const section = module.sections[0]!;
@@ -61,20 +65,31 @@ test('the cards lead to one ending, with the whole idea, its offers and the way 
   expect(textContent).toMatch(/crosses the sound.*Retry what you missed.*Go deeper.*Undo.*The Harbour Book/s);
   expect(textContent).not.toMatch(/\d of|\bright\b|recalled/);
   await waitFor(() => expect(pathOf('Take check 9.1')).toBe('/check/9.1/'));
-  expect(pathOf(/^Play the puzzle/)).toBe('/puzzles/both-ways-at-once/?from=lesson');
   expect(unfold('Go deeper').textContent).toMatch(/Read as one page.*At work.*Who waits in your harbour\?/s);
   await press('Share');
   expect((await screen.findByRole('dialog')).textContent).toContain('/learn/9.1/two-harbours/summary/');
 });
 
-test('an ending says whether a link leads to a puzzle or an outage', async () => {
+test('an ending offers its core puzzle by name and goal, and moves it under Go deeper once it’s solved', async () => {
+  const { id: puzzle, title, rounds } = (await content.puzzles()).puzzles.find(({ isExtra }) => !isExtra)!;
+  await openAnew(services);
+  await finish(services);
+  const tile = await screen.findByRole('link', { name: `Puzzle: ${title} ${rounds[0]!.ask}` });
+  expect([tile.getAttribute('href'), tile.closest('details')]).toEqual([`/puzzles/${puzzle}/?from=lesson`, null]);
+  expect(unfold('Go deeper').textContent).not.toContain(title);
+  await append(services, buildPuzzleSolved(puzzle, rounds[0]!.id));
+  const row = await screen.findByRole('link', { name: new RegExp(`${title}\\s+solved$`) });
+  expect([tile.isConnected, row.closest('details') !== null]).toEqual([false, true]);
+});
+
+test('Go deeper links to the section’s extra puzzles and outages, and says which is which', async () => {
   const outage = { kind: 'outage', id: 'fog', title: 'The night of the fog', section: section.id } as const;
-  const practice = [...module.practice, { ...module.practice[0]!, id: 'second', title: 'Two tides' }, outage];
+  const practice = [...module.practice, outage];
   services = fakeServices({ ...content, module: () => Promise.resolve({ ...module, practice }) });
   await openAnew(services);
   await finish(services);
   unfold('Go deeper');
-  expect(pathOf('Puzzle: Two tides')).toBe('/puzzles/second/');
+  expect(pathOf('Puzzle: Two tides')).toBe('/puzzles/aside/?from=lesson');
   expect(pathOf('Outage: The night of the fog')).toBe('/outages/fog/');
 });
 

@@ -4,15 +4,50 @@ import { expect, test } from 'vitest';
 import { puzzlesScreen } from '#screens/puzzles/puzzles-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
+import { buildPuzzleSolved } from '#tests/support/puzzle-events.ts';
 import { append } from '#tests/support/studying.ts';
 
 const row = () => screen.findByRole('link', { name: /The silent shop/ });
 const tried = { puzzle: 'silent-shop', rung: 'alone', hints: 0, wrongClaims: 0 } as const;
-const solved = (round: string) =>
-  ({ kind: 'puzzleSolved', ...tried, round, moves: 1, by: 'moves', isClean: true, cards: [] }) as const;
+const solved = (round: string) => buildPuzzleSolved('silent-shop', round);
 const read = { kind: 'sectionRead', module: fixturePuzzle.module, section: fixturePuzzle.section } as const;
 
-test('puzzles are listed by module, with their concept and how far the learner got', async () => {
+const titles = () => [...document.querySelectorAll('li b')].map(({ textContent }) => textContent?.trim());
+const marked = (label: string) => screen.getByText(label).closest('a')?.getAttribute('href');
+
+function createRankedServices() {
+  const puzzles = [
+    { ...fixturePuzzle, isExtra: true as const },
+    { ...fixturePuzzle, id: 'unranked', title: 'Unranked' },
+    { ...fixturePuzzle, id: 'hard', title: 'Hard', difficulty: 2 },
+    { ...fixturePuzzle, id: 'easy', title: 'Easy', difficulty: 1, section: 'later' },
+  ];
+  return fakeServices({ ...contentWithPuzzle(), puzzles: async () => ({ puzzles }) });
+}
+
+test('core puzzles come first in rising difficulty, with their goals, and stay in place when one is up next', async () => {
+  const services = createRankedServices();
+  await renderScreen(puzzlesScreen, {}, services);
+  const order = ['Easy', 'Hard', 'Unranked', 'The silent shop'];
+  expect([titles(), marked('Start here')]).toEqual([order, '/puzzles/easy/']);
+  expect(screen.getByRole('link', { name: /Hard/ }).textContent).toContain(fixturePuzzle.rounds[0]!.ask);
+  await append(services, read);
+  await screen.findByText('Up next');
+  expect([titles(), marked('Up next'), screen.queryByText('Start here')]).toEqual([order, '/puzzles/hard/', null]);
+});
+
+test('extras are folded and counted apart, and a solved one is in sight', async () => {
+  const services = createRankedServices();
+  await renderScreen(puzzlesScreen, {}, services);
+  const fold = screen.getByText('1 optional').closest('details')!;
+  expect(fold.open).toBe(false);
+  await append(services, solved('silence'), solved('twice'), solved('with-a-key'));
+  await screen.findByText('1 of 1 solved');
+  expect([fold.open, marked('solved')]).toEqual([true, '/puzzles/silent-shop/']);
+  screen.getByText(/3 to solve/);
+});
+
+test('puzzles without a difficulty are listed by module, with their concept and how far the learner got', async () => {
   const services = fakeServices(contentWithPuzzle());
   await renderScreen(puzzlesScreen, {}, services);
   expect((await row()).textContent).toMatch(/Crossing.*3 rounds/);
