@@ -17,6 +17,9 @@ export const wordsOfScreen = between(0, 250);
  */
 export const wordsOfAnswer = between(40, 70);
 
+/** How long the texts that open a puzzle's round can be, so that they fit above its board on a phone. */
+export const roundOpening = { situationWords: 35, goalWords: 12, guessCharacters: 72 } as const;
+
 /** How many questions each deeper section asks at its end, at least. */
 export const itemsPerDeeperSection = 2;
 

@@ -24,6 +24,7 @@ import { optionsAreSound } from './options.ts';
 import { outagesAreWhole } from './outage-rules.ts';
 import { inheritedGaps, picturesAreWhole, questionPicturesAreWhole } from './picture-rules.ts';
 import { claimsCannotBeGuessed } from './guessable-claims.ts';
+import { checkPuzzleOpenings } from './puzzle-openings.ts';
 import { puzzlesAreWhole } from './puzzle-rules.ts';
 import { recordsBearOutTheCourse } from './record-rules.ts';
 import { referencePagesFitTheLab } from './reference-page-rules.ts';
@@ -71,6 +72,7 @@ const rules: readonly (readonly [Rule, Reach, Severity])[] = [
   [picturesAreWhole, 'picture', 'broken'],
   [questionPicturesAreWhole, 'picture', 'broken'],
   [puzzlesAreWhole, 'entry and names', 'broken'],
+  [checkPuzzleOpenings, 'entry', 'style'],
   [claimsCannotBeGuessed, 'course', 'style'],
   [recordsBearOutTheCourse, 'entry and names', 'broken'],
   [banksFillTheirChecks, 'course', 'progress'],

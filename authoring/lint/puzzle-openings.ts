@@ -1,0 +1,51 @@
+import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
+import { countWords, plainText } from '#content/text/markup.ts';
+import { asStyle, issueIf, withRemedy, type ContentIssue, type Located } from '../issue.ts';
+import { roundOpening } from './amounts.ts';
+import type { Rule } from './known.ts';
+
+/** In a strict course, each round's situation, goal and guess are short enough to share a phone's screen with its board. */
+export const checkPuzzleOpenings: Rule = ({ puzzles, track }) => {
+  if (!track.value.isStrict) return [];
+  return asStyle(
+    puzzles.flatMap((puzzle) =>
+      puzzle.value.rounds.flatMap((round, index) => [
+        ...checkSituation(puzzle, round, `rounds[${index}]`),
+        ...checkGoal(puzzle, round, `rounds[${index}]`),
+        ...checkGuess(puzzle, round, `rounds[${index}]`),
+      ]),
+    ),
+  );
+};
+
+function checkSituation(puzzle: Located<Puzzle>, { change, rules }: Round, path: string): readonly ContentIssue[] {
+  const { intro, story } = puzzle.value;
+  const written = change ?? intro;
+  const words = countWords(written ?? [...story, rules ?? ''].join(' '));
+  const most = roundOpening.situationWords;
+  const reason = `the round opens with ${words} words, and the limit is ${most}`;
+  const remedy =
+    written === undefined
+      ? 'Add an intro with only the facts that decide the round, because otherwise it opens with the story and its rules.'
+      : 'Keep the facts that decide the round, and move the rest to the round’s rules or a move’s caption.';
+  return withRemedy(remedy, issueIf(words > most, puzzle, change === undefined ? 'intro' : `${path}.change`, reason));
+}
+
+function checkGoal(puzzle: Located<Puzzle>, { ask }: Round, path: string): readonly ContentIssue[] {
+  const words = countWords(ask);
+  const most = roundOpening.goalWords;
+  return withRemedy(
+    'Say what the player does to whom, and explain any terms in the intro or the round’s change.',
+    issueIf(words > most, puzzle, `${path}.ask`, `the goal has ${words} words, and the limit is ${most}`),
+  );
+}
+
+function checkGuess(puzzle: Located<Puzzle>, { prediction }: Round, path: string): readonly ContentIssue[] {
+  const { length } = plainText(prediction.prompt);
+  const most = roundOpening.guessCharacters;
+  const reason = `the guess has ${length} characters, and the limit is ${most}`;
+  return withRemedy(
+    'Ask one short question, and leave out what the round’s opening already says.',
+    issueIf(length > most, puzzle, `${path}.prediction.prompt`, reason),
+  );
+}
