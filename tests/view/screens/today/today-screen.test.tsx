@@ -11,7 +11,9 @@ import type { Services } from '#services/services.ts';
 import { inSteps } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { contentWithPuzzle, fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
+import { buildPuzzleSolved } from '#tests/support/puzzle-events.ts';
 import { valueOf } from '#tests/support/stores.ts';
 import { grade } from '#tests/support/studying.ts';
 
@@ -328,6 +330,23 @@ test('Today says when the cards of a deadline do not fit into the daily limit', 
   await append(read, ...readyIn(1));
   await show();
   await screen.findByText(/^About \d+ cards won’t fit/);
+});
+
+test('a puzzle is offered with the goal of its first required round that’s still open', async () => {
+  const rounds = [
+    { id: 'warm-up', ask: 'Warm up.', isOptional: true as const },
+    { id: 'first', ask: 'Sink the ferry.' },
+    { id: 'second', ask: 'Sink the bridge.' },
+  ];
+  services = fakeServices({
+    ...contentWithPuzzle(),
+    puzzles: async () => ({ puzzles: [{ ...fixturePuzzle, rounds }] }),
+  });
+  await append(read);
+  await show();
+  await screen.findByRole('link', { name: /^Puzzle The silent shop Sink the ferry/ });
+  await append(buildPuzzleSolved(fixturePuzzle.id, 'first'));
+  await screen.findByRole('link', { name: /^Puzzle The silent shop Sink the bridge/ });
 });
 
 test('after the course, a day without cards asks for nothing, and only offers the outage of the week', async () => {
