@@ -118,11 +118,10 @@ test('a check that a release has drawn can be passed, even with questions that h
 });
 
 test.each<[string, number]>([
-  ['random-wait-before-a-retry', 1],
+  ['three-laws-of-a-merge', 1],
   ['diverged-leader-postgresql', 2],
   ['sticky-session-ends', 1],
   ['two-phase-set-is-final', 1],
-  ['two-phase-set-for-blocked-users', 1],
   ['cart-with-a-row-each', 1],
 ])('the card %s has left the core, and keeps its schedule although its new section is unread', async (card, major) => {
   const content = { deck: async () => deck, track: async () => files.get('track') } as ContentService;
