@@ -172,6 +172,16 @@ test('the checkout says how to guard against a late decline if an order may get 
 });
 
 test.each([
+  ['doing-it-twice-safely', 'a-retry-finds-started', 'first attempt, died, same key, remembers'],
+  ['what-an-acceptor-remembers', 'a-table-of-promises', 'empty result, isn’t final'],
+])('%s#%s keeps its caveat about an attempt whose outcome is unknown', (section, id, condition) => {
+  const found = allSections(course).find(({ value }) => value.id === section)!.value;
+  const step = stepNamed(found.steps ?? [], id);
+  const blocks = blocksOf(found).filter((block) => block.id === id);
+  expectCaveats(plainText([step?.why ?? '', ...blocks.flatMap(proseOf)].join(' ')), [condition]);
+});
+
+test.each([
   ['token-does-not-replace-a-key', 'key, remembers'],
   ['one-database-needs-consensus-for-failover', 'wait, replica'],
   ['one-database-needs-consensus-for-failover', 'retry, your own'],
@@ -193,6 +203,16 @@ test.each([
   ['exactly-once-takes-two-parts', 'remember, retry'],
   ['two-attempts-find-no-key', 'stored key'],
   ['vector-of-the-settling-write', 'other save, keep both, reject'],
+  ['repeat-finds-started', 'first attempt, died, same key, remembers'],
+  ['new-key-after-a-decline', 'timeout, 500, keep the key'],
+  ['serial-read-after-timeout', 'no row, isn’t final'],
+  ['dns-compares-no-token', 'in flight, keep checking'],
+  ['outcome-after-a-504', 'gone through, failed, pay twice'],
+  ['short-timeout-price', 'longer timeout, wait, real crash'],
+  ['raft-commit-current-term-only', 'new leader, empty entry'],
+  ['version-vector-keeps-both', 'don’t resolve, application'],
+  ['wait-for-another-zone', 'fence, furthest ahead'],
+  ['zombie-after-the-grace-period', 'repair, grace period'],
 ])('the back of the card %s keeps the condition of its recipe', (id, condition) => {
   const card = allCards(course).find(({ value }) => value.id === id)?.value;
   expectCaveats(`${card?.answer} ${card?.note}`, [condition]);
@@ -230,6 +250,13 @@ test.each([
   ['ask-if-the-call-fails', /deduplicat/],
   ['one-database-needs-consensus-for-failover', /waits for a replica/],
   ['four-difficulties-named', /speed.*crashes.*time.*knowing/],
+  ['repeat-finds-started', /first attempt is still waiting/],
+  ['tcp-resends-for-minutes', /open TCP connection/],
+  ['shared-queue-runs-hotter', /equally fast/],
+  ['read-stores-before-it-answers', /three replicas/],
+  ['sticky-session-ends', /cookie/],
+  ['write-without-context', /allow_mult/],
+  ['token-lower-than-seen', /atomically/],
 ])('the front of %s has what makes its answer the right one', (id, condition) => {
   expect(allCards(course).find(({ value }) => value.id === id)?.value.prompt).toMatch(condition);
 });

@@ -47,7 +47,7 @@ describe('what this course promises beyond the content format', () => {
   test('it gets no warning', () => expect(warningsOf(course).map(issueLine)).toEqual([]));
 
   test.each([
-    { id: '5.1', minutes: 34, deeper: 3, cards: 60 },
+    { id: '5.1', minutes: 35, deeper: 3, cards: 60 },
     { id: '5.2', minutes: 46, deeper: 8, cards: 90 },
     { id: '5.3', minutes: 39, deeper: 3, cards: 70 },
   ])('module $id warns above $minutes minutes, and has enough deeper sections, cards and questions', (planned) => {

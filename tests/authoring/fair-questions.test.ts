@@ -23,7 +23,7 @@ test.each([
   ['slow-disk-on-the-farthest-follower', /four followers/],
   ['two-posts-in-either-order', /sequential.*causal/],
   ['merge-by-the-average', /associative/],
-  ['merge-by-taking-over', /Commutativity/],
+  ['merge-by-taking-over', /commutative/],
   ['deployment-on-a-dead-node', /Deployment.*five minutes/],
   ['pods-of-a-briefly-silent-node', /Deployment.*five minutes/],
   ['two-pairs-with-a-hashed-key', /hash/],

@@ -190,7 +190,7 @@ export const practiceScenes: readonly Scene[] = [
       if (card) await learner.grade(card.id, majorOf(card), 'review', 'good');
     },
     act: async (page) => {
-      await answerUntil(page, 'take a lock in etcd');
+      await answerUntil(page, 'Your lock service uses Raft');
       await press(page, 'Show answer');
       await page.getByRole('group', { name: 'Card' }).getByRole('img').waitFor();
     },
