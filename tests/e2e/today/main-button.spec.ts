@@ -6,7 +6,7 @@ import { SHORTEST_READING_MS } from '#features/cards/double-tap.ts';
 import { root } from '#tests/support/built-site.ts';
 import { plainText } from '#content/text/markup.ts';
 import { expect, morningAfter, open, test } from '../support/app-test.ts';
-import { answerItem, canBeMissed, itemsLeft, putTogether } from '../support/check-taker.ts';
+import { answerItem, canBeMissed, itemsLeft } from '../support/check-taker.ts';
 import { conceptPages, courseModules, moduleContent } from '../support/course.ts';
 import { fixDraws } from '../support/fixed-draw.ts';
 import { answerHook, sectionIsOpen, savedEnding } from '../support/learner.ts';
@@ -16,6 +16,8 @@ test.use({ viewport: { width: 360, height: 740 }, contextOptions: { reducedMotio
 const MAIN = `main .${cssNames(root, false)('go', join(root, 'src/view/ui/controls/button.module.css'))}`;
 const MONTH_DAYS = 30;
 const CLOSING = '/learn/5.3/six-questions-for-a-checkout/';
+/** The learner fails this check once, and it comes back after two more days of the course. */
+const FAILED_CHECK = '/check/5.1/';
 const MOST_PRESSES_ON_A_PAGE = 150;
 
 /** What the learner has met, each in its order. */
@@ -69,8 +71,7 @@ async function playSection(page: Page, met: Met): Promise<void> {
   met.questions.push(...(await linksIn(page.getByRole('link', { name: /^A question to ask/ }))));
 }
 
-/** After a failure, the main button leads through the missed questions into a new attempt. */
-async function passCheck(page: Page, module: string, mistakes: number): Promise<void> {
+async function takeCheck(page: Page, module: string, mistakes: number): Promise<void> {
   await mainButton(page).click();
   await expect.poll(() => itemsLeft(page, module)).toHaveLength(10);
   const items = await itemsLeft(page, module);
@@ -81,15 +82,6 @@ async function passCheck(page: Page, module: string, mistakes: number): Promise<
     await mainButton(page).click();
   }
   await page.getByRole('heading', { name: /: \d+ of 10$|^You’ve finished/ }).waitFor();
-  if (mistakes === 0) return;
-  await mainButton(page).click();
-  for (const item of missed) {
-    await putTogether(page, item, true);
-    for (const label of ['Submit', 'Next']) await mainButton(page).filter({ hasText: label }).click();
-  }
-  await expect(mainButton(page)).toHaveText('New attempt');
-  await passAMinute(page);
-  await passCheck(page, module, 0);
 }
 
 const passAMinute = async (page: Page): Promise<void> =>
@@ -110,8 +102,9 @@ async function studyForADay(page: Page, met: Met): Promise<void> {
     if (kind === 'learn') await playSection(page, met);
     else if (kind === 'review') await pressToTheEnding(page);
     else {
-      await expect(mainButton(page)).toHaveText('Start');
-      await passCheck(page, module, module === '5.1' ? 3 : 0);
+      const isFirstAttempt = met.pages.filter((path) => path === pathOf(page)).length === 1;
+      await expect(mainButton(page)).toHaveText(isFirstAttempt ? 'Start' : 'New attempt');
+      await takeCheck(page, module, isFirstAttempt && pathOf(page) === FAILED_CHECK ? 3 : 0);
     }
   }
 }
@@ -144,12 +137,13 @@ test('on the first day, the main button leads past the offer to install, through
 });
 
 test(
-  'the main button ends each day of the course and of the month after it, and leads to nothing twice or optional',
+  'the main button ends each day of the course and of the month after it, and leads to nothing optional and only to a failed check twice',
   { tag: ['@walk', '@release'] },
   async ({ page }) => {
     test.slow();
     const met = await firstDay(page);
     const pages = [...coursePages(), CLOSING];
+    pages.splice(pages.indexOf(FAILED_CHECK) + 3, 0, FAILED_CHECK);
     for (let day = 1, daysAfter = 0; daysAfter < MONTH_DAYS; day++) {
       if (met.pages.includes(CLOSING)) daysAfter++;
       expect(day - daysAfter).toBeLessThan(pages.length);

@@ -91,15 +91,15 @@ test('there are ten new cards a day, including those that were asked while readi
   expect(await asked(services)).toHaveLength(10);
 });
 
-test('a date spreads the new cards evenly, allows for another gap like the last, and has no effect once it has passed', async () => {
+test('a date spreads the new cards evenly over the days that are left, and has no effect once it has passed', async () => {
   const services = many(30);
   const value = studyDayOf(services.clock.now()) + 9;
   await append(services, sectionRead, { kind: 'settingChanged', name: 'readyBy', value });
   expect(await asked(services)).toHaveLength(3);
   services.pass({ days: 4 });
-  expect(await asked(services)).toHaveLength(15);
+  expect(await asked(services)).toHaveLength(5);
   for (const card of ['watch-1', 'watch-2']) await grade(services, card, 'easy');
-  expect(await asked(services)).toHaveLength(13);
+  expect(await asked(services)).toHaveLength(3);
   services.pass({ days: 6 });
   expect(queueOf(await valueOf(readCollection(services))).entries.filter(({ isNew }) => isNew)).toHaveLength(10);
 });
