@@ -66,7 +66,7 @@ export function StopButton({
 }
 
 /** A section's title is too long for a button that shares its row. */
-function shortLabel({ label, step }: WayOn): string {
+export function shortLabel({ label, step }: WayOn): string {
   if (step?.kind !== 'section') return label;
   return step.section.isClosing ? 'Final section' : 'Next section';
 }
