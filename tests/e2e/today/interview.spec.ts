@@ -31,7 +31,7 @@ test('somebody with an interview tomorrow crams a module, adds cards and is aske
     await page.reload();
     await expect(page.getByText(`3 of ${core} known`)).toBeVisible();
     await expect(page.getByText('Retry', { exact: true })).toBeVisible();
-    expect((await stored(page)).events).toEqual([]);
+    expect((await stored(page)).events.map(({ kind }) => kind)).toEqual(['cardsCrammed']);
   });
 
   await test.step('they write a card of their own, and cram it until it sticks', async () => {
