@@ -7,8 +7,11 @@ import { href } from '#services/device/navigation-service.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
 import { LinkRow } from '#ui/controls/link-row.tsx';
 import { Milestone } from '#ui/layout/milestone.tsx';
+import { describeRetake } from '#features/day/retake-notice.ts';
+import { useDay } from '#features/day/use-day.ts';
 import { AnswerList } from './answer-list.tsx';
 import styles from './check-screen.module.css';
+import { findModuleFailedToday } from './failed-today.ts';
 import { resultWords, testedOutWords } from './result-words.ts';
 import { readingListOf, ResultWays, type ResultProps } from './result-ways.tsx';
 
@@ -40,6 +43,7 @@ export function AttemptResult(props: ResultProps): VNode {
           headingRef={heading}
         >
           {passed && unread.length > 0 ? testedOutWords(attempt.module, unread) : words}
+          {!passed && <RetakeNotice attempt={attempt} />}
         </Milestone>
       </div>
       <div class={`box lines ${styles.answers}`}>
@@ -63,6 +67,13 @@ export function AttemptResult(props: ResultProps): VNode {
       <ResultWays {...props} />
     </>
   );
+}
+
+/** It's a live region, because the plan only knows of the result once that has been saved. */
+function RetakeNotice({ attempt }: { readonly attempt: CheckRow }): VNode {
+  const day = useDay();
+  const module = day && findModuleFailedToday(attempt, day);
+  return <span aria-live="polite">{module && ` ${describeRetake(module, day)}`}</span>;
 }
 
 /** `attempts` has the latest first. */

@@ -3,17 +3,15 @@ import { readingListAfter, type ReadingList } from '#assessment/reading-list.ts'
 import { counted } from '#base/counted.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Day } from '#planner/day.ts';
-import { isListed } from '#progress/course/standing.ts';
 import type { CheckRow } from '#progress/projections/rows.ts';
-import { studyDayOf } from '#scheduling/study-day.ts';
 import { href } from '#services/device/navigation-service.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { FootAction, StudyFoot } from '#ui/layout/study-foot.tsx';
-import { describeRetake } from '#features/day/retake-notice.ts';
 import type { Way } from '#features/day/step-words.ts';
 import { useDay } from '#features/day/use-day.ts';
 import { shortLabel, StopButton, wayThroughCourse, wayThroughDay, type WayOn } from '#features/day/way-on.tsx';
 import type { CheckModel } from './check-model.ts';
+import { findModuleFailedToday } from './failed-today.ts';
 import { retryWords } from './result-words.ts';
 
 export interface ResultProps {
@@ -52,7 +50,6 @@ export function ResultWays({
   ];
   // A phone has room for three actions.
   const quiet = (onward?.ahead ?? afterFailure) && third;
-  const hint = [failedModule && describeRetake(failedModule, day), main?.hint ?? other?.hint ?? quiet?.hint];
   const secondary = quiet ? (
     <FootAction href={quiet.href} onClick={quiet.onClick}>
       {quiet.label}
@@ -61,7 +58,7 @@ export function ResultWays({
     <StopButton day={day} way={afterFailure} />
   );
   return (
-    <StudyFoot canScroll secondary={secondary} hint={hint.filter(Boolean).join(' ')}>
+    <StudyFoot canScroll secondary={secondary} hint={main?.hint ?? other?.hint ?? quiet?.hint}>
       {[other, main].map(
         (way) =>
           way && (
@@ -82,17 +79,6 @@ const hasPassedModule = ({ state }: CheckModel): boolean =>
 
 const wayAfterPass = (day: Day | null): WayOn =>
   day?.rows.isCoursePassed ? { label: 'See where you stand', path: '/you/finished/' } : wayThroughCourse(day);
-
-/** Only the latest attempt, on the day that it was failed, says what the plan does next. */
-function findModuleFailedToday(
-  { attempt, module }: CheckRow,
-  { modules, rows, today }: Day,
-): ModuleSummary | undefined {
-  const latest = rows.checks.findLast((row) => row.module === module && isListed(row));
-  if (latest?.attempt !== attempt || !latest.result || rows.passed.has(module)) return undefined;
-  const isToday = studyDayOf({ at: latest.result.at, offset: rows.offset }) === today;
-  return isToday ? modules.find(({ id }) => id === module) : undefined;
-}
 
 /** Follows Today, which never asks for the same check again on that day. */
 function findWayAfterFailure(day: Day, module: ModuleSummary): ResultWay & Way {

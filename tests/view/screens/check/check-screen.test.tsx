@@ -291,7 +291,7 @@ test('a failure brings back a skipped section with a missed question, as the rea
   expect((await screen.findByRole('link', { name: 'Read 1 section' })).getAttribute('href')).toBe(
     '/learn/9.1/two-harbours/',
   );
-  screen.getByText(/^The check comes back once you’ve read/);
+  await screen.findByText(/^The check comes back once you’ve read/);
   expect((await valueOf(services.progress.row('section', 'two-harbours')))?.isRead).toBe(false);
 });
 
@@ -306,13 +306,14 @@ test('a learner who has read the module but not passed can take another check, w
     Array.from({ length: 5 }, () => expect.stringMatching(/^Crossing\s(?!.*(wrong|missed))\w/)),
   );
   screen.getByRole('heading', { name: 'What to remember' });
+  await screen.findByText('The check comes back tomorrow.');
   await screen.findByRole('link', { name: 'Done for today' });
   const foot = [...document.querySelectorAll('[data-foot] :is(a, button, p)')].map(({ textContent }) => textContent);
   expect(foot).toEqual([
     'New attempt',
     'Retry these 5',
     'Done for today',
-    'The check comes back tomorrow. Retrying is practice, so your score won’t change.',
+    'Retrying is practice, so your score won’t change.',
   ]);
   press('New attempt');
   await screen.findByRole('img', { name: 'Question 1 of 10, 0 answered' });

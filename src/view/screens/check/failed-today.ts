@@ -1,0 +1,16 @@
+import type { ModuleSummary } from '#content/compiled.ts';
+import type { Day } from '#planner/day.ts';
+import { isListed } from '#progress/course/standing.ts';
+import type { CheckRow } from '#progress/projections/rows.ts';
+import { studyDayOf } from '#scheduling/study-day.ts';
+
+/** Only the latest attempt, on the day that it was failed, says what the plan does next. */
+export function findModuleFailedToday(
+  { attempt, module }: CheckRow,
+  { modules, rows, today }: Day,
+): ModuleSummary | undefined {
+  const latest = rows.checks.findLast((row) => row.module === module && isListed(row));
+  if (latest?.attempt !== attempt || !latest.result || rows.passed.has(module)) return undefined;
+  const isToday = studyDayOf({ at: latest.result.at, offset: rows.offset }) === today;
+  return isToday ? modules.find(({ id }) => id === module) : undefined;
+}
