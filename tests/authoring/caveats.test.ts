@@ -172,7 +172,7 @@ test('the checkout says how to guard against a late decline if an order may get 
 });
 
 test.each([
-  ['doing-it-twice-safely', 'a-retry-finds-started', 'first attempt, died, same key, remembers'],
+  ['doing-it-twice-safely', 'a-retry-finds-started', 'too long, first attempt, died, same key, remembers'],
   ['what-an-acceptor-remembers', 'a-table-of-promises', 'empty result, isn’t final'],
 ])('%s#%s keeps its caveat about an attempt whose outcome is unknown', (section, id, condition) => {
   const found = allSections(course).find(({ value }) => value.id === section)!.value;
@@ -203,7 +203,7 @@ test.each([
   ['exactly-once-takes-two-parts', 'remember, retry'],
   ['two-attempts-find-no-key', 'stored key'],
   ['vector-of-the-settling-write', 'other save, keep both, reject'],
-  ['repeat-finds-started', 'first attempt, died, same key, remembers'],
+  ['repeat-finds-started', 'too long, first attempt, died, same key, remembers'],
   ['new-key-after-a-decline', 'timeout, 500, keep the key'],
   ['serial-read-after-timeout', 'no row, isn’t final'],
   ['dns-compares-no-token', 'in flight, keep checking'],
@@ -213,6 +213,15 @@ test.each([
   ['version-vector-keeps-both', 'don’t resolve, application'],
   ['wait-for-another-zone', 'fence, furthest ahead'],
   ['zombie-after-the-grace-period', 'repair, grace period'],
+  ['voter-carries-the-entry', 'every majority, more up-to-date log'],
+  ['voter-carries-the-entry', 'majority, isn’t enough, earlier term'],
+  ['what-consensus-guarantees', 'wait, majority'],
+  ['copies-show-originals-decide', 'decides, access check'],
+  ['one-copy-and-wrong-promotion', 'furthest ahead, terms, lengths'],
+  ['why-settle-for-a-weaker-guarantee', 'single leader, writes'],
+  ['what-cp-and-ap-mean', 'AP, stale, conflicting writes'],
+  ['synchronous-against-asynchronous', 'followers, persist'],
+  ['margin-of-two-waits', 'pause, longer'],
 ])('the back of the card %s keeps the condition of its recipe', (id, condition) => {
   const card = allCards(course).find(({ value }) => value.id === id)?.value;
   expectCaveats(`${card?.answer} ${card?.note}`, [condition]);
@@ -257,6 +266,15 @@ test.each([
   ['sticky-session-ends', /cookie/],
   ['write-without-context', /allow_mult/],
   ['token-lower-than-seen', /atomically/],
+  ['voter-carries-the-entry', /its own term/],
+  ['what-consensus-guarantees', /eventually decide.*minority.*crash/],
+  ['copies-show-originals-decide', /product page.*checkout/],
+  ['one-copy-and-wrong-promotion', /compare both followers’ logs/],
+  ['why-settle-for-a-weaker-guarantee', /each of your regions.*writes/],
+  ['token-does-not-replace-a-key', /deduplicat/],
+  ['what-write-skew-reads', /different row/],
+  ['silence-proves-in-which-model', /overdue/],
+  ['reports-stop-without-a-crash', /still sending/],
 ])('the front of %s has what makes its answer the right one', (id, condition) => {
   expect(allCards(course).find(({ value }) => value.id === id)?.value.prompt).toMatch(condition);
 });
