@@ -24,6 +24,7 @@ test.each([
   ['key-names-the-purchase', 'shop, key, retry'],
   ['key-and-work-together', 'transaction, call, service', 'key, done, final response', 'call, key, service, remember'],
   ['same-effect-again', 'overwrit'],
+  ['trips-add-up', 'slowest reply, many calls', 'p99, 99 in 100'],
   ['retries-multiply', 'layer, retry, attempts', 'backoff, random'],
   ['monotonic-for-durations', 'monotonic clock'],
   ['lamport-rule', 'count, restart'],
@@ -222,6 +223,8 @@ test.each([
   ['what-cp-and-ap-mean', 'AP, stale, conflicting writes'],
   ['synchronous-against-asynchronous', 'followers, persist'],
   ['margin-of-two-waits', 'pause, longer'],
+  ['several-leaders-conflict-later', 'acknowledges, without the others, partition'],
+  ['tail-of-a-hundred', 'independently, 63'],
 ])('the back of the card %s keeps the condition of its recipe', (id, condition) => {
   const card = allCards(course).find(({ value }) => value.id === id)?.value;
   expectCaveats(`${card?.answer} ${card?.note}`, [condition]);
@@ -275,6 +278,7 @@ test.each([
   ['what-write-skew-reads', /different row/],
   ['silence-proves-in-which-model', /overdue/],
   ['reports-stop-without-a-crash', /still sending/],
+  ['follower-starts-an-election', /heartbeat.*resets/],
 ])('the front of %s has what makes its answer the right one', (id, condition) => {
   expect(allCards(course).find(({ value }) => value.id === id)?.value.prompt).toMatch(condition);
 });

@@ -34,6 +34,13 @@ test.each([
   expect(JSON.stringify(main.find((card) => card.id === items.get(id)?.card))).toMatch(terms);
 });
 
+test.each([
+  ['tail-of-a-hundred', /slowest reply/],
+  ['three-roles-in-raft', /Follower, candidate and leader/],
+])('%s is a main card, and has a basic fact as its answer', (id, terms) => {
+  expect(JSON.stringify(main.find((card) => card.id === id)?.answer)).toMatch(terms);
+});
+
 test('every question that counts something in its picture marks the solution there', () => {
   const counting = [...items.values()].filter(
     ({ kind, picture, prompt }) => picture && (kind === 'numeric' || /how (many|much|often)/i.test(prompt)),
