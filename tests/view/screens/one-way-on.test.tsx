@@ -151,13 +151,15 @@ async function expectEndingToAgree(place: Place): Promise<string> {
   for (const module of rows.passed) expect(mainPath()).not.toContain(`/check/${module}/`);
   const successor = places[places.indexOf(place) + 1];
   const isAhead = !isAgain && plan.open.every(({ kind }) => kind !== 'course');
+  const rereadingPath = isDone ? aheadPath() : mainPath();
+  if (isDone) expect(mainPath()).toBe('/');
   if (isAhead) {
     expect(mainPath()).toBe(isDone ? '/' : taskWords(plan.open[0]!, rows).path);
     expect(aheadPath()).toContain(pathOfStep(plan.step!));
   } else if (!isAgain) expect(mainPath()).toContain(pathOfStep(plan.step!));
   else if (successor?.module !== place.module && !rows.passed.has(place.module))
-    expect(mainPath()).toContain(`/check/${place.module}/`);
-  else if (successor) expect(mainPath()).toBe(`/learn/${successor.module}/${successor.section}/`);
+    expect(rereadingPath).toContain(`/check/${place.module}/`);
+  else if (successor) expect(rereadingPath).toBe(`/learn/${successor.module}/${successor.section}/`);
   screen.getByRole('link', { name: isDone ? 'Done for today' : 'Stop here' });
   return isAgain ? 'again' : 'first';
 }
@@ -217,7 +219,7 @@ test('a pass and the last section of its module both lead to the next module, an
   await show(checkScreen, { module: '5.2' }, `#${await takeCheck('5.2', 10)}`);
   await holds(() => expect([aheadPath(), mainPath()]).toEqual([path, '/']));
   await finish(ofModule.at(-1)!);
-  expect(mainPath()).toBe(path);
+  expect([aheadPath(), mainPath()]).toEqual([path, '/']);
   const { known } = (await dayNow()).rows;
   expect(ofModule.filter(({ section }) => !known.has(section))).toEqual([]);
 });
@@ -231,11 +233,11 @@ test('the day’s section leads to the review if that is open, and otherwise end
   expect([aheadPath(), mainPath()]).toEqual([`/learn/5.1/${places[2]!.section}/`, '/review/']);
 });
 
-test('after the course, a module can be read again in order', async () => {
+test('after the course, a module can be read again in order, without reopening the day', async () => {
   services = fakeServices(content);
   for (const { id } of modules) await takeCheck(id, 9);
   await finish(places[2]!);
-  expect(mainPath()).toBe(`/learn/5.1/${places[3]!.section}/`);
+  expect([aheadPath(), mainPath()]).toEqual([`/learn/5.1/${places[3]!.section}/`, '/']);
 });
 
 test('the ending of a review and Today both ask for the cards that are left of yesterday’s pass', async () => {
@@ -260,7 +262,8 @@ test('the ending of a review and Today both only offer the new cards of today’
 test('a review that runs out of time says that a missed card is left, and can go on with it', async () => {
   services = fakeServices(content);
   await log({ kind: 'sectionRead', ...places[0]! }, { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 });
-  const model = await review(['again']);
+  // The second answer is the missed card's last try.
+  const model = await review(['again', 'again']);
   await expectReviewToAgree(model);
   expect(text()).toContain('You have 1 card to retry.');
   await show(todayScreen);
