@@ -53,7 +53,7 @@ async function makeMove(page: Page, index: number, handle: Handle, tap: (target:
   await tap(button.last());
 }
 
-/** The timeline needs at least this height in an opening, on a phone of 360 × 740. */
+/** The timeline needs at least this height in an opening once the situation has folded, on a phone of 360 × 740. */
 const LEAST_PAST_PX = 170;
 
 /** Where the rows below a timeline begin. Only the messages above them may come and go. */
@@ -84,8 +84,11 @@ export async function playByTouch(
   const shapeNow = async () => (hasTimeline(game) ? isUsualPhone && placeOfControls(page) : shapeOfFacts(page));
   const firstShape = await shapeNow();
   const past = hasTimeline(game) && (await page.getByRole('group', { name: 'The run so far' }).boundingBox());
-  if (isUsualPhone && past && past.height < LEAST_PAST_PX)
-    tally.flaws.push(`${where}: the timeline has ${past.height} px`);
+  const situationPx = await page
+    .getByRole('note', { name: 'Situation' })
+    .evaluateAll(([note]) => note?.clientHeight ?? 0);
+  if (isUsualPhone && past && past.height + situationPx < LEAST_PAST_PX)
+    tally.flaws.push(`${where}: the timeline has ${past.height + situationPx} px`);
   for (const [made, tap] of taps.entries()) {
     where = `${puzzle}, ${round.id}, after tap ${made}`;
     await expectMoves(page, made);

@@ -1,3 +1,4 @@
+import { startRound } from '#tests/e2e/support/puzzle-player.ts';
 import { type Browser, chromium } from '@playwright/test';
 import { openApp } from '#tests/support/browser.ts';
 import { type Bench, benchBrowser, hosted } from './bench-run.ts';
@@ -65,8 +66,7 @@ function onPage<Times>(
       await addStopwatch(page);
       await openApp(page, `${base}${path}`);
       await page.getByRole('button', { name: button, exact: true }).waitFor();
-      const start = page.getByRole('button', { name: 'Start', exact: true });
-      if (await start.isVisible()) await start.click();
+      if (path.startsWith('puzzles/')) await startRound(page);
       await slowDown(page);
       return await page.evaluate(measure, TAPS);
     } finally {

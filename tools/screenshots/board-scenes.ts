@@ -58,6 +58,7 @@ export const boardScenes: readonly Scene[] = [
     shows: 'You’ll find out at the end of the round.',
   },
   { name: 'puzzle-start', path: puzzle, shows: 'Guess first' },
+  { name: 'puzzle-situation-first', path: 'puzzles/where-to-lead/', shows: 'Guess first' },
   { name: 'puzzle', path: puzzle, act: ask, shows: 'The customer pays 20.' },
   {
     name: 'puzzle-mistake',

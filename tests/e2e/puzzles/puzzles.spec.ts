@@ -14,7 +14,6 @@ test('a learner solves a round by touch, and proves that another one is impossib
   await open(page, 'puzzles/charged-or-not/');
   await button(page, /^Guess first/).tap();
   await page.locator('[data-option]').first().tap();
-  await button(page, 'Start').click();
   await action(page, 'pays 20').tap();
   await tapMessage(page, 'Drop');
   await expect(page.locator('[data-lost]')).toBeInViewport({ ratio: 1 });
@@ -101,13 +100,6 @@ test('the past says that there is more above, until its beginning is in view', a
   await page.getByRole('group', { name: 'The run so far' }).evaluate((past) => past.scrollBy(0, -past.scrollHeight));
   await expect(more).toHaveCount(0);
 });
-
-for (const puzzle of ['new-then-old', 'stuck-in-doubt', 'a-write-too-late', 'accuse-the-living'])
-  test(`${puzzle} opens with its whole story and the offer of a guess`, async ({ page }) => {
-    await open(page, `puzzles/${puzzle}/`);
-    await expect(page.getByRole('note', { name: 'The story' })).toBeInViewport({ ratio: 1 });
-    for (const name of [/^Guess first/, 'Start']) expect((await reachOf(button(page, name))).isInView).toBe(true);
-  });
 
 test('once the replicas are placed, the targets and the choices of W and R are in view', async ({ page }) => {
   await openPuzzle(page, 'puzzles/where-to-lead/');

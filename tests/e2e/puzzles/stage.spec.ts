@@ -47,7 +47,7 @@ for (const viewport of [
     await useLargestText(page);
     await page.locator('[data-board]').waitFor();
     expect((await reachOf(page.locator('[data-goal] > p'))).isInView).toBe(true);
-    for (const part of [page.locator('[data-table]'), page.getByRole('note', { name: 'The story' })])
+    for (const part of [page.locator('[data-table]'), page.getByRole('note', { name: 'Situation' })])
       expect(await part.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBeLessThan(2);
     await startRound(page);
     await action(page, /writes/i).click();

@@ -11,10 +11,19 @@ import { replayAll } from '#simulator/replay.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-/** Goes from the story to the board. A large screen shows both at once. */
-export async function startRound(page: Page): Promise<void> {
+/** Whether the round has opened on its live board, rather than with Start. */
+export async function isBoardLive(page: Page): Promise<boolean> {
   await button(page, 'Start').or(button(page, 'Impossible')).waitFor();
-  if (await button(page, 'Start').isVisible()) await button(page, 'Start').press('Enter');
+  // A round measures its room just before it's painted.
+  await page.evaluate(async () => {
+    for (const _ of [1, 2]) await new Promise(requestAnimationFrame);
+  });
+  return button(page, 'Impossible').isVisible();
+}
+
+/** Presses Start if the situation and the live board don't fit on the screen together. */
+export async function startRound(page: Page): Promise<void> {
+  if (!(await isBoardLive(page))) await button(page, 'Start').press('Enter');
   await button(page, 'Impossible').waitFor();
 }
 

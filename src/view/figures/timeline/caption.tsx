@@ -1,4 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
+import { whatToTap, type Offer } from './offer.ts';
 import css from './timeline-board.module.css';
 
 /** Says what the last tap on a board did. */
@@ -7,3 +8,6 @@ export const Caption = ({ children }: { readonly children: ComponentChildren }):
     {children}
   </div>
 );
+
+/** The caption before the first move. Screen readers have the list of moves, so they aren't told to tap. */
+export const WhatToTap = (offer: Offer): VNode => <span aria-hidden="true">{whatToTap(offer)}</span>;

@@ -39,7 +39,7 @@ export function decidingFacts(
     const { at, after } = composed;
     if (at !== undefined && !valuesIn(node.name, at)) return [];
     const values = after === undefined ? {} : valuesIn(happened, after);
-    return (values && factAmong(tags, composed, values)) ?? [];
+    return (values && factAmong(tags, composed, values, tags)) ?? [];
   });
 }
 
@@ -56,22 +56,33 @@ export function stripFacts(
   return strip.flatMap((entry) => {
     const composed: ComposedFact = typeof entry === 'string' ? { when: [entry], says: entry } : entry;
     if (composed.when.length === 0 && unused.length < tags.length) return [];
-    const fact = valuesIn(name, composed.at ?? name) && factAmong(unused, composed, {});
+    const fact = valuesIn(name, composed.at ?? name) && factAmong(unused, composed, {}, tags);
     unused = unused.filter((tag) => !fact?.tags.includes(tag));
     return fact ?? [];
   });
 }
 
-function factAmong(all: readonly Tag[], { when, says, after }: ComposedFact, known: Values): DecidingFact | undefined {
+function factAmong(
+  unused: readonly Tag[],
+  { when, says, after }: ComposedFact,
+  known: Values,
+  all: readonly Tag[],
+): DecidingFact | undefined {
   const tags: Tag[] = [];
   const values = { ...known };
   for (const phrase of when) {
-    const tag = all.findLast((each) => valuesIn(tagPhrase(each), phrase, values));
+    const tag = unused.findLast((each) => canMean(phrase, each, all) && valuesIn(tagPhrase(each), phrase, values));
     if (!tag) return undefined;
     tags.push(tag);
     Object.assign(values, valuesIn(tagPhrase(tag), phrase, values));
   }
   return { label: filledIn(says, values), tags, isCalledFor: after !== undefined };
+}
+
+/** If a machine has a "log", the phrase "log {v}" only means that, although the fact "log from term 0" fits it too. */
+function canMean(phrase: string, { name }: Tag, all: readonly Tag[]): boolean {
+  const [subject = ''] = phrase.split(' {');
+  return !name.startsWith(`${subject} `) || all.every((tag) => tag.name !== subject);
 }
 
 /** The label without the earlier entries of a history, because those are already drawn further up the lane. */

@@ -1,11 +1,10 @@
 /** The buttons at the end of the lanes: the messages in flight, or the targets of a fault. */
 import type { RunTimeline } from '#content/simulations/run-timeline.ts';
-import { distinctLabel } from '#figures/board/chips.ts';
 import { choicesOn, forbiddenOn } from '#figures/board/choices.ts';
 import { messageWords } from '#figures/board/message-words.ts';
-import { labelOf } from '#puzzles/phrases.ts';
-import type { BoardMessage, BoardState } from '#simulator/board.ts';
+import type { BoardMessage } from '#simulator/board.ts';
 import type { Fault } from './faults.ts';
+import { labelMessages } from './message-labels.ts';
 import type { BoardButton, Offer } from './offer.ts';
 
 export interface TrayButton extends BoardButton {
@@ -14,9 +13,6 @@ export interface TrayButton extends BoardButton {
   readonly kind: 'message' | 'machine';
   readonly isIdle?: boolean | undefined;
 }
-
-/** Two names with this many letters in total fit on one line of a button. */
-const SHORT_NAMES = 6;
 
 /** Each message stands in its receiver's lane. Once a `fault` is chosen, the buttons are its targets. */
 export const trayButtons = (offer: Offer, timeline: RunTimeline, fault?: Fault): readonly TrayButton[] => [
@@ -30,17 +26,15 @@ function messageButtons(
   fault?: Fault,
 ): readonly TrayButton[] {
   const wanted = fault ?? 'deliver';
-  return state.messages.flatMap((message): TrayButton | [] => {
+  return labelMessages(state, timeline).flatMap(({ message, label, detail }): TrayButton | [] => {
     const { key, to, isIdle } = message;
     const index = choicesOn(moves, key).find(({ kind }) => kind === wanted)?.index;
     const rule = forbiddenOn(forbidden, key).find(
       ({ handle }) => handle.on === 'message' && handle.kind === wanted,
     )?.rule;
     if (fault && index === undefined && rule === undefined) return [];
-    const full = distinctLabel([message], state.messages);
-    const label = (full === message.brief && labelOf(full, timeline)) || full;
     const refusal = rule ?? messageWords(message, state, true);
-    return { key, group: to, kind: 'message', label, detail: routeOf(message, state), isIdle, index, refusal };
+    return { key, group: to, kind: 'message', label, detail, isIdle, index, refusal };
   });
 }
 
@@ -53,14 +47,7 @@ export function tappedAmong(sent: readonly BoardMessage[], lanes: readonly numbe
   return (near.length > 0 ? near : sent).map(({ key }) => key);
 }
 
-/** With two lanes, the sender is obvious. With long names, a phone only has room for the sender. */
-function routeOf({ from, to }: BoardMessage, { nodes }: BoardState): string | undefined {
-  if (nodes.length <= 2) return undefined;
-  const [sender = '', receiver = ''] = [nodes[from]?.name, nodes[to]?.name];
-  return sender.length + receiver.length <= SHORT_NAMES ? `${sender} to ${receiver}` : `from ${sender}`;
-}
-
-/** A link has two ends, but only gets a button at the first. */
+/** A link has two ends, but only gets a button at the first, which names both. */
 function machineTargets({ state, moves, forbidden = [] }: Offer, fault: Fault): readonly TrayButton[] {
   const options = [
     ...moves.map(({ index, handles: [handle] }) => ({ handle, index, refusal: undefined })),
@@ -69,7 +56,9 @@ function machineTargets({ state, moves, forbidden = [] }: Offer, fault: Fault): 
   return options.flatMap(({ handle, ...option }): TrayButton | [] => {
     if (handle?.on !== 'node' || handle.kind !== fault) return [];
     const { node, verb } = handle;
-    const label = fault === 'cut' ? verb : `${verb} ${state.nodes[node]?.name}`;
-    return { ...option, key: `${node} ${verb}`, group: node, kind: 'machine', label };
+    const name = state.nodes[node]?.name;
+    const [action = verb, otherEnd] = verb.split(' to ');
+    const words = fault === 'cut' ? { label: action, detail: `${name} to ${otherEnd}` } : { label: `${verb} ${name}` };
+    return { ...option, ...words, key: `${node} ${verb}`, group: node, kind: 'machine' };
   });
 }

@@ -1,4 +1,5 @@
-import { useState } from 'preact/hooks';
+import type { VNode } from 'preact';
+import type { ProvenRound } from '#content/compiled.ts';
 import { Prose } from '#figures/prose.tsx';
 import { AnsweredOptions } from '#ui/answers/answered-options.tsx';
 import { TryList } from '#ui/answers/try-list.tsx';
@@ -12,38 +13,43 @@ import { focusGoal } from './goal.tsx';
 import styles from './guess.module.css';
 import type { StageProps } from './stage-props.ts';
 
-/** The line has room for so many letters of a question. Half a question is of no use, so a longer one waits in the dialog. */
-const LONGEST_IN_LINE = 72;
+interface GuessLineProps {
+  readonly round: ProvenRound;
+  readonly onOpen: () => void;
+}
 
-/** One line below the story that offers a guess until the first move. */
-export function Guess({ model, roundInPlay: { round } }: StageProps) {
-  const [isOpen, setOpen] = useState(false);
+/** Offers a guess below the goal, with its whole question. */
+export const GuessLine = ({ round, onOpen }: GuessLineProps): VNode => (
+  <button type="button" class={styles.guessLine} onClick={onOpen}>
+    <span>
+      <b>Guess first</b> {plainText(round.prediction.prompt)}
+    </span>
+    <Icon name="chevron" />
+  </button>
+);
+
+interface GuessDialogProps extends StageProps {
+  readonly isOpen: boolean;
+  readonly onClose: () => void;
+}
+
+export function GuessDialog({ model, roundInPlay: { round }, isOpen, onClose }: GuessDialogProps): VNode {
   const { prompt, options } = round.prediction;
-  const question = plainText(prompt);
-  const invitation = question.length > LONGEST_IN_LINE ? 'What do you expect in this round?' : question;
   const keep = (chosen: string): void => {
     model.predict(chosen);
     announce('Guess saved. You’ll find out at the end.');
-    // The line that opened the dialog is gone by then, so the focus has nothing to return to.
+    // The button that opened the dialog is gone by then, so the focus has nothing to return to.
     requestAnimationFrame(focusGoal);
   };
   return (
-    <>
-      <button type="button" class={styles.guessLine} onClick={() => setOpen(true)}>
-        <span>
-          <b>Guess first</b> {invitation}
-        </span>
-        <Icon name="chevron" />
-      </button>
-      <Dialog title="Your guess" isOpen={isOpen} onClose={() => setOpen(false)}>
-        <p class={styles.question}>
-          {round.change !== undefined && <Prose text={`${round.change} `} />}
-          <Prose as="strong" text={prompt} />
-        </p>
-        <TryList options={options.map(({ id, text }) => ({ id, text: <Prose text={text} /> }))} onTap={keep} />
-        <p class="quiet">You’ll find out at the end of the round.</p>
-      </Dialog>
-    </>
+    <Dialog title="Your guess" isOpen={isOpen} onClose={onClose}>
+      <p class={styles.question}>
+        {round.change !== undefined && <Prose text={`${round.change} `} />}
+        <Prose as="strong" text={prompt} />
+      </p>
+      <TryList options={options.map(({ id, text }) => ({ id, text: <Prose text={text} /> }))} onTap={keep} />
+      <p class="quiet">You’ll find out at the end of the round.</p>
+    </Dialog>
   );
 }
 

@@ -20,6 +20,7 @@ import { PuzzleEnd } from './puzzle-end.tsx';
 import { createPuzzleModel, type LinkError, type PuzzleModel } from './puzzle-model.ts';
 import styles from './puzzle-screen.module.css';
 import { RepairRound } from './repair-round.tsx';
+import { Situation } from './situation.tsx';
 import { Story } from './story.tsx';
 import { wayAfterPuzzle } from './way-on.ts';
 import page from '#features/page/board-page.module.css';
@@ -111,10 +112,11 @@ function Stage({ data, model, sources }: StageProps) {
   const way = () => wayAfterPuzzle(model, day, data.puzzles, navigation.address().query);
   if (isRepairing && repair) return <RepairRound model={model} repair={repair} way={way()} />;
   if (gameError !== null) return <p>Couldn’t load this puzzle: {gameError}.</p>;
-  // Until the log has been read, the goal is all that can be shown. The board's place is kept, so that nothing moves.
+  // Until the log has been read, there's no board to show. Its place is kept, so that nothing moves.
   if (rows === null || !roundInPlay || !attempt)
     return (
       <>
+        <Situation model={model} />
         <Goal round={round} />
         <div data-diagram="board" />
         <div data-foot="words" />

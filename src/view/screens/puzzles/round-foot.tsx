@@ -12,12 +12,15 @@ interface RoundFootProps extends StageProps {
   readonly onHint: () => void;
   /** Present while a mistake is being explained. */
   readonly onKeepPlaying: (() => void) | undefined;
+  /** Present while the footer offers a guess, in place of Undo. */
+  readonly onGuess: (() => void) | undefined;
   readonly onClaim: () => void;
   readonly claimButton: Ref<HTMLElement>;
 }
 
 /** The buttons below the board. Once an attempt is lost, Undo goes back to before its mistake. */
-export function RoundFoot({ onMore, onHint, onKeepPlaying, onClaim, claimButton, ...stage }: RoundFootProps): VNode {
+export function RoundFoot(props: RoundFootProps): VNode {
+  const { onMore, onHint, onKeepPlaying, onGuess, onClaim, claimButton, ...stage } = props;
   const { model, roundInPlay, attempt } = stage;
   const loss = lossIn(attempt);
   const last = loss ?? attempt.taps.at(-1);
@@ -36,9 +39,13 @@ export function RoundFoot({ onMore, onHint, onKeepPlaying, onClaim, claimButton,
       <Button variant="quiet" onClick={onKeepPlaying ?? onHint} shortcut={onKeepPlaying ? undefined : 'H'}>
         {onKeepPlaying ? 'Keep playing' : 'Hint'}
       </Button>
-      <Button variant={loss ? 'go' : 'plain'} isOff={!canUndo} onClick={undo} shortcut="Z">
-        {loss ? 'Try another way' : 'Undo'}
-      </Button>
+      {onGuess ? (
+        <Button onClick={onGuess}>Guess first</Button>
+      ) : (
+        <Button variant={loss ? 'go' : 'plain'} isOff={!canUndo} onClick={undo} shortcut="Z">
+          {loss ? 'Try another way' : 'Undo'}
+        </Button>
+      )}
       <Button onClick={onClaim} elementRef={claimButton}>
         Impossible
       </Button>

@@ -14,6 +14,9 @@ import type { RoundBoard } from './use-round-board.ts';
 
 export const DEAD_END = 'Dead end.';
 
+/** Every round opens with this, so it doesn't give away which rounds it applies to. */
+export const MAY_BE_IMPOSSIBLE = 'Some goals are impossible.';
+
 /** Why the last tap lost the attempt, if it did. */
 export const whyLost = ({ attempt }: StageProps): string | undefined => attempt.taps.at(-1)?.mistake?.why;
 

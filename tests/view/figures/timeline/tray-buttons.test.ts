@@ -10,14 +10,17 @@ test.each([
   ],
   [
     ['Paris', 'Oslo', 'Rome'],
-    ['from Paris', 'from Paris'],
+    ['to Oslo', 'to Rome'],
   ],
-])('the button of a message names its receiver too if the names %j leave room', async (names, routes) => {
-  const game = await loadedGame({ protocol: 'raft', names });
-  const { system, board } = game;
-  const start = system.init();
-  const timeout = boardMoves(game, start).find(({ sentence }) => sentence.includes('timer'))!;
-  const state = system.apply(start, system.moves(start)[timeout.index]);
-  const buttons = trayButtons({ state: board(state), moves: boardMoves(game, state) }, {});
-  expect(buttons.map(({ detail }) => detail)).toEqual(routes);
-});
+])(
+  'a message to several receivers names each, and its sender too if the names %j leave room',
+  async (names, routes) => {
+    const game = await loadedGame({ protocol: 'raft', names });
+    const { system, board } = game;
+    const start = system.init();
+    const timeout = boardMoves(game, start).find(({ sentence }) => sentence.includes('timer'))!;
+    const state = system.apply(start, system.moves(start)[timeout.index]);
+    const buttons = trayButtons({ state: board(state), moves: boardMoves(game, state) }, {});
+    expect(buttons.map(({ detail }) => detail)).toEqual(routes);
+  },
+);

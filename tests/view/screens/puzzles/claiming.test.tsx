@@ -94,7 +94,9 @@ test('a claim without facts shows the timeline of its try, and offers only its t
   await screen.findByRole('heading', { name: 'Correct: it’s impossible' });
 });
 
-test('on a phone, the story comes first, and then makes way for the board', async ({ onTestFinished }) => {
+test('where both don’t fit, the situation comes first, and then makes way for the board', async ({
+  onTestFinished,
+}) => {
   const never = matchMedia('(max-width: 1px)');
   const phone = vi.spyOn(window, 'matchMedia').mockReturnValue(never);
   onTestFinished(() => phone.mockRestore());

@@ -3,6 +3,7 @@ import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/pr
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { ModuleSummary, ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import type { Repair } from '#content/puzzles/puzzle.ts';
+import { plainText } from '#content/text/markup.ts';
 import { loadGame } from '#puzzles/load-game.ts';
 import { sharedText, shareRun } from '#puzzles/share-link.ts';
 import { createPuzzleModel } from '#screens/puzzles/puzzle-model.ts';
@@ -107,12 +108,22 @@ describe('before the first move', () => {
     await waitFor(() => expect(screen.queryByRole('button', { name: /^Guess first/ })).toBeNull());
   });
 
-  test('a question that is too long for its line is not cut off, but waits in the dialog', async () => {
+  test('screen readers hear the situation and the goal, and only the situation once the goal has the focus', async () => {
+    await show();
+    const [first, second] = fixturePuzzle.rounds as [ProvenRound, ProvenRound];
+    await waitFor(() => expect(spoken()).toMatch(/^You are the network\./));
+    expect(spoken()).toContain(`Goal: ${plainText(first.ask)} Some goals are impossible.`);
+    await openRound(2);
+    await waitFor(() => expect(spoken()).toBe(`${plainText(second.change!)} Some goals are impossible.`));
+    expect(document.activeElement?.textContent).toBe(plainText(second.ask));
+  });
+
+  test('an older course’s long question is shown in full, on its line and in the dialog', async () => {
     const [silence] = fixturePuzzle.rounds as [ProvenRound];
     const prompt = 'The shop takes the money, and its answer is slow to arrive. What does the customer know by then?';
     openWith({ ...fixturePuzzle, rounds: [{ ...silence, prediction: { ...silence.prediction, prompt } }] });
     await show();
-    await press('Guess first What do you expect in this round?');
+    await press(`Guess first ${prompt}`);
     expect(within(await dialog('Your guess')).getByText(prompt)).toBeTruthy();
   });
 

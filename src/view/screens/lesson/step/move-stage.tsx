@@ -7,7 +7,7 @@ import { replayOf, replyTo, standingAfter, stepBoard } from '#figures/play/step-
 import { useMoveAnnouncer } from '#figures/board/move-list.tsx';
 import { stepStory } from '#figures/timeline/step-story.ts';
 import { TimelineBoard } from '#figures/timeline/timeline-board.tsx';
-import { whatToTap } from '#figures/timeline/offer.ts';
+import { WhatToTap } from '#figures/timeline/caption.tsx';
 import type { MovePath } from '#puzzles/play.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useShortcuts } from '#ui/controls/shortcuts.ts';
@@ -102,8 +102,7 @@ function useMoves(props: MoveStageProps, setUp: MoveSetUp | undefined): Partial<
         />
       ),
     };
-  // Whoever listens has the list of moves, and is not told to tap.
-  const caption = made.length > 0 ? told(made) : <span aria-hidden="true">{whatToTap(board)}</span>;
+  const caption = made.length > 0 ? told(made) : <WhatToTap {...board} />;
   return {
     ...parts,
     picture: story && (

@@ -1,0 +1,72 @@
+/** How a round opens on a phone. */
+import type { Locator, Page } from '@playwright/test';
+import { plainText } from '#content/text/markup.ts';
+import { expect, open, test } from '../support/app-test.ts';
+import { action, reachOf, tapMessage } from '../support/board.ts';
+import { puzzlesOf, roundOf } from '../support/course.ts';
+import { button } from '../support/own-cards.ts';
+import { expectMoves, isBoardLive, startRound } from '../support/puzzle-player.ts';
+
+test.use({ viewport: { width: 360, height: 740 } });
+
+const situation = (page: Page): Locator => page.getByRole('note', { name: 'Situation' });
+
+const placesOf = (parts: Locator): Promise<readonly string[]> =>
+  parts.evaluateAll((all) => all.map((each) => JSON.stringify(each.getBoundingClientRect())));
+
+test('most puzzles open on a live board, and all with their situation, a guess and the same warning', async ({
+  page,
+}) => {
+  const live = { core: 0, all: 0 };
+  for (const { id, isExtra } of ['5.1', '5.2', '5.3'].flatMap(puzzlesOf))
+    await test.step(id, async () => {
+      await open(page, `puzzles/${id}/`);
+      const isLive = await isBoardLive(page);
+      if (isLive) live.all++;
+      if (isLive && !isExtra) live.core++;
+      await expect(situation(page)).toBeInViewport({ ratio: 1 });
+      const controls = isLive ? await page.locator('[data-board] [data-makes]').all() : [button(page, 'Start')];
+      for (const part of [page.locator('[data-goal]'), button(page, /^Guess first/), ...controls])
+        expect((await reachOf(part)).isInView).toBe(true);
+      await startRound(page);
+      await expect(page.locator('[data-caption]')).toContainText('Some goals are impossible.');
+    });
+  expect(live.core).toBeGreaterThanOrEqual(7);
+  expect(live.all).toBeGreaterThanOrEqual(21);
+});
+
+test('the situation folds at a dead end without moving a button, and returns with the opening', async ({ page }) => {
+  await open(page, 'puzzles/charged-or-not/');
+  expect(await isBoardLive(page)).toBe(true);
+  const fixed = page.locator('[data-kind=action]:not([data-fault]), [data-machine], [data-foot] button');
+  const opening = await placesOf(fixed);
+  await action(page, 'pays 20').click();
+  await expectMoves(page, 1);
+  await expect(situation(page)).toBeVisible();
+  await tapMessage(page, 'Drop');
+  await expect(situation(page)).toHaveCount(0);
+  await button(page, 'Try another way').click();
+  await expectMoves(page, 1);
+  await expect(situation(page)).toHaveCount(0);
+  expect(await placesOf(fixed)).toEqual(opening);
+  await button(page, 'Undo').click();
+  await expect(situation(page)).toBeVisible();
+  expect(await placesOf(fixed)).toEqual(opening);
+});
+
+test('in a window that gets too short, the situation comes first, unless the player has begun', async ({ page }) => {
+  const question = plainText(roundOf('charged-or-not', 'one-silence').prediction.prompt);
+  const short = { width: 360, height: 480 };
+  await open(page, 'puzzles/charged-or-not/');
+  await button(page, 'Guess first').click();
+  await page.setViewportSize(short);
+  await expect(page.locator('[role=note]')).toHaveCount(0);
+  await expect(page.getByRole('dialog')).toContainText(question);
+
+  await page.reload();
+  expect(await isBoardLive(page)).toBe(false);
+  await expect(button(page, /^Guess first/)).toContainText(question);
+  await startRound(page);
+  await expect(page.locator('[data-goal] > p')).toBeFocused();
+  await expect(situation(page)).toHaveCount(0);
+});

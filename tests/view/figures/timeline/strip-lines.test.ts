@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { stripLines } from '#figures/timeline/strip-lines.ts';
+import type { BoardNode } from '#simulator/board.ts';
+
+const follower: BoardNode = {
+  name: 'B',
+  role: 'follower',
+  status: 'up',
+  summary: { facts: [{ name: 'log from', value: 'term 0' }], row: { name: 'log', cells: [] } },
+};
+
+const readStrip = (...phrases: readonly (readonly [when: string, says: string])[]): readonly string[] => {
+  const strip = phrases.map(([when, says]) => ({ when: [when], says }));
+  return stripLines(follower, undefined, { telling: { strip }, showsDisk: false }).map(({ text }) => text);
+};
+
+test('a phrase about one fact doesn’t match another whose name starts the same way', () => {
+  expect(readStrip(['log empty', 'empty log'], ['log {v}', 'has {v}'])).toEqual(['empty log']);
+  expect(readStrip(['log from term {n}', 'since {n}'])).toEqual(['since\u00A00']);
+});

@@ -1,0 +1,80 @@
+/** Reads the board in every position that is at most as many taps from a round's opening as its solution. */
+import { expect, test } from 'vitest';
+import { chipsOf } from '#figures/board/chips.ts';
+import { stageButtons } from '#figures/stage/stage-buttons.ts';
+import { actionButtons } from '#figures/timeline/action-buttons.ts';
+import type { Telling } from '#figures/timeline/deciding-facts.ts';
+import { ALL_FAULTS } from '#figures/timeline/faults.ts';
+import type { BoardButton, Offer } from '#figures/timeline/offer.ts';
+import { hasTimeline } from '#figures/timeline/story.ts';
+import { stripLines } from '#figures/timeline/strip-lines.ts';
+import { trayButtons } from '#figures/timeline/tray-buttons.ts';
+import { testOf } from '#puzzles/condition.ts';
+import { choicesIn, offerAt } from '#puzzles/guide/offer.ts';
+import { tapOf, tapsIn } from '#puzzles/guide/taps.ts';
+import { withRefusals } from '#puzzles/refusals.ts';
+import type { RoundInPlay } from '#puzzles/round-in-play.ts';
+import { nearMissOf, startOf } from '#puzzles/start.ts';
+import { roundTelling } from '#screens/puzzles/telling.ts';
+import { roundOffer } from '#screens/puzzles/use-round-board.ts';
+import { lastState, replayAll } from '#simulator/replay.ts';
+import { rounds, roundsOnStage } from '../../figures/timeline/course-runs.ts';
+
+/** These include the positions of every shortest solution. An impossible round goes as deep as its example attempt. */
+function findPositions(play: RoundInPlay): readonly unknown[] {
+  const { game, round, start } = play;
+  const { system } = game;
+  const solution =
+    round.guideProof?.path ?? (round.truth.kind === 'possible' ? round.truth.path : nearMissOf(game, round));
+  const depth = tapsIn(play, replayAll(system, solution).replay).filter(({ from }) => from >= start.length).length;
+  const isGoal = testOf(round.goal, game);
+  const opening = lastState(replayAll(system, start).replay);
+  const queue = [{ state: opening, path: start, taps: 0 }];
+  const known = new Set([system.key(opening)]);
+  for (const { state, path, taps } of queue) {
+    if (taps === depth) continue;
+    for (const choice of choicesIn(offerAt(play, round.guide, state))) {
+      const { moves, mistake } = tapOf(play, { states: [state], indexes: path }, choice);
+      const after = moves.reduce((before, index) => system.apply(before, system.moves(before)[index]), state);
+      if (mistake || isGoal(after) || known.has(system.key(after))) continue;
+      known.add(system.key(after));
+      queue.push({ state: after, path: [...path, ...moves], taps: taps + 1 });
+    }
+  }
+  return queue.map(({ state }) => state);
+}
+
+const readButton = ({ label, detail }: BoardButton): string => [label, detail ?? []].flat().join(' / ');
+
+/** The buttons that are on a timeline together: at first, and after a tap on each fault. */
+function readTimeline(offer: Offer, telling: Telling): readonly (readonly string[])[] {
+  const actions = actionButtons(offer, { actions: [], faults: [] });
+  return [undefined, ...ALL_FAULTS].map((fault) => [...trayButtons(offer, telling, fault), ...actions].map(readButton));
+}
+
+const readStage = (offer: Offer): readonly string[] => [
+  ...stageButtons(offer).map(readButton),
+  ...chipsOf(offer.state).map(({ label, route }) => `${label} / ${route}`),
+];
+
+/** An empty label, a placeholder that wasn't filled in, a missing value, or two phrases that have run into each other. */
+const GARBLED = /^\s*$|\{\w\}|undefined|NaN|\bnull\b|\[object|\b([a-z]{2,}) \1\b|\b(has|is|to|from) (from|to|of)\b/;
+
+test.each([...rounds, ...roundsOnStage])(
+  '$id: no two buttons read the same, and no label is garbled',
+  ({ puzzle, round, game }) => {
+    const play = { round, game: withRefusals(game, round), start: startOf(game, round) };
+    const telling = roundTelling(puzzle, round);
+    const flaws = new Set<string>();
+    for (const state of findPositions(play)) {
+      const offer = roundOffer(play, round.guide, state);
+      const screens = hasTimeline(game) ? readTimeline(offer, telling) : [readStage(offer)];
+      const strip = offer.state.nodes.flatMap((node) => stripLines(node, undefined, { telling, showsDisk: false }));
+      for (const labels of screens)
+        for (const [index, label] of labels.entries()) if (labels.indexOf(label) < index) flaws.add(`twice: ${label}`);
+      for (const label of [...screens.flat(), ...strip.map(({ text }) => text)])
+        if (GARBLED.test(label)) flaws.add(`garbled: ${label}`);
+    }
+    expect([...flaws]).toEqual([]);
+  },
+);
