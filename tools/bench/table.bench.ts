@@ -1,5 +1,5 @@
-import { startRound } from '#tests/e2e/support/puzzle-player.ts';
 import { type Browser, chromium } from '@playwright/test';
+import { startRound } from '#tests/e2e/support/puzzle-player.ts';
 import { openApp } from '#tests/support/browser.ts';
 import { type Bench, benchBrowser, hosted } from './bench-run.ts';
 import type { Measured } from './measure.ts';

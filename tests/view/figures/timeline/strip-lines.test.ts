@@ -6,6 +6,7 @@ const follower: BoardNode = {
   name: 'B',
   role: 'follower',
   status: 'up',
+  troubles: [],
   summary: { facts: [{ name: 'log from', value: 'term 0' }], row: { name: 'log', cells: [] } },
 };
 
