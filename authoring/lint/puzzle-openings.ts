@@ -1,20 +1,18 @@
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import { countWords, plainText } from '#content/text/markup.ts';
-import { asStyle, issueIf, withRemedy, type ContentIssue, type Located } from '../issue.ts';
+import { issueIf, withRemedy, type ContentIssue, type Located } from '../issue.ts';
 import { roundOpening } from './amounts.ts';
 import type { Rule } from './known.ts';
 
 /** In a strict course, each round's situation, goal and guess are short enough to share a phone's screen with its board. */
 export const checkPuzzleOpenings: Rule = ({ puzzles, track }) => {
   if (!track.value.isStrict) return [];
-  return asStyle(
-    puzzles.flatMap((puzzle) =>
-      puzzle.value.rounds.flatMap((round, index) => [
-        ...checkSituation(puzzle, round, `rounds[${index}]`),
-        ...checkGoal(puzzle, round, `rounds[${index}]`),
-        ...checkGuess(puzzle, round, `rounds[${index}]`),
-      ]),
-    ),
+  return puzzles.flatMap((puzzle) =>
+    puzzle.value.rounds.flatMap((round, index) => [
+      ...checkSituation(puzzle, round, `rounds[${index}]`),
+      ...checkGoal(puzzle, round, `rounds[${index}]`),
+      ...checkGuess(puzzle, round, `rounds[${index}]`),
+    ]),
   );
 };
 

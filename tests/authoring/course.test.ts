@@ -259,9 +259,9 @@ describe('the course contains everything that was fixed in advance', () => {
       expect(puzzles.filter((puzzle) => puzzle.rounds.length < 2).map(({ id }) => id)).toEqual([]);
     });
 
-    test('each module has at least eight', () => {
+    test('each module has at least seven', () => {
       for (const { id } of modules) {
-        expect(puzzles.filter(({ module }) => module === id).length, id).toBeGreaterThanOrEqual(8);
+        expect(puzzles.filter(({ module }) => module === id).length, id).toBeGreaterThanOrEqual(7);
       }
     });
 

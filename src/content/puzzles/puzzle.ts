@@ -45,7 +45,7 @@ export const round = z.strictObject({
   change: markup
     .optional()
     .describe(
-      'What has changed since the previous round. Omit it in the first round. It’s shown only in the round’s opening and its story, so that it doesn’t appear above the move that uses it.',
+      'The situation of a later round: what has changed since the previous one, in at most 35 words in a strict course. Omit it in the first round.',
     ),
   rule: z
     .string()
@@ -53,12 +53,14 @@ export const round = z.strictObject({
     .max(80)
     .optional()
     .describe('The change in a few words, which the board repeats until the first move.'),
-  ask: markup.describe('The goal in one short sentence. It must not say whether the goal can be reached.'),
+  ask: markup.describe(
+    'The goal as what the player does to whom, in at most 12 words in a strict course. It must not say whether the goal can be reached.',
+  ),
   parts: z
     .array(goalPart)
     .max(3)
     .describe(
-      'The parts of the goal, each of which is ticked off when it’s reached. Omit this for a goal with only one part.',
+      'The parts of the goal, each of which is ticked off when it’s reached. None should hold when the round opens. Leave the list empty for a goal with only one part.',
     ),
   system: puzzleSystem.describe('The cluster to play with, and how it differs from its protocol’s example.'),
   goal: condition.describe(
@@ -93,7 +95,7 @@ export const round = z.strictObject({
     .optional()
     .describe('The id of a released round, now an extra one, that this round replaces. Solving either solves both.'),
   prediction: prediction.describe(
-    'The question that learners answer before they see the result. The player may answer it before the first move, so no option may mention a move from the solution. A prompt of more than 72 characters opens with a tap.',
+    'The question that learners answer before they see the result. The player may answer it before the first move, so no option may mention a move from the solution. A strict course limits the prompt to 72 characters. In other courses, a longer one opens with a tap.',
   ),
   refusals: z
     .array(refusal)
@@ -293,7 +295,9 @@ export const puzzle = z.strictObject({
     .describe('Who the player is, and what they can do. It must be true in every round.'),
   intro: markup
     .optional()
-    .describe('The situation, rules and terms that the player reads before the first round. The default is the story.'),
+    .describe(
+      'The situation of the first round: the term that the puzzle teaches and the facts that decide the round, in at most 35 words in a strict course. The default is the story, followed by the round’s rules.',
+    ),
   hides: z
     .array(z.string().min(1))
     .min(1)

@@ -44,7 +44,7 @@ test('in a short window, the goal folds to what is still missing, opens with a t
   await page.setViewportSize({ width: 320, height: 640 });
   await openPuzzle(page, 'puzzles/where-to-lead/');
   const goal = page.getByRole('region', { name: 'Goal' });
-  const whole = goal.locator('p', { hasText: /^Get median reads/ });
+  const whole = goal.locator('p', { hasText: roundOf('where-to-lead', 'two-targets').ask });
   for (const site of ['Virginia', 'Ireland', 'California']) await node(page, site).click();
   const opener = goal.getByRole('button', { name: /^Remaining goals: ○ reads .*○ writes/ });
   // The folded sentence is clipped instead of removed, so that it can keep the focus.

@@ -98,10 +98,11 @@ describe('a map of delays', () => {
 
 it('Where to lead from says why R and W have to overlap, and states its distances where no table shows them', () => {
   const file = new URL('../../../../content/distributed-systems/puzzles/where-to-lead.json', import.meta.url);
-  const { rounds, repair } = JSON.parse(readFileSync(file, 'utf8')) as Puzzle;
-  for (const { rules, ask } of rounds.slice(0, 2)) {
+  const { intro, rounds, repair } = JSON.parse(readFileSync(file, 'utf8')) as Puzzle;
+  for (const { rules, change = intro, ask } of rounds.slice(0, 2)) {
     expect(rules).toContain('could take over without it noticing');
-    expect(ask).toContain('R + W above 3');
+    expect(change).toMatch(/Up-to-date reads .*R \+ W > 3/);
+    expect(ask).toContain('up-to-date reads');
   }
   const fromVirginia = sites.map((_, site) => roundTripMs('cables', sites.indexOf('Virginia'), site));
   const fromCalifornia = sites.map((_, site) => roundTripMs('cables', sites.indexOf('California'), site));

@@ -1,0 +1,57 @@
+import { describe, expect, test } from 'vitest';
+import { issueLine } from '#authoring/issue.ts';
+import { lintCourse } from '#authoring/lint/lint-course.ts';
+import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
+import { courseOf, soundFixture, soundPuzzle } from '../fixture.ts';
+
+type Edit = (puzzle: Puzzle, round: Round, excess: number) => void;
+
+const writeWords = (count: number): string => Array.from({ length: count }, () => 'ferry').join(' ');
+
+function findLengthIssues(edit: Edit, excess: number, isStrict: boolean): readonly string[] {
+  const fixture = soundFixture();
+  if (isStrict) fixture.track.isStrict = true;
+  const puzzle = soundPuzzle();
+  edit(puzzle, puzzle.rounds[0] as Round, excess);
+  fixture.puzzles.push(puzzle);
+  const issues = lintCourse(courseOf(fixture)).map(issueLine);
+  return issues.filter((issue) => issue.includes('and the limit is'));
+}
+
+describe.each<[string, Edit, RegExp]>([
+  [
+    'an intro',
+    (puzzle, _, excess) => (puzzle.intro = writeWords(35 + excess)),
+    /intro: the round opens with 36 words.*Keep the facts/,
+  ],
+  [
+    'a story and rules without an intro',
+    (puzzle, round, excess) => {
+      puzzle.story = [writeWords(20)];
+      round.rules = writeWords(15 + excess);
+    },
+    /intro: the round opens with 36 words.*Add an intro/,
+  ],
+  [
+    'a change',
+    (_, round, excess) => (round.change = writeWords(35 + excess)),
+    /rounds\[0\]\.change: the round opens with 36 words.*Keep the facts/,
+  ],
+  [
+    'a goal',
+    (_, round, excess) => (round.ask = writeWords(12 + excess)),
+    /rounds\[0\]\.ask: the goal has 13 words.*Say what/,
+  ],
+  [
+    'a guess, not counting its markup',
+    (_, round, excess) => (round.prediction.prompt = `*${'x'.repeat(71 + excess)}*?`),
+    /rounds\[0\]\.prediction\.prompt: the guess has 73 characters.*Ask one/,
+  ],
+])('the length of %s', (_, edit, message) => {
+  test('is limited in a strict course, and the message says what to do', () => {
+    expect(findLengthIssues(edit, 0, true)).toEqual([]);
+    expect(findLengthIssues(edit, 1, true)).toEqual([expect.stringMatching(message)]);
+  });
+
+  test('is free in other courses', () => expect(findLengthIssues(edit, 1, false)).toEqual([]));
+});

@@ -1,0 +1,46 @@
+/** A round's opening mustn't show progress that the player hasn't made, or give away whether the round can be solved. */
+import { expect, test } from 'vitest';
+import type { Round } from '#content/puzzles/puzzle.ts';
+import { goalParts } from '#puzzles/judge.ts';
+import { startOf } from '#puzzles/start.ts';
+import { replayAll } from '#simulator/replay.ts';
+import { isPinned } from '#tests/support/pinned-course.ts';
+import { gameOf, puzzles as allPuzzles } from './written-truths.ts';
+
+const puzzles = allPuzzles.filter(({ id }) => isPinned(id));
+const rounds = puzzles.flatMap((puzzle) => puzzle.rounds);
+const isPossible = ({ truth }: Round): boolean => truth?.kind === 'possible';
+
+test('no checklist item starts out ticked', () => {
+  const ticked = rounds.flatMap((round) => {
+    const game = gameOf(round);
+    const { replay } = replayAll(game.system, startOf(game, round));
+    return goalParts(game, round, replay).flatMap(({ text, isReached }) => (isReached ? `${round.id}: ${text}` : []));
+  });
+  expect(ticked).toEqual([]);
+});
+
+test.each<[string, (round: Round) => unknown]>([
+  ['starts its goal with the same verb', ({ ask }) => ask.split(' ')[0]],
+  ['has as many checklist items', ({ parts }) => parts.length],
+])('for each impossible round, a possible round of its puzzle %s', (_, findTrait) => {
+  const oddOnes = puzzles.flatMap((puzzle) => {
+    const usual = new Set(puzzle.rounds.filter(isPossible).map(findTrait));
+    return puzzle.rounds.filter((round) => !usual.has(findTrait(round))).map(({ id }) => `${puzzle.id}/${id}`);
+  });
+  expect(oddOnes).toEqual([]);
+});
+
+/** The content check allows the same gap for the rules that a claim offers. */
+const WIDEST_GAP = 1 / 3;
+
+test.each<[string, (round: Round) => boolean]>([
+  ['a goal with a choice', ({ ask }) => /\bor\b/.test(ask)],
+  ['a guess that asks “Can…?”', ({ prediction }) => /\bcan [^.]*\?$/i.test(prediction.prompt)],
+  ['a yes-or-no guess', ({ prediction }) => prediction.options.some(({ text }) => text.startsWith('Yes'))],
+  ['a guess with two options', ({ prediction }) => prediction.options.length === 2],
+])('%s is about as common in possible rounds as in impossible ones', (_, hasTrait) => {
+  const findShare = (some: readonly Round[]): number => some.filter(hasTrait).length / some.length;
+  const gap = findShare(rounds.filter(isPossible)) - findShare(rounds.filter((round) => !isPossible(round)));
+  expect(Math.abs(gap)).toBeLessThanOrEqual(WIDEST_GAP);
+});
