@@ -5,7 +5,7 @@ import type { Locator } from '@playwright/test';
 import { plainText } from '#content/text/markup.ts';
 import { expect, open, test } from '../e2e/support/app-test.ts';
 import { openItem, putTogether } from '../e2e/support/check-taker.ts';
-import { checkBank, moduleContent, puzzlesOf, trackFront } from '../e2e/support/course.ts';
+import { checkBank, moduleContent, trackFront } from '../e2e/support/course.ts';
 import { fixDraws } from '../e2e/support/fixed-draw.ts';
 import { counter, gradeButton, openCard, readAnswer } from '../e2e/support/learner.ts';
 import { askForMarkdown, button, pictureFile, side } from '../e2e/support/own-cards.ts';
@@ -336,9 +336,7 @@ async function hearCheck(url: string): Promise<void> {
 
 async function hearHint(url: string): Promise<void> {
   const { page } = orca;
-  const [puzzle] = puzzlesOf('5.1');
-  if (!puzzle) throw new Error('the module has no puzzle');
-  await open(page, `${url}puzzles/${puzzle.id}/`);
+  await open(page, `${url}puzzles/where-to-lead/`);
   await startRound(page);
   const move = page.getByRole('group', { name: 'Possible moves' }).getByRole('button').first();
   await reach(move);
