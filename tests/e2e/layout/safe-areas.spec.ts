@@ -1,5 +1,5 @@
 /** The app fills the whole screen of an iPhone, so it has to keep clear of the camera and the rounded corners itself. */
-import { startRound } from '../support/puzzle-player.ts';
+import { openPuzzle } from '../support/puzzle-player.ts';
 import type { Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { findStep } from '../support/open-step.ts';
@@ -38,10 +38,10 @@ for (const [width, height] of [
       expect.soft(await coveredWords(page), name).toEqual([]);
       expect.soft(await overflow(page), name).toEqual([]);
     };
-    await open(page, 'puzzles/one-vote-each/');
+    await open(page, 'puzzles/all-eight/');
     await page.getByRole('button', { name: 'Start', exact: true }).waitFor();
-    await expectClear('the story of a puzzle');
-    await startRound(page);
+    await expectClear('the situation before a board');
+    await openPuzzle(page, 'puzzles/one-vote-each/');
     await expectClear('a puzzle');
     for (const path of ['', 'learn/', findStep(() => true).path, 'lab/', 'outages/', 'you/']) {
       await open(page, path);

@@ -60,7 +60,7 @@ test('in a window that gets too short, the situation comes first, unless the pla
   await open(page, 'puzzles/charged-or-not/');
   await button(page, 'Guess first').click();
   await page.setViewportSize(short);
-  await expect(page.locator('[role=note]')).toHaveCount(0);
+  await expect(page.locator('[data-situation]')).toHaveCount(0);
   await expect(page.getByRole('dialog')).toContainText(question);
 
   await page.reload();

@@ -132,7 +132,7 @@ test('all logs and the selected server’s moves stay in view, and a forbidden m
 test('on a laptop, the history beside the stage follows the latest move', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openPuzzle(page, 'puzzles/committed-and-gone/');
-  for (let made = 1; made <= 6; made++) {
+  for (let made = 1; made <= 8; made++) {
     await page.keyboard.press('2');
     await expectMoves(page, made);
   }

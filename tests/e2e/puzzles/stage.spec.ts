@@ -76,6 +76,7 @@ for (const [width, height] of [
 test('with the largest text, four facts about one machine leave room for the timeline', async ({ page }) => {
   await openPuzzle(page, 'puzzles/one-pod-twice/');
   await useLargestText(page);
+  await startRound(page);
   // The strip's letters only grow once the timeline has measured its room again.
   await expect(page.getByRole('group', { name: 'Now' })).toHaveCSS('font-size', /^15/);
   expect((await page.getByRole('group', { name: 'The run so far' }).boundingBox())!.height).toBeGreaterThan(110);

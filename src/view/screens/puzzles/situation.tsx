@@ -18,7 +18,7 @@ import type { StageProps } from './stage-props.ts';
 export function Situation({ model }: Pick<StageProps, 'model'>): VNode {
   const { round, arrival } = model.state.value;
   return (
-    <div class={classNames(styles.told, css.situation)} role="note" aria-label="Situation">
+    <div class={classNames(styles.told, css.situation)} role="note" aria-label="Situation" data-situation>
       {arrival?.round === round && arrival.skipsLesson && (
         <p class={css.skipped}>{skippedWords(model.puzzle, round)}</p>
       )}

@@ -2,7 +2,7 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { hasTimeline } from '#figures/timeline/story.ts';
 import { isAtStart } from '#puzzles/attempt.ts';
-import { afterLayout } from '#ui/layout/after-layout.ts';
+import { observeSize } from '#ui/layout/observe-size.ts';
 import { useIsSplit, useMedia } from '#ui/layout/use-media.ts';
 import { onWindowEvents } from '#ui/layout/window-event.ts';
 import { focusGoal } from './goal.tsx';
@@ -74,15 +74,15 @@ function choosePlace({
   return isUnread ? 'first' : 'folded';
 }
 
-/** Checks the room before the next paint, and whenever the window changes. Returns a function that stops this. */
+/** Checks the room before the next paint, and when the window or the text is resized. Returns a function that stops this. */
 function watchRoom(onCrowded: () => void): () => void {
   const check = (): void => {
     if (!hasRoom()) onCrowded();
   };
-  const cancel = afterLayout(check);
+  const stopObserving = observeSize(document.querySelector('[data-situation]'), check);
   const stopListening = onWindowEvents({ resize: check });
   return () => {
-    cancel();
+    stopObserving();
     stopListening();
   };
 }
