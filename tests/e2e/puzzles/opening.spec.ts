@@ -54,6 +54,17 @@ test('the situation folds at a dead end without moving a button, and returns wit
   expect(await placesOf(fixed)).toEqual(opening);
 });
 
+test('the situation folds when another message needs its room, and the other buttons stay', async ({ page }) => {
+  await open(page, 'puzzles/accuse-the-living/');
+  expect(await isBoardLive(page)).toBe(true);
+  const buttons = page.locator('[data-kind=message], [data-kind=action], [data-foot] button');
+  const opening = await placesOf(buttons);
+  await action(page, 'Let one tick pass').click();
+  await expect(situation(page)).toHaveCount(0);
+  await expect(buttons).toHaveCount(opening.length + 1);
+  expect(await placesOf(buttons)).toEqual(expect.arrayContaining([...opening]));
+});
+
 test('in a window that gets too short, the situation comes first, unless the player has begun', async ({ page }) => {
   const question = plainText(roundOf('charged-or-not', 'one-silence').prediction.prompt);
   const short = { width: 360, height: 480 };

@@ -132,9 +132,9 @@ test('all logs and the selected server’s moves stay in view, and a forbidden m
 test('on a laptop, the history beside the stage follows the latest move', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openPuzzle(page, 'puzzles/committed-and-gone/');
-  for (let made = 1; made <= 8; made++) {
-    await page.keyboard.press('2');
-    await expectMoves(page, made);
+  for (const [index, key] of ['2', '2', '2', '2', '2', '2', '1', '2'].entries()) {
+    await page.keyboard.press(key);
+    await expectMoves(page, index + 1);
   }
   const labels = page.getByRole('complementary', { name: 'Messages over time' }).locator('svg text');
   await expect(labels.last()).toBeInViewport({ ratio: 0.9 });

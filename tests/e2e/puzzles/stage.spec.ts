@@ -65,6 +65,7 @@ for (const [width, height] of [
     await page.setViewportSize({ width, height });
     await openPuzzle(page, 'puzzles/one-vote-each/');
     await useLargestText(page);
+    await startRound(page);
     const buttons = height > width ? [button(page, 'Impossible')] : [];
     for (const part of [
       ...['A', 'B', 'C'].map((name) => page.locator('[data-timeline] > :first-child').getByText(name)),

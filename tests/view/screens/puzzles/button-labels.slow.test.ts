@@ -68,7 +68,9 @@ test.each([...rounds, ...roundsOnStage])(
     const flaws = new Set<string>();
     for (const state of findPositions(play)) {
       const offer = roundOffer(play, round.guide, state);
-      const screens = hasTimeline(game) ? readTimeline(offer, telling) : [readStage(offer)];
+      const boards = hasTimeline(game) ? readTimeline(offer, telling) : [readStage(offer)];
+      // The keyboard and screen readers have the list of moves instead.
+      const screens = [...boards, offer.moves.map(({ sentence }) => sentence)];
       const strip = offer.state.nodes.flatMap((node) => stripLines(node, undefined, { telling, showsDisk: false }));
       for (const labels of screens)
         for (const [index, label] of labels.entries()) if (labels.indexOf(label) < index) flaws.add(`twice: ${label}`);
