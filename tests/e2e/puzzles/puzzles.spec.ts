@@ -14,7 +14,6 @@ test('a learner solves a round by touch, and proves that another one is impossib
   await open(page, 'puzzles/charged-or-not/');
   await button(page, /^Guess first/).tap();
   await page.locator('[data-option]').first().tap();
-  await button(page, 'Start').click();
   await action(page, 'pays 20').tap();
   await tapMessage(page, 'Drop');
   await expect(page.locator('[data-lost]')).toBeInViewport({ ratio: 1 });
@@ -44,7 +43,7 @@ test('in a short window, the goal folds to what is still missing, opens with a t
   await page.setViewportSize({ width: 320, height: 640 });
   await openPuzzle(page, 'puzzles/where-to-lead/');
   const goal = page.getByRole('region', { name: 'Goal' });
-  const whole = goal.locator('p', { hasText: /^Get median reads/ });
+  const whole = goal.locator('p', { hasText: roundOf('where-to-lead', 'two-targets').ask });
   for (const site of ['Virginia', 'Ireland', 'California']) await node(page, site).click();
   const opener = goal.getByRole('button', { name: /^Remaining goals: ○ reads .*○ writes/ });
   // The folded sentence is clipped instead of removed, so that it can keep the focus.
@@ -102,13 +101,6 @@ test('the past says that there is more above, until its beginning is in view', a
   await expect(more).toHaveCount(0);
 });
 
-for (const puzzle of ['new-then-old', 'stuck-in-doubt', 'a-write-too-late', 'accuse-the-living'])
-  test(`${puzzle} opens with its whole story and the offer of a guess`, async ({ page }) => {
-    await open(page, `puzzles/${puzzle}/`);
-    await expect(page.getByRole('note', { name: 'The story' })).toBeInViewport({ ratio: 1 });
-    for (const name of [/^Guess first/, 'Start']) expect((await reachOf(button(page, name))).isInView).toBe(true);
-  });
-
 test('once the replicas are placed, the targets and the choices of W and R are in view', async ({ page }) => {
   await openPuzzle(page, 'puzzles/where-to-lead/');
   await expect(page.getByText(/reads ≤ 100 ms$/)).toBeVisible();
@@ -140,9 +132,9 @@ test('all logs and the selected server’s moves stay in view, and a forbidden m
 test('on a laptop, the history beside the stage follows the latest move', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openPuzzle(page, 'puzzles/committed-and-gone/');
-  for (let made = 1; made <= 6; made++) {
-    await page.keyboard.press('2');
-    await expectMoves(page, made);
+  for (const [index, key] of ['2', '2', '2', '2', '2', '2', '1', '2'].entries()) {
+    await page.keyboard.press(key);
+    await expectMoves(page, index + 1);
   }
   const labels = page.getByRole('complementary', { name: 'Messages over time' }).locator('svg text');
   await expect(labels.last()).toBeInViewport({ ratio: 0.9 });

@@ -47,7 +47,7 @@ for (const viewport of [
     await useLargestText(page);
     await page.locator('[data-board]').waitFor();
     expect((await reachOf(page.locator('[data-goal] > p'))).isInView).toBe(true);
-    for (const part of [page.locator('[data-table]'), page.getByRole('note', { name: 'The story' })])
+    for (const part of [page.locator('[data-table]'), page.getByRole('note', { name: 'Situation' })])
       expect(await part.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBeLessThan(2);
     await startRound(page);
     await action(page, /writes/i).click();
@@ -65,6 +65,7 @@ for (const [width, height] of [
     await page.setViewportSize({ width, height });
     await openPuzzle(page, 'puzzles/one-vote-each/');
     await useLargestText(page);
+    await startRound(page);
     const buttons = height > width ? [button(page, 'Impossible')] : [];
     for (const part of [
       ...['A', 'B', 'C'].map((name) => page.locator('[data-timeline] > :first-child').getByText(name)),
@@ -76,6 +77,7 @@ for (const [width, height] of [
 test('with the largest text, four facts about one machine leave room for the timeline', async ({ page }) => {
   await openPuzzle(page, 'puzzles/one-pod-twice/');
   await useLargestText(page);
+  await startRound(page);
   // The strip's letters only grow once the timeline has measured its room again.
   await expect(page.getByRole('group', { name: 'Now' })).toHaveCSS('font-size', /^15/);
   expect((await page.getByRole('group', { name: 'The run so far' }).boundingBox())!.height).toBeGreaterThan(110);
