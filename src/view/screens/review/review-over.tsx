@@ -12,8 +12,9 @@ import { narrowedTo } from '#planner/filtered-review.ts';
 import { cardsToStart, ownCardsToStart } from '#planner/new-cards.ts';
 import { reviewMinutesOn } from '#planner/rhythm.ts';
 import type { Settings } from '#progress/log/settings.ts';
+import type { Grade } from '#scheduling/memory.ts';
 import { hasTimeForCard } from '#scheduling/review-time.ts';
-import { firstGrades } from '#scheduling/session.ts';
+import { firstGrades, type Session } from '#scheduling/session.ts';
 import { describeDue } from '#scheduling/study-day.ts';
 import type { LoadedReview } from '#services/cards/read-filtered-review.ts';
 import { dismiss, isDismissed } from '#services/device/dismissals.ts';
@@ -58,10 +59,7 @@ export function ReviewOver({ model, modules, review }: ReviewOverProps) {
   const scheduled = [...reviewed.rows.values()].filter(
     (row) => row.dueDay !== null && !row.isSuspended && (cards.has(row.card) || isOwnCardId(row.card)),
   );
-  const graded = new Map(firstGrades(session));
-  // A card that has come back from an earlier sitting was not known at the first try.
-  for (const card of cardsToRetry({ ...collection, rows: rowsAtStart }))
-    if (graded.has(card)) graded.set(card, 'again');
+  const graded = gradeFirstTries(session, cardsToRetry({ ...collection, rows: rowsAtStart }));
   const doneEarlier = scheduled.filter(({ lastDay }) => lastDay === today).map(({ card }) => card);
   const task = filter ? undefined : day.plan.open.find((each) => each.kind === 'review');
   const left = filter
@@ -101,6 +99,13 @@ export function ReviewOver({ model, modules, review }: ReviewOverProps) {
       <ReviewFoot model={model} day={day} filter={filter} />
     </>
   );
+}
+
+/** A card that has come back from an earlier sitting was not known at the first try. */
+function gradeFirstTries(session: Session, retried: readonly string[]): ReadonlyMap<string, Grade> {
+  const graded = new Map(firstGrades(session));
+  for (const card of retried) if (graded.has(card)) graded.set(card, 'again');
+  return graded;
 }
 
 /** The planner only offers a redo once no task is open, so this follows the day's last review. */
