@@ -4,9 +4,12 @@ import { issueIf, withRemedy, type ContentIssue, type Located } from '../issue.t
 import { roundOpening } from './amounts.ts';
 import type { Rule } from './known.ts';
 
-/** In a strict course, each round's situation, goal and guess are short enough to share a phone's screen with its board. */
+/**
+ * Each round's situation, goal and guess are short enough to share a phone's screen with its board. This only applies to a
+ * strict course that ranks its puzzles by `difficulty`, so that a course written for an earlier release still passes.
+ */
 export const checkPuzzleOpenings: Rule = ({ puzzles, track }) => {
-  if (!track.value.isStrict) return [];
+  if (!track.value.isStrict || puzzles.every(({ value }) => value.difficulty === undefined)) return [];
   return puzzles.flatMap((puzzle) =>
     puzzle.value.rounds.flatMap((round, index) => [
       ...checkSituation(puzzle, round, `rounds[${index}]`),

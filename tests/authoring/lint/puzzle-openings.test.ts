@@ -8,10 +8,11 @@ type Edit = (puzzle: Puzzle, round: Round, excess: number) => void;
 
 const writeWords = (count: number): string => Array.from({ length: count }, () => 'ferry').join(' ');
 
-function findLengthIssues(edit: Edit, excess: number, isStrict: boolean): readonly string[] {
+function findLengthIssues(edit: Edit, excess: number, { isStrict = true, isRanked = true } = {}): readonly string[] {
   const fixture = soundFixture();
   if (isStrict) fixture.track.isStrict = true;
   const puzzle = soundPuzzle();
+  if (isRanked) puzzle.difficulty = 1;
   edit(puzzle, puzzle.rounds[0] as Round, excess);
   fixture.puzzles.push(puzzle);
   const issues = lintCourse(courseOf(fixture)).map(issueLine);
@@ -49,9 +50,12 @@ describe.each<[string, Edit, RegExp]>([
   ],
 ])('the length of %s', (_, edit, message) => {
   test('is limited in a strict course, and the message says what to do', () => {
-    expect(findLengthIssues(edit, 0, true)).toEqual([]);
-    expect(findLengthIssues(edit, 1, true)).toEqual([expect.stringMatching(message)]);
+    expect(findLengthIssues(edit, 0)).toEqual([]);
+    expect(findLengthIssues(edit, 1)).toEqual([expect.stringMatching(message)]);
   });
 
-  test('is free in other courses', () => expect(findLengthIssues(edit, 1, false)).toEqual([]));
+  test('is free in other courses, and in a strict one written for an earlier release', () => {
+    expect(findLengthIssues(edit, 1, { isStrict: false })).toEqual([]);
+    expect(findLengthIssues(edit, 1, { isRanked: false })).toEqual([]);
+  });
 });
