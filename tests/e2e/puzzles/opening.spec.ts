@@ -81,3 +81,21 @@ test('in a window that gets too short, the situation comes first, unless the pla
   await expect(page.locator('[data-goal] > p')).toBeFocused();
   await expect(situation(page)).toHaveCount(0);
 });
+
+test('a tap on a board that isn’t live yet starts the round, without making a move', async ({ page }) => {
+  await open(page, 'puzzles/where-to-lead/');
+  expect(await isBoardLive(page)).toBe(false);
+  await page.locator('[data-table]').getByText('Virginia', { exact: true }).first().tap({ force: true });
+  await expect(button(page, 'Impossible')).toBeVisible();
+  await expectMoves(page, 0);
+});
+
+test('the boards show the facts that decide their rounds: a lagging term, and version vectors', async ({ page }) => {
+  const machines = page.locator('[data-machine]');
+  await open(page, 'puzzles/two-who-lead/');
+  await expect(machines.last()).toContainText(/term\s0/);
+  await open(page, 'puzzles/side-by-side/');
+  await expect(machines).toContainText(['[A1]', '[B1]']);
+  await tapMessage(page, 'Deliver');
+  await expect(machines.first()).toContainText(/\[A1\sB1\]/);
+});

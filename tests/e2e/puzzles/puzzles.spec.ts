@@ -111,9 +111,11 @@ test('once the replicas are placed, the targets and the choices of W and R are i
     await expect(goal.getByText(target).first()).toBeInViewport({ ratio: 1 });
   const choices = page.locator('[data-makes]');
   await expect(choices).toHaveText(['W = 1', 'W = 2', 'W = 3']);
+  await expect(page.locator('[data-caption]')).toContainText('should a write wait for?');
   for (const choice of await choices.all()) expect((await reachOf(choice)).isInView).toBe(true);
   await choices.last().tap();
   await expect(choices).toHaveText(['R = 1', 'R = 2', 'R = 3']);
+  await expect(page.locator('[data-caption]')).toContainText('should a read wait for?');
 });
 
 test('all logs and the selected server’s moves stay in view, and a forbidden move says why', async ({ page }) => {

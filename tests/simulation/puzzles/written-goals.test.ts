@@ -62,7 +62,7 @@ const lampInFlight = [
 test.each([
   ['a-vote-forgotten', /at the same time/, leadersInTurn],
   ['nobody-can-tell', /message/, crashAfterDeciding],
-  ['two-believers', /overdue/, renewedLease],
+  ['two-believers', /expired/, renewedLease],
   ['hybrid-unseen', /in flight/, lampInFlight],
 ])('%s rejects a run that comes close, and its goal says why: %s', (id, words, sentences) => {
   expect(after(id, sentences)).toMatchObject({ isSolved: false, isTicked: false, ask: expect.stringMatching(words) });
@@ -87,7 +87,7 @@ test.each([
   ['a-vote-forgotten', /A had won term 1/, leadersInTurn],
   ['a-vote-forgotten', /A’s bid/, ['A crashes']],
   ['nobody-can-tell', /can’t lose messages/, crashAfterDeciding],
-  ['two-believers', /neither is overdue/, renewedLease],
+  ['two-believers', /neither trusts an expired lease/, renewedLease],
   ['no-token', /four checks or writes/, ['Client 2’s clock ticks']],
   ['with-a-token', /four checks or writes/, ['Client 1’s clock ticks']],
   ['promises-forgotten', /after its only crash/, ['B crashes']],

@@ -116,7 +116,7 @@ export function versionVectors({ broken }: VersionVectorsOptions = {}): VersionV
         };
       },
       timer: () => 'sync timer',
-      firings: ['state to send', 'states to send'],
+      firings: ['send', 'sends'],
       timerSentence: (_, node) => `${node} sends what it has`,
       request: (request) => `${request.client} ${request.kind === 'write' ? `writes ${request.value}` : 'reads'}`,
       requestSentence: (request, node) =>

@@ -60,7 +60,16 @@ export function stageButtons({ state, moves, forbidden = [] }: Offer): readonly 
 }
 
 /** On a map, such a move is made by tapping its site. */
-export const isPlacement = ({ verb }: Handle): boolean => verb.endsWith(' here');
+const isPlacement = ({ verb }: Handle): boolean => verb.endsWith(' here');
+
+/** On a map, says what the player chooses next once there's a leader. */
+export function describeNextChoice(moves: readonly BoardMove[]): string | undefined {
+  const handles = moves.flatMap((move) => move.handles);
+  if (handles.some(isPlacement)) return 'Tap a site to add a replica.';
+  if (handles.some(({ verb }) => verb.startsWith('W ='))) return 'How many replicas should a write wait for?';
+  if (handles.some(({ verb }) => verb.startsWith('R ='))) return 'How many should a read wait for?';
+  return undefined;
+}
 
 export const placementAt = (site: number, moves: readonly BoardMove[]): number | undefined =>
   moves.find(({ handles: [handle] }) => handle?.on === 'node' && handle.node === site && isPlacement(handle))?.index;

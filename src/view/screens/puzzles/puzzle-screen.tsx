@@ -13,7 +13,6 @@ import { References } from '#features/reading/references.tsx';
 import type { Screen } from '#features/page/screen.ts';
 import { useAddress } from '#features/page/use-address.ts';
 import { StorageNotice } from '#features/saving/storage-notice.tsx';
-import { isAtStart } from '#puzzles/attempt.ts';
 import { focusGoal, Goal } from './goal.tsx';
 import { Playing } from './playing.tsx';
 import { PuzzleEnd } from './puzzle-end.tsx';
@@ -58,9 +57,9 @@ function PuzzleView({ data }: { readonly data: PuzzleData }) {
     () => (attempt?.isSolved ? citedOrder([puzzle.story, round], pages.sources) : []),
     [attempt?.isSolved, round],
   );
-  const isUnfinished =
-    roundInPlay !== null && attempt !== null && !attempt.isSolved && !isAtStart(roundInPlay, attempt);
-  useEffect(() => (isUnfinished ? services.navigation.holdUpdates() : undefined), [isUnfinished]);
+  // The update prompt would cover the situation or the verdict. A game that fails to load may need that update, though.
+  const isLoaded = roundInPlay !== null;
+  useEffect(() => (isLoaded ? services.navigation.holdUpdates() : undefined), [isLoaded]);
   return (
     <References sources={sources} meanings={pages.meanings}>
       <StudyFrame

@@ -3,7 +3,7 @@ import { useMemo } from 'preact/hooks';
 import page from '#features/page/board-page.module.css';
 import { boardOfReplay } from '#figures/play/board-of-replay.ts';
 import { Board } from '#figures/stage/board.tsx';
-import { isPlacement } from '#figures/stage/stage-buttons.ts';
+import { describeNextChoice } from '#figures/stage/stage-buttons.ts';
 import { isAtStart } from '#puzzles/attempt.ts';
 import type { BoardMove } from '#puzzles/board-moves.ts';
 import type { RoundBoardProps } from './round-timeline.tsx';
@@ -29,13 +29,12 @@ export function RoundStage({
   const scenery = useScenery(stage);
   const now = useMemo(() => boardOfReplay(roundInPlay.game, replay), [replay]);
   const before = isAtStart(roundInPlay, attempt) ? undefined : now.before;
-  const isPlacing = now.state.distances && moves.some(({ handles }) => handles.some(isPlacement));
+  const prompt = now.state.distances && before && shown === undefined && describeNextChoice(moves);
   const played = {
     shown,
     caption: (
       <>
-        {caption}{' '}
-        {isPlacing && before && shown === undefined && <span aria-hidden="true">Tap a site to add a replica.</span>}
+        {caption} {prompt && <span aria-hidden="true">{prompt}</span>}
       </>
     ),
     isFrozen: showsMistake,

@@ -61,6 +61,8 @@ export function useSituation({ roundInPlay, attempt }: StageProps, { isDeadEnd, 
     window.scrollTo(0, 0);
     focusGoal();
   };
+  // A board that isn't live yet still looks tappable, so a tap on it does the same as Start.
+  useEffect(() => (isLive ? undefined : watchBoardTaps(start)), [isLive]);
   return { place, start };
 }
 
@@ -72,6 +74,13 @@ function choosePlace({
   if (isLarge) return 'pinned';
   if (canFit) return 'shared';
   return isUnread ? 'first' : 'folded';
+}
+
+/** Returns a function that stops watching. */
+function watchBoardTaps(onTap: () => void): () => void {
+  const board = document.querySelector('[data-table]');
+  board?.addEventListener('click', onTap);
+  return () => board?.removeEventListener('click', onTap);
 }
 
 /** Checks the room before the next paint, and when the window or the text is resized. Returns a function that stops this. */

@@ -225,11 +225,11 @@ describe('while playing', () => {
     expect(await screen.findByText('0 moves')).toBeTruthy();
   });
 
-  test('updates wait while the player is in the middle of a round', async () => {
+  test('updates wait from a round’s opening until the player leaves', async () => {
     await play();
-    expect(services.holds()).toBe(0);
-    await press(/^Customer pays 20/);
     await waitFor(() => expect(services.holds()).toBe(1));
+    await press(/^Customer pays 20/);
+    expect(services.holds()).toBe(1);
     cleanup();
     await waitFor(() => expect(services.holds()).toBe(0));
   });

@@ -83,7 +83,7 @@ export function crdtProtocol<State, Update>(crdt: StateBasedCrdt<State, Update>)
       },
       messageOnBoard: ({ state, seen }) => partsText(crdt.parts(state), seen),
       timer: () => 'sync timer',
-      firings: ['state to send', 'states to send'],
+      firings: ['send', 'sends'],
       timerSentence: (_, node) => `${node} sends its state`,
       request: crdt.updateText,
       requestSentence: (update, node) => `${crdt.updateSentence(update)} on ${node}`,
