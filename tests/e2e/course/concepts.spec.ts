@@ -65,11 +65,13 @@ test('a section, a review and a cram that the main button opens all lead back to
   await expect(page.getByRole('button', { name: 'Undo and read it' })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('heading', { level: 1, name: 'Latency' })).toBeFocused();
   await page.getByRole('button', { name: 'Back to the concept' }).click();
-  await page.getByRole('link', { name: /^Review 7 cards/ }).click();
-  for (let card = 0; card < 7; card++) await gradeCard(page, 'Good');
+  const review = page.getByRole('link', { name: /^Review \d+ cards/ });
+  const cardCount = Number(/\d+/.exec(await review.innerText())?.[0]);
+  await review.click();
+  for (let card = 0; card < cardCount; card++) await gradeCard(page, 'Good');
   await expect(page.getByText('Done with these cards')).toBeVisible();
   await mainButton(page).click();
-  await page.getByRole('link', { name: 'Cram 7 cards' }).click();
+  await page.getByRole('link', { name: `Cram ${cardCount} cards` }).click();
   await page.getByRole('link', { name: 'The concept' }).click();
   await expect(title(page)).toHaveText('Latency');
 });

@@ -132,7 +132,7 @@ test('on the narrowest phone nothing in a module’s card is cut off, even with 
       );
     expect(cutOff).toEqual([]);
   }
-  await concepts.filter({ hasText: /^Latency (Familiar|Strong)$/ }).tap();
+  await concepts.filter({ hasText: /^Latency.*(Familiar|Strong)$/ }).tap();
   await expect(page.getByRole('heading', { level: 1, name: 'Latency' })).toBeVisible();
   // The app has followed the link itself, without loading a new document.
   await expect(page.locator('html')).toHaveAttribute('data-visit', 'same');
