@@ -1,5 +1,5 @@
 import type { ComponentType } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { onWindowEvents } from '#ui/layout/window-event.ts';
 
 interface OnPaperProps<Props> {
@@ -35,6 +35,10 @@ export function OnPaper<Props extends object>({ load, props, isAdded = false }: 
 /** Becomes true before the browser lays out the printed pages, early enough for the content to be rendered. */
 function useIsPrinting(): boolean {
   const [isPrinting, setPrinting] = useState(false);
-  useEffect(() => onWindowEvents({ beforeprint: () => setPrinting(true), afterprint: () => setPrinting(false) }), []);
+  // A plain effect runs after the paint, and would miss printing that starts as soon as the screen shows.
+  useLayoutEffect(
+    () => onWindowEvents({ beforeprint: () => setPrinting(true), afterprint: () => setPrinting(false) }),
+    [],
+  );
   return isPrinting;
 }
