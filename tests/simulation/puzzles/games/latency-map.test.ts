@@ -101,7 +101,7 @@ it('Where to lead from says why R and W have to overlap, and states its distance
   const { intro, rounds, repair } = JSON.parse(readFileSync(file, 'utf8')) as Puzzle;
   for (const { rules, change = intro, ask } of rounds.slice(0, 2)) {
     expect(rules).toContain('could take over without it noticing');
-    expect(change).toMatch(/Up-to-date reads .*R \+ W > 3/);
+    expect(change).toMatch(/Up-to-date reads .*R\s\+\sW\s>\s3/);
     expect(ask).toContain('up-to-date reads');
   }
   const fromVirginia = sites.map((_, site) => roundTripMs('cables', sites.indexOf('Virginia'), site));
