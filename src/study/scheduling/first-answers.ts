@@ -8,6 +8,11 @@ export type FirstAnswers = readonly number[];
 
 export const firstAnswer = (day: StudyDay, isRecalled: boolean): number => 2 * day + Number(isRecalled);
 
+export const decodeFirstAnswer = (answer: number): { readonly day: StudyDay; readonly isRecalled: boolean } => ({
+  day: Math.floor(answer / 2),
+  isRecalled: answer % 2 !== 0,
+});
+
 export function firstAnswersAfter(before: FirstAnswers, day: StudyDay, isRecalled: boolean): FirstAnswers {
   const isRepeat = before.includes(firstAnswer(day, true)) || before.includes(firstAnswer(day, false));
   return isRepeat ? before : [...before.slice(1 - HISTORY_DAYS), firstAnswer(day, isRecalled)];

@@ -1,14 +1,9 @@
 import type { CardRow } from '#progress/projections/rows.ts';
-import { firstAnswer } from '#scheduling/first-answers.ts';
+import { decodeFirstAnswer } from '#scheduling/first-answers.ts';
 
 /** How many first answers to these cards were misses since the last day on which any of them was recalled. */
 export function countMissStreak(rows: readonly CardRow[]): number {
-  const answers = rows
-    .flatMap(({ firstAnswers }) => firstAnswers)
-    .map((answer) => {
-      const day = Math.floor(answer / 2);
-      return { day, isRecalled: answer === firstAnswer(day, true) };
-    });
+  const answers = rows.flatMap(({ firstAnswers }) => firstAnswers.map(decodeFirstAnswer));
   const lastRecallDay = Math.max(...answers.filter(({ isRecalled }) => isRecalled).map(({ day }) => day));
   return answers.filter(({ day }) => day > lastRecallDay).length;
 }
