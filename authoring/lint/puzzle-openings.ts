@@ -23,30 +23,30 @@ function checkSituation(puzzle: Located<Puzzle>, { change, rules }: Round, path:
   const { intro, story } = puzzle.value;
   const written = change ?? intro;
   const words = countWords(written ?? [...story, rules ?? ''].join(' '));
-  const most = roundOpening.situationWords;
-  const reason = `the round opens with ${words} words, and the limit is ${most}`;
+  const limit = roundOpening.situationWords;
+  const reason = `the round opens with ${words} words, and the limit is ${limit}`;
   const remedy =
     written === undefined
       ? 'Add an intro with only the facts that decide the round, because otherwise it opens with the story and its rules.'
       : 'Keep the facts that decide the round, and move the rest to the round’s rules or a move’s caption.';
-  return withRemedy(remedy, issueIf(words > most, puzzle, change === undefined ? 'intro' : `${path}.change`, reason));
+  return withRemedy(remedy, issueIf(words > limit, puzzle, change === undefined ? 'intro' : `${path}.change`, reason));
 }
 
 function checkGoal(puzzle: Located<Puzzle>, { ask }: Round, path: string): readonly ContentIssue[] {
   const words = countWords(ask);
-  const most = roundOpening.goalWords;
+  const limit = roundOpening.goalWords;
   return withRemedy(
     'Say what the player does to whom, and explain any terms in the intro or the round’s change.',
-    issueIf(words > most, puzzle, `${path}.ask`, `the goal has ${words} words, and the limit is ${most}`),
+    issueIf(words > limit, puzzle, `${path}.ask`, `the goal has ${words} words, and the limit is ${limit}`),
   );
 }
 
 function checkGuess(puzzle: Located<Puzzle>, { prediction }: Round, path: string): readonly ContentIssue[] {
   const { length } = plainText(prediction.prompt);
-  const most = roundOpening.guessCharacters;
-  const reason = `the guess has ${length} characters, and the limit is ${most}`;
+  const limit = roundOpening.guessCharacters;
+  const reason = `the guess has ${length} characters, and the limit is ${limit}`;
   return withRemedy(
     'Ask one short question, and leave out what the round’s opening already says.',
-    issueIf(length > most, puzzle, `${path}.prediction.prompt`, reason),
+    issueIf(length > limit, puzzle, `${path}.prediction.prompt`, reason),
   );
 }

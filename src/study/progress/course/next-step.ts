@@ -49,8 +49,8 @@ function isPassedBy(step: CourseStep, standing: Standing): boolean {
 }
 
 /**
- * An open check, if it can still be passed and the learner has read nothing since. Otherwise, the section that is open or follows the one read last,
- * then those that were left out, and then the check.
+ * An open check, if it can still be passed and the learner has read nothing since. Otherwise, the section that is
+ * open or follows the one read last, then those that were left out, and then the check.
  */
 export function stepInModule(module: ModuleSummary, standing: Standing): CourseStep | null {
   if (module.status !== 'complete' || standing.passed.has(module.id)) return null;

@@ -28,7 +28,7 @@ interface Situation {
 }
 
 /**
- * A timeline's buttons keep their distance from the bottom of the screen, so folding the situation only makes its past
+ * A timeline's buttons keep their distance from the bottom of the screen, so folding the situation only makes the timeline
  * taller. The nodes of a custom game's stage would move, so a phone never shows the situation above a live stage.
  */
 export function useSituation({ roundInPlay, attempt }: StageProps, { isDeadEnd, isClaiming }: BoardStatus): Situation {
@@ -97,11 +97,11 @@ function watchRoom(onCrowded: () => void): () => void {
 }
 
 /** A timeline needs this height to show a message and its response. It's 136 px at the usual text size. */
-const LEAST_PAST_REM = 8.5;
+const MIN_TIMELINE_REM = 8.5;
 
 function hasRoom(): boolean {
   const page = document.documentElement;
   const past = document.querySelector('[data-table] [data-past]');
   const remPx = Number.parseFloat(getComputedStyle(page).fontSize);
-  return past !== null && past.clientHeight >= LEAST_PAST_REM * remPx && page.scrollHeight <= innerHeight + 1;
+  return past !== null && past.clientHeight >= MIN_TIMELINE_REM * remPx && page.scrollHeight <= innerHeight + 1;
 }
