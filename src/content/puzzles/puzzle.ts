@@ -45,7 +45,7 @@ export const round = z.strictObject({
   change: markup
     .optional()
     .describe(
-      'The situation of a later round: what has changed since the previous one, in at most 35 words in a strict course. Omit it in the first round.',
+      'The situation of a later round: what has changed since the previous one. Aim for at most 35 words. Omit it in the first round.',
     ),
   rule: z
     .string()
@@ -54,7 +54,7 @@ export const round = z.strictObject({
     .optional()
     .describe('The change in a few words, which the board repeats until the first move.'),
   ask: markup.describe(
-    'The goal as what the player does to whom, in at most 12 words in a strict course. It must not say whether the goal can be reached.',
+    'The goal as what the player does to whom. Aim for at most 12 words. It must not say whether the goal can be reached.',
   ),
   parts: z
     .array(goalPart)
@@ -95,7 +95,7 @@ export const round = z.strictObject({
     .optional()
     .describe('The id of a released round, now an extra one, that this round replaces. Solving either solves both.'),
   prediction: prediction.describe(
-    'The question that learners answer before they see the result. The player may answer it before the first move, so no option may mention a move from the solution. A strict course limits the prompt to 72 characters. In other courses, a longer one opens with a tap.',
+    'The question that learners answer before they see the result. The player may answer it before the first move, so no option may mention a move from the solution. Aim for a prompt of at most 72 characters.',
   ),
   refusals: z
     .array(refusal)
@@ -286,7 +286,9 @@ export const puzzle = z.strictObject({
   difficulty: z
     .number()
     .optional()
-    .describe('Orders the core puzzles in the list, lowest first. Puzzles without it follow in the course’s order.'),
+    .describe(
+      'Orders the core puzzles in the list, lowest first. Puzzles without it follow in the course’s order. Once any puzzle has it, a strict course enforces the lengths of each round’s situation, goal and guess.',
+    ),
   module: shared.module,
   concept: shared.concept,
   section: slug.describe('The id of the section that teaches what the puzzle is about.'),
@@ -298,7 +300,7 @@ export const puzzle = z.strictObject({
   intro: markup
     .optional()
     .describe(
-      'The situation of the first round: the term that the puzzle teaches and the facts that decide the round, in at most 35 words in a strict course. The default is the story, followed by the round’s rules.',
+      'The situation of the first round: the term that the puzzle teaches and the facts that decide the round. Aim for at most 35 words. The default is the story, followed by the round’s rules.',
     ),
   hides: z
     .array(z.string().min(1))
