@@ -33,7 +33,7 @@ export function ReviewChart({ days, today }: ReviewChartProps): VNode {
           {missed} missed{' '}
         </span>
       </p>
-      <p class="quiet">Only a card’s first answer of each day counts, and checks and puzzles don’t.</p>
+      <p class="quiet">Only a card’s first answer of each day counts. Checks and puzzles aren’t included.</p>
       <ul class="hidden-text" aria-label="Days with reviews">
         {days
           .filter((each) => each.recalled + each.missed > 0)
