@@ -107,3 +107,6 @@ export const puzzleSystem = z.strictObject({
 });
 
 export type PuzzleSystem = z.infer<typeof puzzleSystem>;
+
+/** Parts of phrases, which pick out what to mark on the board. */
+export const textFragments = z.array(z.string().min(1)).min(1);

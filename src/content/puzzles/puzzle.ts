@@ -4,7 +4,8 @@ import { prediction } from '#content/figures/figure.ts';
 import { markup, revised, schemaKey, slug } from '../ids.ts';
 import { claim, reasons } from './puzzle-claim.ts';
 import { guide, guideProof } from './puzzle-guide.ts';
-import { condition, moveNames, puzzleSystem, refusal } from './puzzle-system.ts';
+import { repair } from './puzzle-repair.ts';
+import { condition, moveNames, textFragments, puzzleSystem, refusal } from './puzzle-system.ts';
 import { truth } from './puzzle-truth.ts';
 import { shared } from '../shared-keys.ts';
 import { runTimeline } from '#content/simulations/run-timeline.ts';
@@ -21,8 +22,6 @@ const trap = z
     without: condition.optional().describe('The strategy never enters a state that meets this condition.'),
   })
   .refine(({ moves, without }) => moves !== undefined || without !== undefined, 'a trap limits moves or states');
-
-const pieces = z.array(z.string().min(1)).min(1);
 
 /** A part of the goal, which gets a tick as soon as it is reached. */
 const goalPart = z.strictObject({
@@ -132,7 +131,7 @@ export const round = z.strictObject({
   claim: claim
     .optional()
     .describe('The question for a player who claims that the round is impossible, whether it is or not.'),
-  marks: pieces
+  marks: textFragments
     .optional()
     .describe(
       'Text fragments. The ending marks each phrase that contains one, unless a claim specifies the facts. A fragment such as “B: voted for A” marks that fact only on B.',
@@ -145,7 +144,7 @@ export const round = z.strictObject({
     .describe(
       'Text fragments. For each, the final board draws the latest message that contains it, or the forbidden move.',
     ),
-  causes: pieces.optional().describe('Like marks, but only on the machines that sent the evidence.'),
+  causes: textFragments.optional().describe('Like marks, but only on the machines that sent the evidence.'),
   lesson: markup
     .optional()
     .describe(
@@ -174,97 +173,6 @@ export const round = z.strictObject({
     .optional()
     .describe('The result of checking the guide. npm run prove writes it, so never edit it by hand.'),
 });
-
-/** A repair that a colleague might propose. */
-const repairChoice = z.strictObject({
-  id: shared.id,
-  text: shared.text,
-  system: puzzleSystem
-    .partial()
-    .describe('What the fix changes. Each key replaces the same key in the repair round’s system.'),
-  explanation: markup.describe('Why the fix fails or works.'),
-  price: markup.optional().describe('What it costs. Only a fix that works has a price.'),
-  truth: truth.optional().describe('The solver’s result for the harm. npm run prove writes it.'),
-  goodTruth: truth.optional().describe('The solver’s result for the good outcome. npm run prove writes it.'),
-});
-
-/** One part of a repair, which the player switches on or off independently of the others. */
-const repairSwitch = z.strictObject({
-  id: shared.id,
-  text: shared.text,
-  cost: z.int().min(1).describe('Its share of the budget.'),
-  price: markup.describe('What a real system pays for it, in a sentence.'),
-  system: puzzleSystem
-    .partial()
-    .describe('What the switch changes. Its options are added to the others, unless it names another protocol.'),
-});
-
-/** Why some combinations of switches fail or hold. */
-const repairExplanation = z.strictObject({
-  on: z
-    .array(slug)
-    .optional()
-    .describe('The ids of the switches that are on. A switch that isn’t listed in on or off can be in either state.'),
-  off: z.array(slug).optional().describe('The ids of the switches that are off.'),
-  verdict: z
-    .enum(['breaks', 'stalls', 'holds'])
-    .describe('The verdict that the text explains. The build fails if the solver reaches a different verdict.'),
-  text: shared.text,
-});
-
-/** The switches from which a repair is built. */
-const repairKit = z.strictObject({
-  budget: z.int().min(1).describe('The maximum total cost of the enabled switches.'),
-  switches: z
-    .array(repairSwitch)
-    .min(3)
-    .max(4)
-    .describe('Three or four parts of a fix, which can be enabled independently.'),
-  explanations: z
-    .array(repairExplanation)
-    .min(1)
-    .describe('Why combinations of switches fail or work. The first match is shown.'),
-  proofs: z
-    .record(z.string(), repairChoice.pick({ truth: true, goodTruth: true }))
-    .optional()
-    .describe('The solver’s results for each combination within the budget. npm run prove writes them.'),
-});
-
-const outcome = z.strictObject({
-  text: markup.describe('The outcome in words, as a clause that can follow “that”.'),
-  when: condition.describe('The outcome as a condition.'),
-});
-
-/** The last round of a puzzle, in which the player builds or chooses a repair and the search attacks it. */
-const repair = z
-  .strictObject({
-    isOptional: z
-      .literal(true)
-      .optional()
-      .describe(
-        'Whether the puzzle counts as solved without its fix. This must be true if the fix is added after a release.',
-      ),
-    problem: markup.describe('What has gone wrong, and which faults the fix has to withstand.'),
-    system: puzzleSystem.describe('What all the fixes have in common, especially the solver’s limits.'),
-    harm: outcome.describe('What must never happen. The text continues “Fix it so this can never happen:”.'),
-    marks: pieces.optional().describe('What to mark on the board once the harm is done, as in a round.'),
-    hides: z.array(z.string().min(1)).optional().describe('Replaces the puzzle’s hides while the solver tests a fix.'),
-    timeline: runTimeline.optional().describe('Replaces the puzzle’s timeline while the solver tests a fix.'),
-    good: outcome.describe(
-      'What must still be possible, so that doing nothing doesn’t count as a fix. It continues “This must still be possible:”.',
-    ),
-    choices: z
-      .array(repairChoice)
-      .min(3)
-      .max(4)
-      .optional()
-      .describe('Three or four fixes, of which at least one works and one fails.'),
-    kit: repairKit.optional().describe('The switches that the player builds a fix from. Set either kit or choices.'),
-  })
-  .refine(
-    ({ choices, kit }) => (choices === undefined) !== (kit === undefined),
-    'a repair has either choices or a kit',
-  );
 
 export const puzzle = z.strictObject({
   ...schemaKey,
@@ -334,10 +242,7 @@ export const puzzle = z.strictObject({
 
 export type { Claim, Reason } from './puzzle-claim.ts';
 export type Trap = z.infer<typeof trap>;
+export type { Repair, RepairChoice, RepairKit, RepairSwitch } from './puzzle-repair.ts';
 export type { Truth } from './puzzle-truth.ts';
 export type Round = z.infer<typeof round>;
-export type Repair = z.infer<typeof repair>;
-export type RepairChoice = z.infer<typeof repairChoice>;
-export type RepairKit = z.infer<typeof repairKit>;
-export type RepairSwitch = z.infer<typeof repairSwitch>;
 export type Puzzle = z.infer<typeof puzzle>;
