@@ -23,7 +23,7 @@ export function keepFocus(): void {
     if (!lost || lost.isConnected || document.activeElement !== document.body) return;
     const removal = changes.findLast(({ removedNodes }) => [...removedNodes].some((node) => node.contains(lost)));
     focused = null;
-    if (removal) handOn(removal, changes);
+    if (removal) handOn(lost, removal, changes);
   });
   observer.observe(document.body, { childList: true, subtree: true });
   document.addEventListener('focusin', notice);
@@ -31,18 +31,26 @@ export function keepFocus(): void {
 }
 
 /** What is new in the same place comes first. Otherwise the neighbours of the gap follow, and last the title of the screen. */
-function handOn({ target, nextSibling, previousSibling }: MutationRecord, changes: readonly MutationRecord[]): void {
+function handOn(lost: Element, removal: MutationRecord, changes: readonly MutationRecord[]): void {
+  const { target, nextSibling, previousSibling } = removal;
   const added = changes.flatMap(({ addedNodes }) => [...addedNodes]).filter((node) => target.contains(node));
+  const isAdded = (element: Element | null): boolean => added.some((node) => node.contains(element));
   const title = () => document.querySelector('main h1');
   // A screen with this mark places the focus in the next frame, and focusing anything now would only force a layout.
   const isAwaited = (): boolean => document.querySelector('[data-awaits-focus]') !== null;
-  if (!isAwaited()) focusFirst(added.some((node) => node.contains(title())) ? [title()] : added);
+  if (!isAwaited()) focusFirst(isAdded(title()) ? [title()] : [...findSameLinks(lost).filter(isAdded), ...added]);
   clearTimeout(waiting);
   waiting = setTimeout(() => {
     if (document.activeElement === document.body && !isAwaited())
       focusFirst([nextSibling, previousSibling, target, title()]);
   }, LOADING_MS);
 }
+
+/** A screen may render its links again when its data arrives. The class tells apart links that lead to the same page. */
+const findSameLinks = (lost: Element): readonly Element[] =>
+  [...document.querySelectorAll('a[href]')].filter(
+    (link) => link.getAttribute('href') === lost.getAttribute('href') && link.className === lost.className,
+  );
 
 function focusFirst(candidates: readonly (Node | null)[]): void {
   for (const candidate of candidates) {

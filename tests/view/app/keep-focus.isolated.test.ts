@@ -17,7 +17,19 @@ async function check(html: string, replacement: string, words: string): Promise<
 test('what replaces the focused button takes its focus', () =>
   check('<p>Before</p><button>Save</button><p>After</p>', '<div><p>Saved.</p></div>', 'Saved.'));
 
-test('if nothing replaces it, its neighbour does', () => check('<button>Dismiss</button><p>After</p>', '', 'After'));
+test('a link that is rendered again keeps the focus, although other content comes before it', async () => {
+  const links = '<a class="offer" href="/learn/">Next</a><a class="module" href="/learn/">Module</a>';
+  document.body.innerHTML = `<main><h1>Title</h1><div>${links}</div></main>`;
+  document.querySelector<HTMLElement>('.module')!.focus();
+  await Promise.resolve();
+  const loaded = document.createRange().createContextualFragment(`<div><h2>Loaded</h2>${links}</div>`);
+  document.querySelector('div')!.replaceWith(loaded);
+  await vi.waitFor(() => expect(document.activeElement).not.toBe(document.body), { timeout: 20_000 });
+  expect(document.activeElement).toBe(document.querySelector('.module'));
+});
+
+test('if nothing replaces a button, its neighbour does', () =>
+  check('<button>Dismiss</button><p>After</p>', '', 'After'));
 
 test('if there is only a text field nearby, the title of the screen does', () =>
   check('<button>Dismiss</button><input>', '', 'Title'));
