@@ -5,9 +5,17 @@
 import { openDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
 import { projectionVersion } from '#progress/projections/projection-version.ts';
+import { abort } from './abort.ts';
 import { storageErrorOf } from './errors.ts';
 import type { StorageError } from './progress-store.ts';
 import type { Connection, LogHead, ProgressSchema, Upgrade } from './schema.ts';
+
+export interface UpgradeRequest {
+  readonly name: string;
+  readonly oldSchema: number;
+}
+
+export type UpgradeReply = Result<null, StorageError>;
 
 /** What the database needs from its environment. */
 export interface DatabaseDependencies {
@@ -22,6 +30,8 @@ export interface DatabaseDependencies {
    * which must never reject.
    */
   readonly beforeUpgrade?: () => Promise<void>;
+  /** Upgrades the database in a worker. Resolves with `null` if that isn't possible, and the upgrade then runs here. */
+  readonly upgradeInWorker?: (request: UpgradeRequest) => Promise<UpgradeReply | null>;
 }
 
 export const newHead = (newToken: () => string): LogHead => ({
@@ -82,6 +92,9 @@ export async function openDatabase(
   // Upgrades are rare, so their code is loaded only when it is needed.
   const { migrate } = await import('./migrations.ts');
   await dependencies.beforeUpgrade?.();
+  const upgraded = await dependencies.upgradeInWorker?.({ name, oldSchema });
+  if (upgraded && !upgraded.ok) return upgraded;
+  // If the worker has upgraded the database, this only opens it.
   return openOrUpgrade(name, dependencies, onClosed, (upgrade) => migrate(upgrade, oldSchema));
 }
 
@@ -89,7 +102,7 @@ export async function openDatabase(
  * Opens the database as it is, or upgrades it to this version with `upgradeStores`. If that throws, the database stays
  * as it was.
  */
-async function openOrUpgrade(
+export async function openOrUpgrade(
   name: string,
   { setTimer, onPageLeave }: DatabaseDependencies,
   onClosed: OnClosed,
@@ -106,14 +119,13 @@ async function openOrUpgrade(
         stopTimer();
         // If a page is closed during an upgrade, Safari refuses to open the database until the browser restarts, so
         // abort the upgrade before the page goes.
-        stopListening = onPageLeave(() => upgrade.abort());
+        stopListening = onPageLeave(() => abort(upgrade));
         upgrade.done.catch((error: unknown) => {
           reason ??= error;
         });
         upgradeStores?.(upgrade).catch((error: unknown) => {
           reason = error;
-          // An `AbortError` means that the transaction has already ended.
-          if (!(error instanceof DOMException && error.name === 'AbortError')) upgrade.abort();
+          abort(upgrade);
         });
       },
       blocking: (_current, wanted, event) => {

@@ -15,6 +15,10 @@ export function openProgress(onOpened: (log: StoreSummary) => void): ProgressSto
     beforeUpgrade: () =>
       import('#services/snapshots/keep-old-log.ts').then(({ keepOldLog }) => keepOldLog()).catch(console.warn),
     ...(typeof BroadcastChannel !== 'undefined' && { channel: new BroadcastChannel(storageName('channel')) }),
+    upgradeInWorker: async (request) => {
+      const { upgradeInWorker } = await import('#services/study/worker-upgrade.ts');
+      return upgradeInWorker(request);
+    },
     replayInWorker: async (events, onProgress) => {
       const { replayInWorker } = await import('#services/study/worker-replay.ts');
       return replayInWorker(events, onProgress);

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { IDBObjectStore } from 'fake-indexeddb';
 import { expect, test, vi } from 'vitest';
+import { failed } from '#base/result.ts';
 import { replay } from '#progress/projections/replay.ts';
 import { fsrs } from '#scheduling/fsrs.ts';
 import { eventsAtAnyVersion, readAnyVersion } from '#storage/any-version.ts';
@@ -76,6 +77,15 @@ test('an upgrade that fails leaves the old log as it was, and the next upgrade k
   }
   expect(await indexedDB.databases()).toEqual([{ name: 'progress', version: schema.version }]);
   expect(await valueOf(openStore().events())).toEqual(inOrder(log));
+});
+
+test('an upgrade that a worker reports as blocked is not tried again on the page', async () => {
+  const schema = shippedSchemas[0]!;
+  freshBrowser();
+  await createShipped(schema, 'progress', []);
+  const store = openStore({ upgradeInWorker: async () => failed({ kind: 'blocked' }) });
+  expect(await errorOf(store.summary())).toEqual({ kind: 'blocked' });
+  expect(await indexedDB.databases()).toEqual([{ name: 'progress', version: schema.version }]);
 });
 
 test('an upgrade ends at once if the learner leaves the page, so that the next page can open the database', async () => {

@@ -1,0 +1,26 @@
+/**
+ * WebKit blocks every other page from opening the database while a frozen page is upgrading it. A page can't abort an
+ * upgrade that is already committing, but it can always terminate a worker, so the upgrade runs in one.
+ */
+import type { UpgradeReply, UpgradeRequest } from '#storage/database.ts';
+import { askStorageWorker } from '../ask-storage-worker.ts';
+import type { WorkerFor } from '../ask-worker.ts';
+
+/** A worker also fails to load once a navigation has started. Waiting lets the page freeze before it tries the upgrade. */
+const FALLBACK_DELAY_MS = 1000;
+
+const startUpgradeWorker = (): WorkerFor<UpgradeRequest, UpgradeReply> =>
+  new Worker(new URL('../../workers/upgrade-worker.ts', import.meta.url), { type: 'module' });
+
+/** Resolves with `null` if the worker fails, so that the page can run the upgrade itself. */
+export async function upgradeInWorker(request: UpgradeRequest): Promise<UpgradeReply | null> {
+  const reply = await askStorageWorker<UpgradeRequest, UpgradeReply, UpgradeReply>(
+    startUpgradeWorker,
+    (worker, resolve) => {
+      worker.addEventListener('message', ({ data }) => resolve(data));
+      worker.postMessage(request);
+    },
+  );
+  if (reply === null) await new Promise((resolve) => setTimeout(resolve, FALLBACK_DELAY_MS));
+  return reply;
+}

@@ -1,0 +1,46 @@
+/** An older database is upgraded in a worker, because WebKit can't release an upgrade that a frozen page is running. */
+import type { Page } from '@playwright/test';
+import { databaseVersion } from '#storage/database.ts';
+import { shippedSchemas } from '#tests/device/storage/shipped-schemas.ts';
+import { eventAfter } from '#tests/support/histories.ts';
+import { expect, open, test } from '../support/app-test.ts';
+import { stored } from '../support/stored.ts';
+
+const events = [eventAfter([], 'phone', { kind: 'conceptKept', concept: 'lease' }, 0)];
+
+async function createOldestDatabase(page: Page): Promise<void> {
+  const { version, create } = shippedSchemas[0]!;
+  await page.goto('version.json');
+  await page.evaluate(`new Promise((resolve) => {
+    const request = indexedDB.open('quorum', ${version});
+    request.onupgradeneeded = () => (${create.toString()})(request.result, ${JSON.stringify(events)});
+    request.onsuccess = () => resolve(request.result.close());
+  })`);
+}
+
+/** Runs in the page, and marks the document if the page itself upgrades the database. */
+function watchUpgrades(): void {
+  const openDatabase = indexedDB.open.bind(indexedDB);
+  indexedDB.open = (name, version) => {
+    const request = openDatabase(name, version);
+    if (name === 'quorum') {
+      request.addEventListener('upgradeneeded', () => document.documentElement.toggleAttribute('data-upgraded', true));
+    }
+    return request;
+  };
+}
+
+for (const [title, isWorkerMissing] of [
+  ['a worker upgrades an older database, and keeps its events', false],
+  ['the page upgrades an older database itself if the worker fails to load', true],
+] as const) {
+  test(title, async ({ page, context }) => {
+    await createOldestDatabase(page);
+    await page.addInitScript(watchUpgrades);
+    if (isWorkerMissing) await context.route('**/upgrade-worker-*.js', (route) => route.abort());
+    await open(page, 'you/');
+    await expect(page.getByRole('link', { name: 'Course record' })).toBeVisible();
+    expect(await stored(page)).toMatchObject({ version: databaseVersion, events });
+    await expect(page.locator('html[data-upgraded]')).toHaveCount(isWorkerMissing ? 1 : 0);
+  });
+}
