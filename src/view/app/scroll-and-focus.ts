@@ -72,21 +72,23 @@ export function arrive(fragment: string): void {
  */
 export function returnTo({ scrollTop, folds, control }: Viewpoint): () => void {
   const find = () => (control ? (controlsNamed(control.name)[control.index] as HTMLElement | undefined) : undefined);
-  const restore = (focused: HTMLElement | null | undefined): void => {
+  /** Returns whether the control took the focus. It can't while it's missing, or hidden as part of a placeholder. */
+  const restore = (): boolean => {
     for (const { name, index } of folds) foldsNamed(name)[index]?.toggleAttribute('open', true);
-    moveFocus(focused);
+    const found = find();
+    moveFocus(found);
     window.scrollTo(0, scrollTop);
+    return document.activeElement === found;
   };
-  restore(find() ?? title());
-  let wasFound = find() !== undefined;
+  let wasFocused = restore();
   // The title has not had the focus, so nothing else tells a listener which page this is.
-  if (wasFound) announce(document.title);
+  if (wasFocused) announce(document.title);
+  else moveFocus(title());
   const observer = new MutationObserver(() => {
     const found = find();
-    if (wasFound && !found) return;
-    if (wasFound ? document.activeElement !== found : isFocusTaken()) return stop();
-    wasFound = found !== undefined;
-    restore(found);
+    if (wasFocused && !found) return;
+    if (wasFocused ? document.activeElement !== found : isFocusTaken()) return stop();
+    wasFocused = restore();
   });
   const timer = setTimeout(() => stop(), LONGEST_WAIT_MS);
   const stop = untilInput(() => {

@@ -16,6 +16,18 @@ test('of several folds with the same title, only the one that was open is opened
   expect(folds().map(({ open }) => open)).toEqual([false, true, false]);
 });
 
+test('if the control can’t take the focus until the page has loaded, the title has it in the meantime', async () => {
+  document.body.innerHTML = '<main><h1>Progress</h1><button>Open</button></main>';
+  const placeholder = document.querySelector('button')!;
+  const loaded = placeholder.cloneNode(true);
+  const viewpoint = viewpointNow(placeholder);
+  placeholder.disabled = true;
+  onTestFinished(returnTo(viewpoint));
+  expect(document.activeElement?.tagName).toBe('H1');
+  placeholder.replaceWith(loaded);
+  await expect.poll(() => document.activeElement).toBe(loaded);
+});
+
 test.each([
   ['?concept=raft', 1],
   ['?all', 0],
